@@ -3,6 +3,8 @@ package io.lazuli.storage.conformance.web;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The console's area of SQL databases. */
@@ -27,9 +29,25 @@ abstract class DatabaseTests extends ConsoleTests {
         assertThat(page.locator("main")).containsText("ledger_b");
         assertFalse(page.content().contains(password));
 
+        signInWith(api("PUT", "/tokens/ledger-reader", Map.of("role", "reader", "scope", "database/ledger"))
+                .get("secret").asText());
+        assertThat(page.getByText("Only an owner sees the password.")).isVisible();
+        for (String action : List.of("Show URL", "Roll password", "Switch over", "Delete database")) {
+            assertThat(button(action)).hasCount(0);
+        }
+        signInWith(TOKEN);
+        api("DELETE", "/tokens/ledger-reader", null);
+
         button("Delete database").click();
         dialog().getByLabel("to confirm").fill("ledger");
         dialogButton("Delete").click();
         assertThat(page.getByText("No databases yet")).isVisible();
+    }
+
+    private void signInWith(String token) {
+        button("Sign out").click();
+        page.getByLabel("Token").and(page.locator("input")).fill(token);
+        page.keyboard().press("Enter");
+        assertThat(heading()).hasText("ledger");
     }
 }

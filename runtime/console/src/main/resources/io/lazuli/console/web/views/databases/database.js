@@ -15,7 +15,7 @@ import { deleteDatabase, rollPassword, switchOver } from './dialogs.js';
 import { copiesText, isReadOnly, lagText, serves, sizeText, standbysOf, stateBadges } from './parts.js';
 
 const ROLES = {
-  primary: ['Primary', 'ok'], standby: ['Standby'], starting: ['Starting', 'info'], copying: ['Being copied', 'info'],
+  primary: ['Primary', 'ok'], standby: ['Standby'], starting: ['Starting', 'info'], copying: ['Copying', 'info'],
   rewinding: ['Rewinding', 'info'], failed: ['Failed', 'bad'], away: ['Away', 'warn'],
 };
 const SECRET_VALUES = { password: 'Password', url: 'URL', jdbcUrl: 'JDBC URL', readUrl: 'URL for reading' };
@@ -81,7 +81,7 @@ const copyTable = () => table({
       cell: ({ role, votes }) => h('span', { class: 'row' }, badge(...ROLES[role] ?? [role]), !votes && badge('No vote', 'warn')),
     },
     { title: 'Lag', align: 'right', cell: copy => copy.role === 'primary' ? '–' : lagText([copy]) },
-    { title: 'Size', align: 'right', cell: sizeText },
+    { title: 'Size', align: 'right', cell: sizeText, hideOnPhone: true },
     { title: 'Connections', align: 'right', cell: ({ connections }) => formatNumber(connections) },
   ],
 });

@@ -44,7 +44,7 @@ async function showDatabases(view) {
       { title: 'Copies', align: 'right', class: 'nowrap', cell: copiesText },
       { title: 'Lag', align: 'right', class: 'nowrap', cell: database => lagText(standbysOf(database)), hideOnPhone: true },
       { title: 'Size', align: 'right', class: 'nowrap', cell: sizeText },
-      { title: 'Connections', align: 'right', cell: ({ connections }) => formatNumber(connections) },
+      { title: 'Connections', align: 'right', cell: ({ connections }) => formatNumber(connections), hideOnPhone: true },
     ],
   });
   view.root.append(pageHeader({

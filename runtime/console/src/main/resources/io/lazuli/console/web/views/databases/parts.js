@@ -3,8 +3,8 @@ import { href } from '../../links.js';
 import { badge, formatBytes, h } from '../../ui/index.js';
 
 const STATES = {
-  creating: ['Being created', 'info'], ready: ['Ready', 'ok'], degraded: ['Degraded', 'warn'],
-  changing: ['Changing primary', 'info'], waiting: ['Waiting', 'bad'],
+  creating: ['Creating', 'info'], ready: ['Ready', 'ok'], degraded: ['Degraded', 'warn'],
+  changing: ['Changing', 'info'], waiting: ['Waiting', 'bad'],
 };
 
 export const databaseHref = name => href(['databases', name]);
