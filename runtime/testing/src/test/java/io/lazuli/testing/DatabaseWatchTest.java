@@ -4,8 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.api.access.AccessApi;
 import io.lazuli.database.engine.NeedsPostgres;
 import java.io.IOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -27,10 +32,11 @@ class DatabaseWatchTest {
             String created = cloud.http("node-1", "PUT", "/api/v1/databases/ledger?project=red", "").body();
             assertTrue(created.contains("ledger_a"), created);
 
+            String red = readerOf("red");
             Pattern.compile("lazuli_database_(?!password)\\w+").matcher(Files.readString(MONITORING.resolve("dashboard.json"))
                     + Files.readString(MONITORING.resolve("alerts.yml"))).results().map(name -> name.group()).distinct()
-                    .forEach(name -> Await.until(name, () -> metrics("red").contains(name + "{database=\"ledger\"")));
-            assertFalse(metrics("default").contains("ledger"));
+                    .forEach(name -> Await.until(name, () -> metrics(red).contains(name + "{database=\"ledger\"")));
+            assertFalse(metrics(readerOf("default")).contains("ledger"));
 
             Await.until("the event", () -> run("events", "--project", "red").contains("Database ledger was created"));
             assertFalse(run("events", "--project", "default").contains("ledger"));
@@ -50,8 +56,19 @@ class DatabaseWatchTest {
         }
     }
 
-    private String metrics(String project) {
-        return cloud.http("node-1", "GET", "/metrics?project=" + project, "").body();
+    private String readerOf(String project) {
+        return cloud.admin().call(AccessApi.CREATE_TOKEN, new AccessApi.CreateToken(
+                "of-" + project, new AccessApi.NewToken("reader", "project/" + project, null))).secret();
+    }
+
+    private String metrics(String token) {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(cloud.adminEndpoint("node-1") + "/metrics"))
+                .header("Authorization", "Bearer " + token).timeout(Await.PATIENCE).build();
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            HttpResponse<String> response = http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
+            assertEquals(200, response.statusCode(), response.body());
+            return response.body();
+        }
     }
 
     private String run(String... arguments) {
