@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.api.ApiJson;
+import io.lazuli.database.catalog.Catalog;
+import io.lazuli.database.engine.NeedsPostgres;
 import io.lazuli.fabric.account.Account;
 import io.lazuli.fabric.account.AccountService;
 import io.lazuli.kernel.Blocking;
@@ -14,12 +16,14 @@ import io.lazuli.kernel.files.MasterKeyFile;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
+import io.lazuli.service.documents.Documents;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -27,6 +31,7 @@ import org.junit.jupiter.api.Test;
 class MasterKeyTest {
 
     private volatile AccountService accounts;
+    private volatile Documents documents;
     private final Service peephole = new Service() {
         @Override
         public Descriptor describe() {
@@ -36,6 +41,7 @@ class MasterKeyTest {
         @Override
         public void start(ServiceContext node) {
             accounts = node.require(AccountService.class);
+            documents = node.documents();
         }
     };
 
@@ -49,6 +55,9 @@ class MasterKeyTest {
             cloud.command("account", "create", "early");
             JsonNode early = keysOf(cloud, "early");
             assertFalse(setSecret(cloud).path("encrypted").asBoolean());
+            Optional<String> password = NeedsPostgres.Condition.isMet("the master key of passwords")
+                    ? Optional.of(cloud.command("database", "create", "shop", "--json").json().path("password").asText())
+                    : Optional.empty();
 
             cloud.command("key", "create", file.toString());
             cloud.awaitStatus("the warning ends", status -> !status.toString().contains("master key"));
@@ -56,6 +65,7 @@ class MasterKeyTest {
             Await.until("the early keys are sealed", () -> isSealed("early"));
             Await.until("the early secret is sealed", () -> setSecret(cloud).path("encrypted").asBoolean());
             assertEquals(early, keysOf(cloud, "early"));
+            password.ifPresent(clear -> awaitSealed(cloud, clear));
 
             String id = cloud.command("key", "add", file.toString(), "--json").json().path("id").asText();
             assertEquals(id, cloud.command("key", "change", "--json").json().path("id").asText());
@@ -85,7 +95,20 @@ class MasterKeyTest {
             assertTrue(cloud.command("secret", "list").text().contains("no value"));
             assertEquals(2, setSecret(cloud).path("version").asInt());
             assertEquals("value", cloud.command("secret", "show", "db").text());
+            password.ifPresent(lost -> replaceLostPassword(cloud));
         }
+    }
+
+    private void awaitSealed(TestCloud cloud, String password) {
+        Await.until("the early password is sealed",
+                () -> !Blocking.await(documents.read(Catalog.DOCUMENT)).orElseThrow().contains(password));
+        assertTrue(cloud.command("database", "password", "shop").text().contains(password));
+    }
+
+    private static void replaceLostPassword(TestCloud cloud) {
+        assertTrue(cloud.run("database", "password", "shop").error().contains("--roll"));
+        cloud.command("database", "password", "shop", "--roll");
+        assertEquals("n\n1\n", cloud.command("database", "query", "shop", "select 1 n", "--csv").text());
     }
 
     /** It stores nothing while the secret has this value. */

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.api.database.DatabaseApi;
+import io.lazuli.database.engine.Installations;
 import io.lazuli.database.engine.NeedsPostgres;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Output;
@@ -28,18 +29,27 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
-/** {@code lazuli database} on a cloud of three nodes. */
+/** {@code lazuli database} on a cloud of three nodes, which gets PostgreSQL while it runs. */
 @NeedsPostgres
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class DatabaseCommandsTest {
 
     @AutoClose
     private static TestCloud cloud;
+    private static Path programs;
 
     @BeforeAll
-    static void start() {
-        cloud = TestCloud.start(3, "lazuli.store.max-groups = 1");
+    static void start(@TempDir Path files) throws IOException {
+        programs = files.resolve("bin");
+        cloud = TestCloud.start(3, "lazuli.store.max-groups = 1", "lazuli.database.bin-dir = \"" + programs + "\"");
         cloud.command("project", "create", "blue", "--no-sandbox");
+        assertRefused("On node-1, node-2, node-3: PostgreSQL", "database", "create", "shop");
+        Installations installed = NeedsPostgres.Condition.INSTALLED;
+        Path server = installed.program(installed.majorVersions().getLast(), "postgres").orElseThrow();
+        Files.createDirectory(programs);
+        for (String name : List.of("psql", "postgres")) {
+            Files.createSymbolicLink(programs.resolve(name), server.resolveSibling(name));
+        }
         Await.until("the database is created", () -> create("node-1", "first") == 201);
         Await.until("it has all its copies", () -> show().path("state").asText().equals("ready"));
     }
@@ -98,9 +108,8 @@ class DatabaseCommandsTest {
 
     @Test
     void theShellGetsItsArgumentsAndNoOtherServer(@TempDir Path files) throws IOException {
-        Path psql = NeedsPostgres.Condition.INSTALLED.program(show().path("majorVersion").asInt(), "psql").orElseThrow();
         Path out = files.resolve("out");
-        cloud.command(Map.of("PATH", psql.getParent().toString(), "PGSERVICE", "other"),
+        cloud.command(Map.of("PATH", programs.toString(), "PGSERVICE", "other"),
                 "database", "shell", "shop", "-XAt", "-o", out.toString(), "-c", "select current_user");
         assertEquals("shop_owner\n", Files.readString(out));
     }
