@@ -12,7 +12,8 @@ import picocli.CommandLine.Parameters;
 @Command(name = "tag", description = "Shows or changes the tags by which bills are split.")
 public final class TagCommand extends CloudCommand {
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "OWNER", description = "account/NAME, deployment/NAME or database/NAME.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "OWNER",
+            description = "account/NAME, deployment/NAME or database/NAME.")
     private String owner;
 
     @Parameters(index = "1..*", paramLabel = "KEY=VALUE", description = "Tags to set; KEY= removes one.")
