@@ -28,7 +28,8 @@ public record Retry(Ticker ticker, Duration patience) {
                 if (attempt == 1) {
                     firstFailureNanos = ticker.nanos();
                 }
-                if ((e.reason() != Reason.BUSY && e.reason() != Reason.WORKING) || ticker.hasPassed(patience, firstFailureNanos)) {
+                if ((e.reason() != Reason.BUSY && e.reason() != Reason.WORKING)
+                        || ticker.hasPassed(patience, firstFailureNanos)) {
                     throw e;
                 }
             }

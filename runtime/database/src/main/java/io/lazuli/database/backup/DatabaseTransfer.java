@@ -231,7 +231,7 @@ final class DatabaseTransfer implements ItemTransfer {
     private static void requireServing(DatabaseStatus status, Reason otherwise) {
         if (!status.serves()) {
             throw new BackupException(otherwise,
-                    "it does not serve" + (status.problems().isEmpty() ? "" : ": " + String.join("; ", status.problems())));
+                    "it does not serve" + (status.problems().isEmpty() ? "" : ": " + String.join(" ", status.problems())));
         }
     }
 
