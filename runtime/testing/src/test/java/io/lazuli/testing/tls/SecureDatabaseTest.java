@@ -1,6 +1,7 @@
 package io.lazuli.testing.tls;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,9 +9,13 @@ import io.lazuli.api.database.DatabaseApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.database.engine.NeedsPostgres;
 import io.lazuli.database.proxy.DatabaseEdge;
+import io.lazuli.database.proxy.DatabaseEndpoint;
 import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.DatabasePorts;
+import io.lazuli.service.Descriptor;
+import io.lazuli.service.Service;
+import io.lazuli.service.ServiceContext;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
 import java.io.IOException;
@@ -50,6 +55,20 @@ class SecureDatabaseTest {
     @AutoClose
     private static TestCloud cloud;
     private static DatabaseApi.Login login;
+    private static volatile DatabaseEndpoint forRoles;
+
+    private static final class RoleView implements Service {
+
+        @Override
+        public Descriptor describe() {
+            return Descriptor.named("role-view");
+        }
+
+        @Override
+        public void start(ServiceContext node) {
+            forRoles = DatabaseEndpoint.forRoles(node, DatabasePorts.WRITE);
+        }
+    }
 
     /** The driver cancels on a second socket of the same factory. That one goes to node-3. */
     public static final class CancelElsewhere extends SocketFactory {
@@ -94,7 +113,8 @@ class SecureDatabaseTest {
         stranger = new ServerSocket();
         stranger.setOption(StandardSocketOptions.SO_REUSEPORT, true);
         stranger.bind(new InetSocketAddress(HOST, 0));
-        cloud = TestCloud.start(3, SecureCloud.in(ca, 3).settings(), "lazuli.tls { nodes = required, database = required }",
+        cloud = TestCloud.startWith(() -> List.of(new RoleView()), 3, SecureCloud.in(ca, 3).settings(),
+                "lazuli.tls { nodes = required, database = required }",
                 "lazuli.store.max-groups = 1", "lazuli.ports.shared-database-read = " + stranger.getLocalPort());
         for (int unused : List.of(port("node-1", DatabasePorts.WRITE), SecureCloud.port(cloud, "node-1", "chunk") + 2)) {
             assertThrows(ConnectException.class, () -> new Socket(HOST, unused).close());
@@ -133,6 +153,15 @@ class SecureDatabaseTest {
             statement.cancel();
             assertEquals("57014", ended.join().getSQLState());
             assertTrue(statement.execute("select 1"));
+        }
+    }
+
+    @Test
+    void theRolesOfAnEdgeNeedNoTls() throws SQLException {
+        assertFalse(forRoles.requiresTls());
+        String url = "jdbc:postgresql://" + forRoles.host() + ":" + forRoles.port() + "/shop?sslmode=disable";
+        try (Connection session = DriverManager.getConnection(url, login.user(), login.password())) {
+            assertTrue(session.isValid(0));
         }
     }
 
