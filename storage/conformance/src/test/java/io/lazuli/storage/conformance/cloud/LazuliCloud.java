@@ -81,7 +81,7 @@ public final class LazuliCloud implements Cloud {
     }
 
     /** As {@link #start(int)}, in a directory of the test's choice. */
-    static LazuliCloud startIn(Path data, int nodes) {
+    public static LazuliCloud startIn(Path data, int nodes) {
         return new LazuliCloud(data, nodes, GROUPS).found(PortClaim.FIRST_OFFSET, offset -> { });
     }
 

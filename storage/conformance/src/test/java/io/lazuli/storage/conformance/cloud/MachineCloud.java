@@ -14,6 +14,7 @@ import io.lazuli.testing.Output;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -95,6 +96,8 @@ public final class MachineCloud implements AutoCloseable {
         this.nodeOptions = nodeOptions;
         Runtime.getRuntime().addShutdownHook(atExit);
         directory = Files.createTempDirectory("lazuli-machines");
+        // Nodes of root run their database servers as another user, who must reach the data.
+        Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x--x"));
         Path dataRoot = disk.map(PowerDisk::root).orElse(directory);
         for (int number = 1; number <= duties.size(); number++) {
             String id = "node-" + number;

@@ -12,7 +12,7 @@ import java.nio.file.StandardOpenOption;
 /**
  * A small file system of a test's own, in memory. Needs the right to mount; where that is missing, the test is skipped.
  */
-final class SmallDisk implements AutoCloseable {
+public final class SmallDisk implements AutoCloseable {
 
     private static final int BLOCK_BYTES = 4 << 10;
     private static final int MAX_FILL_ATTEMPTS = 20;
@@ -23,7 +23,7 @@ final class SmallDisk implements AutoCloseable {
         this.root = root;
     }
 
-    static SmallDisk mount(int mebibytes) throws IOException, InterruptedException {
+    public static SmallDisk mount(int mebibytes) throws IOException, InterruptedException {
         Path root = Files.createTempDirectory("lazuli-small-disk");
         Process mount = new ProcessBuilder("mount", "-t", "tmpfs", "-o", "size=" + mebibytes + "m", "tmpfs", root.toString())
                 .redirectErrorStream(true).start();
@@ -35,7 +35,7 @@ final class SmallDisk implements AutoCloseable {
         return new SmallDisk(root);
     }
 
-    Path root() {
+    public Path root() {
         return root;
     }
 

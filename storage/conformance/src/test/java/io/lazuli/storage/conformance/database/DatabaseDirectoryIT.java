@@ -1,0 +1,126 @@
+package io.lazuli.storage.conformance.database;
+
+import static io.lazuli.storage.conformance.database.TrialDatabase.query;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.lazuli.database.engine.NeedsPostgres;
+import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.storage.conformance.cloud.NodeNetwork;
+import io.lazuli.storage.conformance.cloud.SmallDisk;
+import io.lazuli.storage.conformance.cloud.SystemCommands;
+import io.lazuli.testing.Await;
+import io.lazuli.testing.DatabaseProcesses;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.sql.Connection;
+import java.sql.SQLException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+/** A database in the directory of a cloud of processes, which is stopped, copied or filled. */
+@Tag("long")
+@NeedsPostgres
+@EnabledOnOs(OS.LINUX)
+class DatabaseDirectoryIT {
+
+    private static final String NODE = "node-1";
+    private static final int DISK_MIB = 1_024;
+    /** The store keeps a quarter of a small disk. */
+    private static final long RESERVE_BYTES = ((long) DISK_MIB << 20) / 4;
+    private static final String ADD_ONE_MIB = "insert into ballast select repeat('x', 1000) from generate_series(1, 1000)";
+    private static final String READ_WRITE = "begin read write; %s; commit";
+
+    @Test
+    void downAndUpCauseNoFailover() throws SQLException {
+        try (LazuliCloud cloud = LazuliCloud.start(3)) {
+            cloud.keepLogs();
+            TrialDatabase database = TrialDatabase.create(cloud);
+            database.assertWholeOn(cloud.nodeIds());
+            database.switchOverTo("node-3");
+            database.assertWholeOn(cloud.nodeIds());
+            long failovers = database.failovers();
+            try (NumberedRows rows = new NumberedRows(database, cloud.nodeIds())) {
+                rows.awaitCommits();
+                cloud.command("down");
+                assertEquals(List.of(), DatabaseProcesses.in(cloud.data()));
+            }
+            cloud.up();
+            database.assertWholeOn(cloud.nodeIds());
+            assertEquals(failovers, database.failovers());
+            assertEquals("node-3", database.primary());
+            cloud.deleteLogs();
+        }
+    }
+
+    @Test
+    void aCopiedDirectoryLeavesTheOriginalsServersAlone() throws IOException {
+        try (LazuliCloud original = LazuliCloud.start(1); NodeNetwork elsewhere = NodeNetwork.loopback(1, 3_000)) {
+            original.keepLogs();
+            TrialDatabase database = TrialDatabase.create(original);
+            database.insert(NODE);
+            TrialCopy server = database.copy(NODE);
+            Optional<Integer> pid = server.pid();
+            Path copied = original.data().resolveSibling(original.data().getFileName() + "-copy");
+            original.pause(original.pid(NODE));
+            server.pause();
+            SystemCommands.run("cp", "-a", original.data().toString(), copied.toString());
+            server.resume();
+            original.resume(original.pid(NODE));
+
+            try (LazuliCloud copy = new LazuliCloud(copied, 1, "")) {
+                copy.keepLogs();
+                copy.run("down");
+                Map<String, Integer> ports = new HashMap<>(elsewhere.ports(1));
+                ports.put("shared-gateway", ports.get("gateway"));
+                Files.write(copied.resolve(NODE).resolve("node.conf"),
+                        ports.entrySet().stream().map(port -> "lazuli.ports." + port).toList(), StandardOpenOption.APPEND);
+                copy.up();
+                Await.until("the copy serves", () ->
+                        copy.run("database", "query", TrialDatabase.NAME, "delete from numbers").status() == 0);
+                copy.command("database", "delete", TrialDatabase.NAME, "--yes");
+                copy.command("down");
+                copy.deleteLogs();
+            }
+            database.assertWholeOn(List.of(NODE));
+            assertEquals(pid, server.pid());
+            original.deleteLogs();
+        }
+    }
+
+    @Test
+    void aGrowingDatabaseIsStoppedBeforeTheStoresReserveAndCanStillDelete() throws IOException, InterruptedException {
+        try (SmallDisk disk = SmallDisk.mount(DISK_MIB);
+                LazuliCloud cloud = LazuliCloud.startIn(Files.createDirectory(disk.root().resolve("cloud")), 1)) {
+            TrialDatabase database = TrialDatabase.create(cloud);
+            database.insert(NODE);
+            database.execute(NODE, "create table if not exists ballast (filler text)");
+
+            for (String statement : List.of(ADD_ONE_MIB, READ_WRITE.formatted(ADD_ONE_MIB))) {
+                SQLException refusal = assertThrows(SQLException.class, () -> {
+                    try (Connection connection = database.persistently(() -> database.connect(NODE))) {
+                        while (Files.getFileStore(disk.root()).getUsableSpace() > RESERVE_BYTES) {
+                            query(connection, statement);
+                        }
+                    }
+                }, "it has taken the store's reserve with: " + statement);
+                System.out.println((Files.getFileStore(disk.root()).getUsableSpace() >> 20) + " MiB are free at: " + refusal);
+            }
+            database.awaitStatus("it tells of the disk", status -> status.path("problems").toString().contains("disk"));
+            cloud.command("queue", "create", "lines");
+            cloud.command("queue", "put", "lines", "the store has room");
+            database.assertNothingIsLost(NODE);
+
+            database.execute(NODE, READ_WRITE.formatted("drop table if exists ballast"));
+            database.assertWholeOn(List.of(NODE));
+        }
+    }
+}

@@ -1,0 +1,56 @@
+package io.lazuli.storage.conformance.database;
+
+import io.lazuli.storage.conformance.cloud.NamespaceNetwork;
+import io.lazuli.storage.conformance.cloud.PowerDisk;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** What happens to the machine of a database's primary. */
+enum DatabaseFault {
+
+    KILL_SERVER,
+    KILL_NODE,
+    /** SIGSTOP to the node, while its server runs on. */
+    PAUSE_NODE,
+    /** SIGSTOP to the node and its server. */
+    PAUSE_MACHINE,
+    PARTITION,
+    /** Of all machines. Two of them start again, and the primary's follows when they serve. */
+    POWER,
+    /** The node returns with an empty disk. */
+    DISK,
+    /** The node dies with WAL that no standby has. During its rewind it dies again, and so does the new primary's server. */
+    REWIND,
+    /** SIGTERM. */
+    STOP,
+    /** SIGSTOP to both other nodes, while their servers run on. */
+    NO_MAJORITY;
+
+    String option() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+    }
+
+    /** @param text such as {@code kill-node:20,power:1} */
+    static Map<DatabaseFault, Integer> plan(String text) {
+        Map<DatabaseFault, Integer> plan = new LinkedHashMap<>();
+        for (String entry : text.split(",", -1)) {
+            DatabaseFault fault = Stream.of(values()).filter(one -> entry.matches(one.option() + ":[1-9]\\d*")).findAny()
+                    .orElseThrow(() -> new IllegalArgumentException("'" + entry + "' is not FAULT:RUNS with one of "
+                            + Stream.of(values()).map(DatabaseFault::option).toList()));
+            plan.put(fault, Integer.valueOf(entry.substring(entry.indexOf(':') + 1)));
+        }
+        return plan;
+    }
+
+    /** Why it cannot happen on this machine. */
+    Optional<String> obstacle() {
+        return switch (this) {
+            case PARTITION -> NamespaceNetwork.obstacle();
+            case POWER -> PowerDisk.obstacle();
+            default -> Optional.empty();
+        };
+    }
+}

@@ -1,0 +1,156 @@
+package io.lazuli.storage.conformance.database;
+
+import static io.lazuli.storage.conformance.database.TrialDatabase.without;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.lazuli.storage.conformance.cloud.MachineCloud;
+import io.lazuli.testing.Await;
+import io.lazuli.testing.DatabaseProcesses;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.sql.SQLException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Random;
+
+/** Lets faults happen to one database on three machines, under load, and checks its numbers after each. */
+final class DatabaseFaultRun {
+
+    private static final Duration LOAD_BEFORE_FAULT = Duration.ofSeconds(1);
+    /** Longer than it takes a cluster to give up a node. */
+    private static final Duration WITHOUT_MAJORITY = Duration.ofSeconds(40);
+
+    /**
+     * Both times are of the slowest edge that the fault has spared.
+     *
+     * @param writesAgain from the fault to the first commit of the next primary; zero if the primary stays
+     * @param longestGap without a commit, from the fault until all copies are back
+     */
+    record Outcome(String victim, Instant struckAt, Duration writesAgain, Duration longestGap, int rows) {}
+
+    private final MachineCloud cloud;
+    private final TrialDatabase database;
+    private final List<String> nodes;
+
+    DatabaseFaultRun(MachineCloud cloud) throws IOException {
+        this.cloud = cloud;
+        nodes = cloud.ids();
+        cloud.form(false);
+        awaitWholeCloud();
+        database = TrialDatabase.create(cloud);
+        database.assertWholeOn(nodes);
+    }
+
+    /** The primary moves to a random node first. Else the faults would soon spare the oldest node and the store's leader. */
+    Outcome suffer(DatabaseFault fault, Random random) throws IOException, SQLException {
+        database.switchOverTo(nodes.get(random.nextInt(nodes.size())));
+        database.assertWholeOn(nodes);
+        int rowsBefore = database.acknowledgedCount();
+        try (NumberedRows rows = new NumberedRows(database, nodes)) {
+            rows.awaitCommits(nodes, LOAD_BEFORE_FAULT);
+            int timeline = rows.awaitCommits();
+            long failovers = database.failovers();
+            String victim = database.primary();
+            List<String> spared = fault == DatabaseFault.NO_MAJORITY ? List.of(victim) : without(nodes, victim);
+
+            Instant struckAt = Instant.ofEpochMilli(System.currentTimeMillis());
+            long faultNanos = System.nanoTime();
+            strike(fault, victim);
+            Duration writesAgain = Duration.ZERO;
+            if (fault == DatabaseFault.NO_MAJORITY) {
+                rows.awaitCommits(spared, WITHOUT_MAJORITY);
+            } else {
+                writesAgain = Duration.ofNanos(rows.awaitPrimaryAfter(timeline, spared) - faultNanos);
+            }
+            database.assertNothingIsLost(spared.getFirst());
+
+            heal(fault, victim);
+            awaitWholeCloud();
+            rows.awaitCommits();
+            database.assertWholeOn(nodes);
+            if (fault == DatabaseFault.STOP) {
+                assertEquals(failovers, database.failovers(), "SIGTERM has caused a failover");
+            }
+            return new Outcome(victim, struckAt, writesAgain, rows.longestGap(faultNanos, spared),
+                    database.acknowledgedCount() - rowsBefore);
+        }
+    }
+
+    private void strike(DatabaseFault fault, String victim) throws IOException {
+        TrialCopy copy = database.copy(victim);
+        switch (fault) {
+            case KILL_SERVER -> copy.killPostmaster();
+            case KILL_NODE -> cloud.kill(List.of(victim));
+            case PAUSE_NODE -> cloud.pause(victim);
+            case PAUSE_MACHINE -> {
+                cloud.pause(victim);
+                copy.pause();
+            }
+            case PARTITION -> cloud.cutOff(victim);
+            case POWER -> {
+                cloud.cutPower();
+                for (String node : without(nodes, victim)) {
+                    cloud.start(node);
+                }
+            }
+            case DISK -> {
+                killMachine(victim);
+                cloud.replaceDisk(victim);
+            }
+            case REWIND -> {
+                copy.stallStandbys();
+                database.awaitWaitingCommit(victim);
+                killMachine(victim);
+            }
+            case STOP -> cloud.stop(victim);
+            case NO_MAJORITY -> {
+                for (String node : without(nodes, victim)) {
+                    cloud.pause(node);
+                }
+            }
+        }
+    }
+
+    private void heal(DatabaseFault fault, String victim) throws IOException {
+        switch (fault) {
+            case KILL_SERVER -> { }
+            case KILL_NODE, POWER, DISK, STOP -> cloud.start(victim);
+            case PAUSE_NODE, PAUSE_MACHINE -> {
+                database.copy(victim).resume();
+                cloud.resume(victim);
+            }
+            case PARTITION -> cloud.joinAgain(victim);
+            case REWIND -> {
+                TrialCopy successor = database.copy(database.primary());
+                cloud.start(victim);
+                database.copy(victim).awaitRepair();
+                killMachine(victim);
+                successor.killPostmaster();
+                cloud.start(victim);
+            }
+            case NO_MAJORITY -> {
+                for (String node : without(nodes, victim)) {
+                    cloud.resume(node);
+                }
+            }
+        }
+    }
+
+    private void killMachine(String node) throws IOException {
+        database.copy(node).pause();
+        cloud.kill(List.of(node));
+        DatabaseProcesses.killAll(cloud.data(node));
+    }
+
+    private void awaitWholeCloud() {
+        Await.until("the cloud is whole", () -> {
+            try {
+                cloud.startEnded().forEach(node -> System.out.println(node + " has ended by itself, and starts again"));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+            return cloud.isWhole();
+        });
+    }
+}

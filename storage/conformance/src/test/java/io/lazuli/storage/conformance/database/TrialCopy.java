@@ -1,0 +1,139 @@
+package io.lazuli.storage.conformance.database;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lazuli.storage.conformance.cloud.SystemCommands;
+import io.lazuli.testing.Await;
+import io.lazuli.testing.DatabaseProcesses;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** The files and processes of one copy of a database, and what can happen to them. */
+record TrialCopy(Path directory) {
+
+    /** Lines of {@code postmaster.pid}, from 0. */
+    private static final int PID_LINE = 0;
+    private static final int PORT_LINE = 3;
+    /** The rewind of a small database takes a fraction of a second. */
+    private static final Duration REPAIR_POLL_INTERVAL = Duration.ofMillis(2);
+
+    Path data() {
+        return directory.resolve("data");
+    }
+
+    Optional<Integer> pid() {
+        return lockFileNumber(PID_LINE);
+    }
+
+    Optional<Integer> port() {
+        return lockFileNumber(PORT_LINE);
+    }
+
+    private Optional<Integer> lockFileNumber(int line) {
+        return read(data().resolve("postmaster.pid")).lines().skip(line).findFirst().map(String::strip).map(Integer::valueOf);
+    }
+
+    /** Of the superuser. */
+    String password() {
+        return read(directory.resolve("password")).strip();
+    }
+
+    List<ProcessHandle> processes() {
+        return DatabaseProcesses.in(directory);
+    }
+
+    /** Those whose title or command line has one of these texts. */
+    List<ProcessHandle> processes(String... titles) {
+        return processes().stream().filter(process -> Stream.of(titles)
+                .anyMatch(read(Path.of("/proc/" + process.pid() + "/cmdline"))::contains)).toList();
+    }
+
+    /** SIGKILL to the postmaster alone. */
+    void killPostmaster() {
+        long pid = pid().orElseThrow();
+        processes().stream().filter(process -> process.pid() == pid).findAny().orElseThrow().destroyForcibly();
+    }
+
+    /** SIGKILL to all its processes. */
+    void kill() {
+        DatabaseProcesses.kill(processes());
+    }
+
+    /** SIGSTOP to all its processes. The second round takes those that began during the first. */
+    void pause() {
+        signal("STOP", processes());
+        signal("STOP", processes());
+    }
+
+    void resume() {
+        signal("CONT", processes());
+    }
+
+    /** No more WAL leaves this primary. Pausing the standbys would leave it in their sockets. */
+    void stallStandbys() {
+        List<ProcessHandle> senders = processes("walsender");
+        assertFalse(senders.isEmpty(), "no standby streams");
+        signal("STOP", senders);
+    }
+
+    /** The server dies, and finds its data gone. */
+    void loseData() throws IOException {
+        pause();
+        Files.move(data(), Files.createTempDirectory(directory, "lost").resolve("data"));
+        kill();
+    }
+
+    /** Returns while a rewind or a base backup runs, or after it if this thread was too slow to see its program. */
+    void awaitRepair() {
+        Path mark = directory.resolve("unfinished");
+        boolean begun = false;
+        long beganNanos = System.nanoTime();
+        while (!begun || (Files.exists(mark) && processes("/pg_rewind", "/pg_basebackup").isEmpty())) {
+            begun |= Files.exists(mark);
+            assertTrue(System.nanoTime() - beganNanos < Await.PATIENCE.toNanos(), "the copy is neither rewound nor rebuilt");
+            LockSupport.parkNanos(REPAIR_POLL_INTERVAL.toNanos());
+        }
+    }
+
+    /** The size and time of each file of the data. */
+    Map<Path, String> files() throws IOException {
+        try (Stream<Path> files = Files.walk(data())) {
+            return files.filter(Files::isRegularFile)
+                    .collect(Collectors.toMap(file -> file, file -> file.toFile().length() + " " + file.toFile().lastModified()));
+        }
+    }
+
+    private static void signal(String name, List<ProcessHandle> processes) {
+        if (processes.isEmpty()) {
+            return;
+        }
+        try {
+            SystemCommands.run(Stream.concat(Stream.of("kill", "-" + name),
+                    processes.stream().map(process -> Long.toString(process.pid()))).toArray(String[]::new));
+        } catch (IOException e) {
+            // The others get the signal even if one has ended meanwhile.
+            if (processes.stream().allMatch(ProcessHandle::isAlive)) {
+                throw new UncheckedIOException(e);
+            }
+        }
+    }
+
+    private static String read(Path file) {
+        try {
+            return Files.readString(file, StandardCharsets.ISO_8859_1);
+        } catch (IOException gone) {
+            return "";
+        }
+    }
+}
