@@ -289,7 +289,8 @@ public final class LazuliCloud implements Cloud {
     public static boolean areBlobsWhole(JsonNode chunks, int nodes, long sinceMillis) {
         for (JsonNode node : chunks.path("nodes")) {
             if (node.path("missingChunks").asLong(1) > 0 || node.path("damagedChunks").asLong(1) > 0
-                    || node.path("comparedAtMillis").asLong() < sinceMillis || node.path("scrubbedAtMillis").asLong() < sinceMillis) {
+                    || node.path("comparedAtMillis").asLong() < sinceMillis
+                    || node.path("scrubbedAtMillis").asLong() < sinceMillis) {
                 return false;
             }
         }

@@ -241,7 +241,8 @@ class DatabaseCasesIT {
             database.insert(primary);
             database.asSuperuser(primary, "checkpoint");
         }
-        List<String> segments = database.asSuperuser(primary, "select name from pg_ls_waldir() where name ~ '^[0-9A-F]{24}$'");
+        List<String> segments =
+                database.asSuperuser(primary, "select name from pg_ls_waldir() where name ~ '^[0-9A-F]{24}$'");
         assertTrue(segments.size() <= MAX_WAL_SEGMENTS, segments::toString);
         install(third);
         database.assertWholeOn(NODES);

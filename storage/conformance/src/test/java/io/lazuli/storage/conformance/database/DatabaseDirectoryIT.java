@@ -4,6 +4,7 @@ import static io.lazuli.storage.conformance.database.TrialDatabase.query;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.typesafe.config.ConfigFactory;
 import io.lazuli.database.engine.NeedsPostgres;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
 import io.lazuli.storage.conformance.cloud.NodeNetwork;
@@ -17,7 +18,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.SQLException;
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -79,10 +80,7 @@ class DatabaseDirectoryIT {
             try (LazuliCloud copy = new LazuliCloud(copied, 1, "")) {
                 copy.keepLogs();
                 copy.run("down");
-                Map<String, Integer> ports = new HashMap<>(elsewhere.ports(1));
-                ports.put("shared-gateway", ports.get("gateway"));
-                Files.write(copied.resolve(NODE).resolve("node.conf"),
-                        ports.entrySet().stream().map(port -> "lazuli.ports." + port).toList(), StandardOpenOption.APPEND);
+                move(copied, elsewhere.ports(1));
                 copy.up();
                 Await.until("the copy serves", () ->
                         copy.run("database", "query", TrialDatabase.NAME, "delete from numbers").status() == 0);
@@ -94,6 +92,17 @@ class DatabaseDirectoryIT {
             assertEquals(pid, server.pid());
             original.deleteLogs();
         }
+    }
+
+    /** Gives a cloud of one node other ports, as the manual tells. */
+    private static void move(Path cloud, Map<String, Integer> ports) throws IOException {
+        Path conf = cloud.resolve(NODE).resolve("node.conf");
+        List<String> lines = new ArrayList<>();
+        ports.forEach((name, port) -> lines.add("lazuli.ports." + name + " = " + port));
+        lines.add("lazuli.ports.shared-gateway = " + ports.get("gateway"));
+        lines.add("lazuli.cloud.moved = [\"127.0.0.1:%d=127.0.0.1:%d\"]"
+                .formatted(ConfigFactory.parseFile(conf.toFile()).getInt("lazuli.ports.raft"), ports.get("raft")));
+        Files.write(conf, lines, StandardOpenOption.APPEND);
     }
 
     @Test

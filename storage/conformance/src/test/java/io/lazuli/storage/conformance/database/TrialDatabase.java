@@ -209,7 +209,7 @@ final class TrialDatabase {
         assertEquals(Set.of(), lost, "acknowledged numbers are lost");
     }
 
-    /** Waits until exactly these nodes have a copy that votes and follows. Each has all acknowledged numbers, and no stray one. */
+    /** Waits until exactly these nodes have a voting copy. Each has all acknowledged numbers, and no stray one. */
     void assertWholeOn(List<String> nodes) {
         String edge = nodes.getLast();
         insert(edge);
