@@ -70,7 +70,9 @@ final class Export implements AutoCloseable {
             }
         }
         partReaders.awaitAll();
-        return new Manifest(Manifest.FORMAT, Manifest.VERSION, run, info.cloud(), info.from().toString(), info.to().toString(),
+        boolean databases = lists.containsKey(ItemKind.DATABASE) || !gaps.isEmpty();
+        int version = databases ? Manifest.VERSION_WITH_DATABASES : Manifest.VERSION;
+        return new Manifest(Manifest.FORMAT, version, run, info.cloud(), info.from().toString(), info.to().toString(),
                 selection, accounts, box.isPresent() ? Generation.Secrets.ENCRYPTED : Generation.Secrets.OMITTED,
                 box.map(SecretBox::encryption).orElse(null), totals, lists, gaps);
     }

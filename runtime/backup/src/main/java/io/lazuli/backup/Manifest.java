@@ -20,6 +20,8 @@ record Manifest(String format, int version, String run, String cloud, String fro
 
     static final String FORMAT = "lazuli-backup";
     static final int VERSION = 1;
+    /** Earlier releases must not read these. They would count a generation with gaps as whole, and prune the last whole one. */
+    static final int VERSION_WITH_DATABASES = 2;
 
     Manifest {
         gaps = gaps == null ? Map.of() : gaps;

@@ -115,8 +115,9 @@ record Manifests(List<Found> readable, Map<String, String> unreadable) {
         }
         try {
             JsonNode json = TransferJson.MAPPER.readTree(bytes);
-            if (json.path("version").asInt() != Manifest.VERSION) {
-                throw new DamageException("has format version " + json.path("version").asInt() + ", and needs a later Lazuli");
+            int version = json.path("version").asInt();
+            if (version != Manifest.VERSION && version != Manifest.VERSION_WITH_DATABASES) {
+                throw new DamageException("has format version " + version + ", and needs a later Lazuli");
             }
             return TransferJson.MAPPER.treeToValue(json, Manifest.class);
         } catch (IOException e) {

@@ -84,7 +84,7 @@ class VerificationTest extends RepositoryFixture {
         String newest = backup().generation().id();
         byte[] json = destination.files.remove(Manifests.fileOf(newest)).bytes();
         Manifests.write(destination, TransferJson.MAPPER.convertValue(
-                TransferJson.parse(json).withObject("").put("version", Manifest.VERSION + 1), Manifest.class));
+                TransferJson.parse(json).withObject("").put("version", Manifest.VERSION_WITH_DATABASES + 1), Manifest.class));
 
         assertEquals(1, on(destination).list().unreadable().size());
         assertRefused("needs a later Lazuli", () -> restored(destination, null));

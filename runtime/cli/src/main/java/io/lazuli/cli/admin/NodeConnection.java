@@ -29,7 +29,7 @@ record NodeConnection(AdminClient admin, String endpoint) implements Connection 
         Future<HttpResponse<byte[]>> answer = admin.transferAt(endpoint, new TransferApi.Transfer(operation.pathName()),
                 BodyPublishers.fromPublisher(BodyPublishers.ofInputStream(() -> watched), lengthBytes));
         try {
-            boolean slow = operation == Operation.CHECKPOINT || operation == Operation.FINISH;
+            boolean slow = operation == Operation.CHECKPOINT || operation == Operation.BEGIN || operation == Operation.FINISH;
             return result(watched.watch.await(answer, slow ? MAX_LONG_SILENCE : MAX_SILENCE, endpoint + " was silent"));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
