@@ -14,6 +14,7 @@ import io.lazuli.fabric.deployment.DeploymentEvent.UpdateMoved;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateReversed;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateStarted;
 import io.lazuli.fabric.deployment.DeploymentState.Decision;
+import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.RoleKind;
 import java.util.List;
 import java.util.Optional;
@@ -165,7 +166,13 @@ final class Updating {
 
     private boolean needsMigration(Update update) {
         boolean newCode = versions.number() == 0 || !update.target().packageDigest().equals(state.packageDigest());
-        return newCode && update.cause() != Cause.ROLLBACK && !update.target().beforeUpdate().isEmpty();
+        boolean newDatabase = !databaseNames(RoleSpec.databasesOf(state.roles()))
+                .containsAll(databaseNames(update.target().databases()));
+        return (newCode || newDatabase) && update.cause() != Cause.ROLLBACK && !update.target().beforeUpdate().isEmpty();
+    }
+
+    private static List<String> databaseNames(List<DatabaseRef> databases) {
+        return databases.stream().map(DatabaseRef::name).toList();
     }
 
     private Decision swap(DeploymentRequest.Swap swap, long nowMillis) {
