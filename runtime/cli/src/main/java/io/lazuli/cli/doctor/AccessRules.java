@@ -56,7 +56,7 @@ final class AccessRules {
             ProjectApi.Project project, List<AccessApi.Grant> grants, Set<String> confined, Diagnosis diagnosis) {
         List<String> operators = grants.stream()
                 .filter(grant -> grant.project().equals(project.name()) && !grant.role().equals("reader")
-                        && !grant.scope().startsWith("account/"))
+                        && !grant.scope().startsWith("account/") && !grant.scope().startsWith("database/"))
                 .map(AccessApi.Grant::principal).filter(confined::contains).distinct().sorted().toList();
         if (!operators.isEmpty()) {
             diagnosis.add(WARNING, Check.ACCESS, "",

@@ -156,10 +156,14 @@ final class DatabaseTransfer implements ItemTransfer {
 
     @Override
     public void check(Item item, RestoreOptions options) {
+        requireOwnName(item);
+        databases.checkHidden(item.name(), item.properties().required(MAJOR_VERSION).asInt());
+    }
+
+    private void requireOwnName(Item item) {
         live(item).filter(found -> !found.project().equals(projectOf(item))).ifPresent(found -> {
             throw new BackupException(Reason.FAILED, "its name belongs to the project " + found.project() + " by now");
         });
-        databases.checkHidden(item.name(), item.properties().required(MAJOR_VERSION).asInt());
     }
 
     /** A database that is replaced keeps its passwords, because running roles have them. */
@@ -239,6 +243,7 @@ final class DatabaseTransfer implements ItemTransfer {
         if (!options.replace() && exists(item)) {
             throw new BackupException(Reason.EXISTS, "it exists already");
         }
+        requireOwnName(item);
     }
 
     private Optional<Definition> live(Item item) {

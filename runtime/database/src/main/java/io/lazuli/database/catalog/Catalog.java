@@ -97,7 +97,8 @@ public record Catalog(long serial, NodeOrders nodes, List<CatalogEntry> entries)
         if (entry.life() == Life.LIVE) {
             return this;
         }
-        Catalog freed = named(entry.name()).filter(former -> replace).map(former -> deleted(former.id())).orElse(this);
+        Catalog freed = named(entry.name()).filter(former -> replace && former.project().equals(entry.project()))
+                .map(former -> deleted(former.id())).orElse(this);
         freed.requireRoomFor(entry.name());
         return freed.redefined(entry, Life.LIVE);
     }
@@ -134,6 +135,10 @@ public record Catalog(long serial, NodeOrders nodes, List<CatalogEntry> entries)
         CatalogEntry entry = get(seen.id());
         if (!isAtSameStep(entry, seen)) {
             return this;
+        }
+        if (all(Life.HIDDEN).stream().anyMatch(next -> next.name().equals(entry.name()))) {
+            throw new DatabaseException(Reason.CONFLICT,
+                    "a restore is about to replace database '" + entry.name() + "' with the present passwords; roll after it");
         }
         int idle = entry.idleIndex();
         return with(entry.withPasswords(entry.passwordVersion(), replaced(entry.passwords(), idle, sealed), serial + 1)

@@ -33,7 +33,7 @@ public record CatalogEntry(Definition definition, long createdMillis, int passwo
     }
 
     public int activeIndex() {
-        return (passwordVersion - 1) % 2;
+        return Definition.loginIndex(passwordVersion);
     }
 
     public int idleIndex() {

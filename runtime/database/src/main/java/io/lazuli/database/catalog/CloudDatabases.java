@@ -117,13 +117,10 @@ record CloudDatabases(ServiceContext node, StoredCatalog catalog, StorageNodes n
 
     @Override
     public void publish(String id, boolean replace) {
-        Catalog before = catalog.read();
-        CatalogEntry hidden = before.get(id);
+        CatalogEntry hidden = catalog.read().get(id);
         if (!isOpen(hidden.project())) {
             throw noProject(hidden.project());
         }
-        before.named(hidden.name()).filter(former -> replace && !former.project().equals(hidden.project()))
-                .ifPresent(this::release);
         CatalogEntry live = catalog.change(stored -> stored.published(id, replace)).get(id);
         announce(live);
         if (!catalog.await(live, READY_WAIT, status -> admits(live, status))) {

@@ -58,9 +58,10 @@ record StorageNodes(ServiceContext node, StoredCatalog catalog) {
         }
         List<EngineOffer> offers = offers();
         Map<String, DatabaseStatus> statuses = catalog.statuses(entries);
-        Hooks.Retire.Order order = byId(given, statuses.values());
+        List<Hooks.Retire.Order> meant = meanings(given, statuses.values());
         return entries.stream().flatMap(entry -> statuses.containsKey(entry.id())
-                ? NodeRules.refusal(order, entry.definition(), statuses.get(entry.id()), offers).stream()
+                ? meant.stream().flatMap(
+                        order -> NodeRules.refusal(order, entry.definition(), statuses.get(entry.id()), offers).stream())
                 : Stream.of("it is not known now where database '" + entry.name() + "' has its copies; try again")).findFirst();
     }
 
@@ -95,15 +96,20 @@ record StorageNodes(ServiceContext node, StoredCatalog catalog) {
                 .map(order -> byId(order, List.of())).toList();
     }
 
-    /** An address that no member has stands for the node that only databases remember, if there is just one. */
     private Hooks.Retire.Order byId(Hooks.Retire.Order order, Collection<DatabaseStatus> statuses) {
+        List<Hooks.Retire.Order> meant = meanings(order, statuses);
+        return meant.size() == 1 ? meant.getFirst() : order;
+    }
+
+    /** An address that no member has may stand for any node that only databases remember. */
+    private List<Hooks.Retire.Order> meanings(Hooks.Retire.Order order, Collection<DatabaseStatus> statuses) {
         List<StatusApi.Node> members = members();
         List<String> forgotten = statuses.stream().flatMap(status -> status.copies().stream()).map(DatabaseStatus.Copy::node)
                 .distinct().filter(id -> members.stream().noneMatch(member -> member.id().equals(id))).toList();
-        String id = members.stream()
+        return members.stream()
                 .filter(member -> order.node().equals(member.id()) || order.node().equals(member.endpoints().get("raft")))
-                .map(StatusApi.Node::id).findFirst().orElse(forgotten.size() == 1 ? forgotten.getFirst() : order.node());
-        return new Hooks.Retire.Order(id, order.replaced(), order.fewerCopies());
+                .map(StatusApi.Node::id).findFirst().map(List::of).orElse(forgotten).stream()
+                .map(id -> new Hooks.Retire.Order(id, order.replaced(), order.fewerCopies())).toList();
     }
 
     private void store(Hooks.Retire.Order order) {

@@ -6,13 +6,13 @@ import java.util.Optional;
 /** The databases by their names. The methods block, so they are for virtual threads. They throw {@link DatabaseException}. */
 public interface Databases {
 
-    /** @param passwordVersion from 1, and one more for each roll. The login in use is {@code (passwordVersion - 1) % 2} */
+    /** @param passwordVersion from 1, and one more for each roll */
     record Entry(Definition definition, long createdMillis, int passwordVersion) {}
 
     /** @param passwords of the two logins, in clear. That of the idle login is empty if it is lost */
     record Logins(int passwordVersion, List<String> passwords) {
         public int activeIndex() {
-            return (passwordVersion - 1) % 2;
+            return Definition.loginIndex(passwordVersion);
         }
 
         @Override
@@ -41,7 +41,7 @@ public interface Databases {
     /** Makes a hidden database of that major version, else of a newer one, and waits until it serves. Its name may be taken. */
     Entry createHidden(String name, String project, int majorVersion, Optional<Logins> logins);
 
-    /** Makes a hidden database live. With {@code replace}, the same write deletes the one that has its name. */
+    /** Makes a hidden database live. With {@code replace}, the same write deletes the one of its name and project. */
     void publish(String id, boolean replace);
 
     /** Deletes a hidden database. It does nothing to any other. */

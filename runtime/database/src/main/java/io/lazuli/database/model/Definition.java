@@ -46,6 +46,11 @@ public record Definition(String id, long serial, String name, String project, in
         return database + (index == 0 ? "_a" : "_b");
     }
 
+    /** The logins take turns, beginning with version 1. */
+    public static int loginIndex(int passwordVersion) {
+        return (passwordVersion - 1) % 2;
+    }
+
     /** Leaves out the verifiers. */
     @Override
     public String toString() {

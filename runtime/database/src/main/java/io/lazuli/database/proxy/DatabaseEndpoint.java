@@ -19,11 +19,6 @@ public record DatabaseEndpoint(String host, int port, boolean requiresTls) {
 
     private static final String ROLE_ENDPOINT = "lazuli.node.role-database-endpoint";
 
-    /** The address that this edge node tells to people. */
-    public static DatabaseEndpoint forClients(ServiceContext node, DatabasePorts port) {
-        return at(node, port, node.place().host(), port.advertised(node.config()));
-    }
-
     /**
      * The address for the roles of this compute node. Where TLS is required, those of an edge node get a plain port on loopback.
      *

@@ -103,7 +103,7 @@ public record DatabaseRoutes(DatabaseOperations databases, Function<String, Data
                 status.map(DatabaseStatus::failovers).orElse(0L), status.map(DatabaseStatus::wantedCopies).orElse(0),
                 status.map(known -> ApiJson.word(known.room())).orElse(DatabaseApi.Database.UNKNOWN),
                 sizeBytes, copies.stream().mapToInt(DatabaseStatus.Copy::connections).sum(),
-                Definition.login(definition.name(), (version - 1) % 2), version, address,
+                Definition.login(definition.name(), Definition.loginIndex(version)), version, address,
                 copies.stream().map(copy -> shown(copy, definition.nodes())).toList(),
                 status.map(DatabaseStatus::problems).orElse(List.of("Its supervisor does not answer. It may still serve.")));
     }

@@ -60,6 +60,16 @@ class CatalogTest {
     }
 
     @Test
+    void aRestoreNeitherReplacesAnotherProjectsDatabaseNorUndoesARoll() {
+        Catalog live = Catalog.EMPTY.added(entry("1", "shop", Life.LIVE));
+        Catalog restoring = live.added(entry("2", "shop", Life.HIDDEN));
+        assertThrows(DatabaseException.class, () -> restoring.rollBegun(restoring.get("1"), "sealed", "verifier"));
+        Definition foreign = new Definition("3", 0, "shop", "others", 15, Life.HIDDEN, List.of(), "", NodeOrders.NONE);
+        Catalog contested = live.added(new CatalogEntry(foreign, 0, 1, List.of(), 0, ""));
+        assertEquals(Reason.EXISTS, assertThrows(DatabaseException.class, () -> contested.published("3", true)).reason());
+    }
+
+    @Test
     void ordersOnNodesReachAllDatabasesButReviveNone() {
         NodeOrders orders = NodeRules.drained(NodeOrders.NONE, "node-1", true);
         Catalog before = Catalog.EMPTY.added(entry("1", "shop", Life.LIVE)).deleted("1").added(entry("2", "shop", Life.LIVE));
