@@ -10,6 +10,7 @@ import io.lazuli.database.plan.StorageNodes;
 import io.lazuli.kernel.BroadcastPace;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
+import io.lazuli.kernel.MemberFacts;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -18,12 +19,15 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.actor.typed.receptionist.Receptionist;
+import org.apache.pekko.cluster.Member;
+import org.apache.pekko.cluster.typed.Cluster;
 
 /**
  * Passes orders to the copies of its node, their reports to the supervisors, and what they serve to all nodes. It is silent until
@@ -60,6 +64,7 @@ public final class Agent {
     private Optional<Bulletin> told = Optional.empty();
     private CompletableFuture<EngineOffer> search = CompletableFuture.completedFuture(null);
     private CompletableFuture<Void> diskLook = CompletableFuture.completedFuture(null);
+    private boolean nameWasTaken;
 
     private Agent(ActorContext<Command> context, TimerScheduler<Command> timers, Dependencies dependencies) {
         this.context = context;
@@ -132,7 +137,25 @@ public final class Agent {
 
     /** The copy may be within a long step, so the node speaks for itself. */
     private void report(String id, CopyWorker worker) {
-        worker.published().ifPresent(last -> dependencies.supervisors().accept(id, last.report().on(copies.host())));
+        if (ownsItsName()) {
+            worker.published().ifPresent(last -> dependencies.supervisors().accept(id, last.report().on(copies.host())));
+        }
+    }
+
+    /** A copied directory can join the original's cluster. Its stale copies would pass for new starts of the original's. */
+    private boolean ownsItsName() {
+        Cluster cluster = Cluster.get(context.getSystem());
+        Member self = cluster.selfMember();
+        String name = copies.host().node();
+        Optional<Member> owner = StreamSupport.stream(cluster.state().getMembers().spliterator(), false)
+                .filter(member -> MemberFacts.ofClusterRoles(member.getRoles()).node().value().equals(name))
+                .min(Member.ageOrdering());
+        boolean taken = owner.filter(member -> !member.address().equals(self.address())).isPresent();
+        if (taken && !nameWasTaken) {
+            context.getLog().warn("{} is {} already, so this node runs no databases", owner.get().address(), name);
+        }
+        nameWasTaken = taken;
+        return owner.isPresent() && !taken;
     }
 
     private void announce(boolean mayRepeat) {
@@ -148,7 +171,8 @@ public final class Agent {
         Bulletin bulletin = new Bulletin(new StorageNodes.Site(copies.host(), dependencies.faultDomain(),
                 offer.map(EngineOffer::majorVersions).orElse(List.of()), workers.size(),
                 (int) listings.stream().filter(Bulletin.Listing::writes).count()), requests, listings);
-        if ((mayRepeat || !told.equals(Optional.of(bulletin))) && pace.isDue(bulletin, boards, dependencies.clock().nanos())) {
+        if ((mayRepeat || !told.equals(Optional.of(bulletin))) && ownsItsName()
+                && pace.isDue(bulletin, boards, dependencies.clock().nanos())) {
             boards.forEach(board -> board.tell(bulletin));
         }
         told = Optional.of(bulletin);

@@ -71,16 +71,19 @@ class DatabaseDirectoryIT {
             TrialCopy server = database.copy(NODE);
             Optional<Integer> pid = server.pid();
             Path copied = original.data().resolveSibling(original.data().getFileName() + "-copy");
+            Path twinned = original.data().resolveSibling(original.data().getFileName() + "-twin");
             original.pause(original.pid(NODE));
             server.pause();
             SystemCommands.run("cp", "-a", original.data().toString(), copied.toString());
             server.resume();
             original.resume(original.pid(NODE));
+            SystemCommands.run("cp", "-a", copied.toString(), twinned.toString());
+            database.insert(NODE);
 
             try (LazuliCloud copy = new LazuliCloud(copied, 1, "")) {
                 copy.keepLogs();
                 copy.run("down");
-                move(copied, elsewhere.ports(1));
+                move(copied, elsewhere.ports(1), true);
                 copy.up();
                 Await.until("the copy serves", () ->
                         copy.run("database", "query", TrialDatabase.NAME, "delete from numbers").status() == 0);
@@ -88,20 +91,29 @@ class DatabaseDirectoryIT {
                 copy.command("down");
                 copy.deleteLogs();
             }
-            database.assertWholeOn(List.of(NODE));
-            assertEquals(pid, server.pid());
+            try (LazuliCloud twin = new LazuliCloud(twinned, 1, "")) {
+                move(twinned, elsewhere.ports(1), false);
+                twin.run("up", "--timeout=1");
+                Await.until("the twin has met the original",
+                        () -> TrialCopy.read(twinned.resolve(NODE).resolve("log/node.log")).contains("runs no databases"));
+                database.assertWholeOn(List.of(NODE));
+                assertEquals(pid, server.pid());
+                assertEquals(List.of(), DatabaseProcesses.in(twinned));
+            }
             original.deleteLogs();
         }
     }
 
-    /** Gives a cloud of one node other ports, as the manual tells. */
-    private static void move(Path cloud, Map<String, Integer> ports) throws IOException {
+    /** Gives a cloud of one node other ports. Unless that is declared, the node joins the original's cluster. */
+    private static void move(Path cloud, Map<String, Integer> ports, boolean declared) throws IOException {
         Path conf = cloud.resolve(NODE).resolve("node.conf");
         List<String> lines = new ArrayList<>();
         ports.forEach((name, port) -> lines.add("lazuli.ports." + name + " = " + port));
         lines.add("lazuli.ports.shared-gateway = " + ports.get("gateway"));
-        lines.add("lazuli.cloud.moved = [\"127.0.0.1:%d=127.0.0.1:%d\"]"
-                .formatted(ConfigFactory.parseFile(conf.toFile()).getInt("lazuli.ports.raft"), ports.get("raft")));
+        if (declared) {
+            lines.add("lazuli.cloud.moved = [\"127.0.0.1:%d=127.0.0.1:%d\"]"
+                    .formatted(ConfigFactory.parseFile(conf.toFile()).getInt("lazuli.ports.raft"), ports.get("raft")));
+        }
         Files.write(conf, lines, StandardOpenOption.APPEND);
     }
 

@@ -129,7 +129,8 @@ record TrialCopy(Path directory) {
         }
     }
 
-    private static String read(Path file) {
+    /** A missing file is empty. */
+    static String read(Path file) {
         try {
             return Files.readString(file, StandardCharsets.ISO_8859_1);
         } catch (IOException gone) {
