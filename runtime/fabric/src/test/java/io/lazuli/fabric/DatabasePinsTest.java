@@ -91,6 +91,21 @@ class DatabasePinsTest {
     }
 
     @Test
+    void anotherDatabaseIsMigratedByTheSamePackageButANewPasswordIsNot() {
+        RoleOptions options = new RoleOptions(List.of("migrate"), "", 0, 0, List.of(), true).withBeforeUpdate(1);
+        DeployablePackage migrating = DeployablePackage.of("app", "ab", new PackageManifest(List.of(new RoleManifest(
+                "migrate", RoleKind.JOB, "", 0, Isolation.PROCESS, 128, 0, Map.of(), Set.of(), options)), ""),
+                Overrides.NONE, LIMITS);
+        for (String name : List.of("shop", "other")) {
+            ask(new DeploymentRequest.StartUpdate(name, state.revision(), HistoryEntry.Cause.SET,
+                    migrating.withDatabases(List.of(new DatabaseRef(name, "id", 2))).spec(), Overrides.NONE,
+                    UpdatePolicy.DEFAULT));
+            assertEquals(name.equals("other"), state.migrating().isPresent());
+            finish();
+        }
+    }
+
+    @Test
     void anUpdateThatHasFailedIsNotTriedAgain() {
         follow(2);
         ask(new DeploymentRequest.AbortUpdate(2, "bad"));
