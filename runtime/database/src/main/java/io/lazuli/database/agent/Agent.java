@@ -142,7 +142,7 @@ public final class Agent {
         }
     }
 
-    /** A copied directory can join the original's cluster. Its stale copies would pass for new starts of the original's. */
+    /** A copied directory can join the original's cluster. It would get the orders that are meant for the original. */
     private boolean ownsItsName() {
         Cluster cluster = Cluster.get(context.getSystem());
         Member self = cluster.selfMember();

@@ -58,7 +58,8 @@ public final class Copies implements LocalCopies, AutoCloseable {
         this.directory = place.directory().resolve(CopyRecord.DIRECTORY);
         this.cloudStopsUntilNanos = clock.nanos();
         DiskRoom disk = new DiskRoom(DataDisk.of(Files.isDirectory(directory) ? directory : place.directory()), reserveBytes);
-        this.dependencies = new CopyWorker.Dependencies(engines, disk, this::host, clock, id -> listener.accept(id));
+        this.dependencies = new CopyWorker.Dependencies(
+                place.facts().raftAddress().orElseThrow(), engines, disk, this::host, clock, id -> listener.accept(id));
     }
 
     /** Takes up the copies that are on the disk. It blocks. */

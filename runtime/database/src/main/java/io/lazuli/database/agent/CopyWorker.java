@@ -11,6 +11,7 @@ import io.lazuli.database.model.Room;
 import io.lazuli.database.plan.Order;
 import io.lazuli.database.plan.Report;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.files.CheckedLine;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.kernel.pacing.Backoff;
 import java.io.IOException;
@@ -40,10 +41,15 @@ final class CopyWorker implements CopySite {
     /** After a new state or role, steps are quick for at most so long. */
     private static final long QUICK_PERIOD_MILLIS = 3_000;
     private static final Backoff AFTER_FAILURE = Backoff.exponential(100, 5_000);
+    private static final String VOTER_FILE = "voter-name";
     private static final SecureRandom RANDOM = new SecureRandom();
 
-    /** @param changed is told the id after each new report, and at the thread's end */
-    record Dependencies(Engines engines, DiskRoom disk, Supplier<Report.Host> host, Clock clock, Consumer<String> changed) {}
+    /**
+     * @param voterName of the node in the store. It moves to another address only by a person's word
+     * @param changed is told the id after each new report, and at the thread's end
+     */
+    record Dependencies(String voterName,
+            Engines engines, DiskRoom disk, Supplier<Report.Host> host, Clock clock, Consumer<String> changed) {}
 
     record Published(Definition definition, Report report) {}
 
@@ -221,8 +227,18 @@ final class CopyWorker implements CopySite {
         stop(false);
     }
 
+    /** A copied directory must not vote as its original, whose later commits it lacks. */
     @Override
     public Optional<CopyRecord> load() throws IOException {
+        Path file = directory.resolve(VOTER_FILE);
+        Optional<String> owner = CheckedLine.read(file);
+        if (owner.isEmpty()) {
+            DurableFiles.createDirectories(directory);
+            CheckedLine.write(file, dependencies.voterName());
+        } else if (!owner.get().equals(dependencies.voterName())) {
+            throw new IOException("it belongs to the node at " + owner.get()
+                    + "; if this is that node, say so in lazuli.cloud.moved, and otherwise delete the directory");
+        }
         return CopyRecord.read(directory);
     }
 

@@ -96,6 +96,8 @@ class DatabaseDirectoryIT {
                 twin.run("up", "--timeout=1");
                 Await.until("the twin has met the original",
                         () -> TrialCopy.read(twinned.resolve(NODE).resolve("log/node.log")).contains("runs no databases"));
+                Await.until("the twin refuses its stale copy",
+                        () -> TrialCopy.read(twinned.resolve(NODE).resolve("log/node.log")).contains("it belongs to the node"));
                 database.assertWholeOn(List.of(NODE));
                 assertEquals(pid, server.pid());
                 assertEquals(List.of(), DatabaseProcesses.in(twinned));
