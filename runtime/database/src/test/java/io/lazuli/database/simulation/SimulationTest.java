@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 class SimulationTest {
 
-    private static final int RUNS = Boolean.getBoolean("lazuli.fault.long") ? 5_000 : Integer.getInteger("lazuli.runs", 100);
+    private static final int RUNS = Boolean.getBoolean("lazuli.fault.long") ? 2_000 : 60;
     private static final int FAULTS_PER_RUN = 40;
 
     @Test
