@@ -38,7 +38,8 @@ class TestCloudTest {
 
     @Test
     void aRoleHasOnlyTheDatabasesThatItsTestNames() {
-        RoleContext context = cloud.role("report").database("shop", "jdbc:none:shop", "me", "word").startJob(job -> { }).context();
+        RoleContext context =
+                cloud.role("report").database("shop", "jdbc:none:shop", "me", "word").startJob(job -> { }).context();
         assertEquals("word", context.database("shop").password());
         assertTrue(assertThrows(SQLException.class, context.database("shop")::connect).getMessage().contains("no JDBC driver"));
         assertThrows(IllegalArgumentException.class, () -> context.database("other"));

@@ -258,7 +258,8 @@ class DatabaseCasesIT {
         install(third, newer);
         database.copy(third).kill();
         Map<Path, String> before = database.copy(third).files();
-        database.awaitStatus("it names the node and the version", status -> mentions(status, third, "PostgreSQL " + majorVersion()));
+        database.awaitStatus("it names the node and the version",
+                status -> mentions(status, third, "PostgreSQL " + majorVersion()));
         database.insert(primary);
         assertEquals(before, database.copy(third).files());
         install(third);
