@@ -47,6 +47,7 @@ class JobTest {
             dump.give(PIECES.getFirst());
             throw new IOException("the server\n\thas ended");
         });
-        assertEquals("the server has ended", assertThrows(BackupException.class, () -> job.read(3)).getMessage());
+        assertEquals("the server has ended",
+                assertThrows(BackupException.class, () -> job.read(job.read(0).endOffset())).getMessage());
     }
 }
