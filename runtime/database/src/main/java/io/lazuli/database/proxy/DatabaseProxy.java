@@ -33,9 +33,6 @@ final class DatabaseProxy implements AutoCloseable {
     /** A proxy that has just opened has heard of one database. For the others it waits so many times as long as later. */
     private static final int FIRST_NAME_TIMEOUTS = 3;
 
-    /** A loop with more sessions passes more messages each time that it wakes. The servers need cores too. */
-    private static final int EVENT_LOOPS = Math.max(1, Runtime.getRuntime().availableProcessors() / 2);
-
     enum Phase { SERVING, DRAINING, STOPPED }
 
     /** A connection that depends on the routes and the phase. */
@@ -60,7 +57,7 @@ final class DatabaseProxy implements AutoCloseable {
         this.settings = settings;
         this.topology = topology;
         this.cancels = cancels;
-        this.vertx = Listeners.vertx(new VertxOptions().setEventLoopPoolSize(EVENT_LOOPS)
+        this.vertx = Listeners.vertx(new VertxOptions().setEventLoopPoolSize(Runtime.getRuntime().availableProcessors())
                 .setAddressResolverOptions(new AddressResolverOptions().setCacheMaxTimeToLive(NameCache.FOUND_SECONDS))
                 .setWorkerPoolSize(1).setInternalBlockingPoolSize(1));
         this.dialer = new ServerDialer(vertx, node, tls);
