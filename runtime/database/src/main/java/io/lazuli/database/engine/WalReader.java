@@ -87,10 +87,13 @@ final class WalReader implements AutoCloseable {
         }
     }
 
-    /** A recycled file has old records with valid checksums. They point back by more than a segment. */
+    /**
+     * Old records with valid checksums can lie behind the end, in a recycled file or in one that pg_rewind has copied. The record
+     * that they point back to ends elsewhere, or is gone and more than a segment away.
+     */
     private boolean belongsAt(Frame frame, long start) throws IOException {
-        return start - frame.previousLsn() <= SEGMENT_BYTES || frame.beginsTimeline()
-                || read(frame.previousLsn()).filter(previous -> skipPageHeader(previous.endLsn()) == start).isPresent();
+        return frame.beginsTimeline() || read(frame.previousLsn()).map(previous -> skipPageHeader(previous.endLsn()) == start)
+                .orElse(start - frame.previousLsn() <= SEGMENT_BYTES);
     }
 
     private Optional<Frame> read(long start) throws IOException {
