@@ -35,7 +35,7 @@ final class WalReader implements AutoCloseable {
     private static final int SEGMENT_SWITCH = 0x40;
     private static final int END_OF_RECOVERY = 0x90;
 
-    private record Frame(long previousLsn, long endLsn, boolean beginsTimeline) {}
+    private record Frame(long startLsn, long previousLsn, long endLsn, boolean beginsTimeline) {}
 
     private final Path directory;
     private final int timeline;
@@ -43,6 +43,8 @@ final class WalReader implements AutoCloseable {
     private long pageLsn = -1;
     private boolean pageIsValid;
     private FileChannel segment;
+    /** What {@link #next} has found last; null before that. */
+    private Frame last;
 
     WalReader(Path directory, int timeline) {
         this.directory = directory;
@@ -62,7 +64,11 @@ final class WalReader implements AutoCloseable {
     OptionalLong next(long lsn) throws IOException {
         long start = skipPageHeader(lsn);
         Optional<Frame> frame = read(start);
-        return frame.isPresent() && belongsAt(frame.get(), start) ? OptionalLong.of(frame.get().endLsn()) : OptionalLong.empty();
+        if (frame.isEmpty() || !belongsAt(frame.get(), start)) {
+            return OptionalLong.empty();
+        }
+        last = frame.get();
+        return OptionalLong.of(last.endLsn());
     }
 
     /** The end of the last whole record from here on. */
@@ -88,12 +94,30 @@ final class WalReader implements AutoCloseable {
     }
 
     /**
-     * Old records with valid checksums can lie behind the end, in a recycled file or in one that pg_rewind has copied. The record
-     * that they point back to ends elsewhere, or is gone and more than a segment away.
+     * Old records with valid checksums can lie behind the end, in a recycled file or in one that pg_rewind has copied. So a record
+     * must point back to the one that ends at its start. If that cannot be read, it must be near, unless it lies in the files of
+     * the parent timeline.
      */
     private boolean belongsAt(Frame frame, long start) throws IOException {
-        return frame.beginsTimeline() || read(frame.previousLsn()).map(previous -> skipPageHeader(previous.endLsn()) == start)
-                .orElse(start - frame.previousLsn() <= SEGMENT_BYTES);
+        if (last != null && skipPageHeader(last.endLsn()) == start) {
+            return frame.previousLsn() == last.startLsn();
+        }
+        Optional<Frame> previous = read(frame.previousLsn());
+        if (previous.isPresent()) {
+            return skipPageHeader(previous.get().endLsn()) == start;
+        }
+        return start - frame.previousLsn() <= SEGMENT_BYTES || (frame.beginsTimeline() && isFirstOfItsSegment(start));
+    }
+
+    private boolean isFirstOfItsSegment(long start) throws IOException {
+        for (long lsn = start - start % SEGMENT_BYTES; lsn < start && load(lsn); lsn += PAGE_BYTES) {
+            long first = roundUp(skipPageHeader(lsn) + page.getInt(PAGE_REMAINDER_OFFSET), ALIGNMENT_BYTES);
+            if (first < lsn + PAGE_BYTES) {
+                return first == start;
+            }
+        }
+        // The start of the segment is damaged, so nothing speaks against the record.
+        return true;
     }
 
     private Optional<Frame> read(long start) throws IOException {
@@ -123,7 +147,11 @@ final class WalReader implements AutoCloseable {
         }
         int kind = header.get(MANAGER_OFFSET) == 0 ? header.get(INFO_OFFSET) & KIND_MASK : -1;
         long unit = kind == SEGMENT_SWITCH ? SEGMENT_BYTES : ALIGNMENT_BYTES;
-        return Optional.of(new Frame(header.getLong(PREVIOUS_OFFSET), Math.ceilDiv(lsn, unit) * unit, kind == END_OF_RECOVERY));
+        return Optional.of(new Frame(start, header.getLong(PREVIOUS_OFFSET), roundUp(lsn, unit), kind == END_OF_RECOVERY));
+    }
+
+    private static long roundUp(long lsn, long unitBytes) {
+        return Math.ceilDiv(lsn, unitBytes) * unitBytes;
     }
 
     private static long skipPageHeader(long lsn) {
