@@ -32,6 +32,8 @@ final class DatabaseProxy implements AutoCloseable {
     private static final long DRAIN_MILLIS = 5_000;
     /** A proxy that has just opened has heard of one database. For the others it waits so many times as long as later. */
     private static final int FIRST_NAME_TIMEOUTS = 3;
+    /** A statement costs its server several times more than the proxy, and a busier loop needs fewer wake-ups. */
+    private static final int EVENT_LOOPS = Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, 8);
 
     enum Phase { SERVING, DRAINING, STOPPED }
 
@@ -57,7 +59,7 @@ final class DatabaseProxy implements AutoCloseable {
         this.settings = settings;
         this.topology = topology;
         this.cancels = cancels;
-        this.vertx = Listeners.vertx(new VertxOptions().setEventLoopPoolSize(Runtime.getRuntime().availableProcessors())
+        this.vertx = Listeners.vertx(new VertxOptions().setEventLoopPoolSize(EVENT_LOOPS)
                 .setAddressResolverOptions(new AddressResolverOptions().setCacheMaxTimeToLive(NameCache.FOUND_SECONDS))
                 .setWorkerPoolSize(1).setInternalBlockingPoolSize(1));
         this.dialer = new ServerDialer(vertx, node, tls);
