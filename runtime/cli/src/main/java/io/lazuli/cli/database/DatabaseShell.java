@@ -35,6 +35,9 @@ final class DatabaseShell extends CloudCommand {
 
     @Override
     public Integer call() throws InterruptedException, ReflectiveOperationException {
+        if (!arguments.isEmpty() && !arguments.getFirst().startsWith("-")) {
+            throw new CliException("psql would take that argument for a database; give SQL with -c, and a file with -f");
+        }
         ProcessBuilder psql = new ProcessBuilder(Stream.concat(Stream.of(program()), arguments.stream()).toList()).inheritIO();
         try (SqlAccess access = SqlAccess.open(this, name, standby)) {
             psql.environment().clear();

@@ -10,6 +10,7 @@ import io.lazuli.kernel.config.TextEncoding;
 import java.io.IOException;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.Arrays;
 import java.util.List;
 import org.postgresql.core.BaseConnection;
 import picocli.CommandLine.Command;
@@ -18,6 +19,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
+import picocli.CommandLine.UnmatchedArgumentException;
 
 /** Runs SQL without psql. */
 @Command(name = "query", description = {
@@ -46,13 +48,24 @@ final class QueryCommand extends CloudCommand {
     @Option(names = "--standby", description = "Read from a standby.")
     private boolean standby;
 
-    @Spec
     private CommandSpec command;
+
+    /** SQL may begin with a comment, which looks like an option. */
+    @Spec
+    void acceptComments(CommandSpec spec) {
+        command = spec;
+        command.parser().unmatchedOptionsArePositionalParams(true);
+    }
 
     @Override
     public Integer call() {
         if (csv ? json : exact) {
             throw new ParameterException(command.commandLine(), csv ? "give either --csv or --json" : "--exact needs --csv");
+        }
+        for (String given : Arrays.asList(first, second)) {
+            if (given != null && given.matches("--?\\w\\S*")) {
+                throw new UnmatchedArgumentException(command.commandLine(), List.of(given));
+            }
         }
         boolean named = second != null || first.matches("\\w[\\w-]*");
         String name = named ? DatabaseClient.checked(first) : onlyDatabase();

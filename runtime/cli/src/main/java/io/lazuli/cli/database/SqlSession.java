@@ -10,6 +10,7 @@ import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.postgresql.core.BaseConnection;
 import org.postgresql.core.TransactionState;
 import org.postgresql.jdbc.PgResultSet;
@@ -21,6 +22,8 @@ record SqlSession(BaseConnection connection, RowFormat format, Console console) 
     private static final int FIRST_FETCH_ROWS = 8;
     private static final int MAX_BATCH_ROWS = 1_000;
     private static final int MAX_BATCH_CHARS = 4 << 20;
+    /** With AND CHAIN they leave a new transaction open. */
+    private static final Set<String> COMMITS = Set.of("COMMIT", "END");
 
     /** @throws CliException with what has failed, and what has become of the statements before it */
     void run(List<SqlStatement> statements) {
@@ -31,16 +34,17 @@ record SqlSession(BaseConnection connection, RowFormat format, Console console) 
             for (SqlStatement statement : statements) {
                 execute(statement);
                 done++;
-                settled = isInTransaction() ? settled : done;
+                settled = !isInTransaction() || COMMITS.contains(statement.verb()) ? done : settled;
             }
         } catch (SQLException e) {
             throw new CliException((statements.size() == 1 ? "" : "statement " + (done + 1) + " of " + statements.size() + ": ")
-                    + explain(e) + (settled == 0 ? "" : "; all up to statement " + settled + " stays done"));
+                    + explain(e) + (settled == 0 ? "" : "; what was committed up to statement " + settled + " stays"));
         } finally {
             hook.remove();
         }
         if (isInTransaction()) {
-            throw new CliException("the transaction that statement " + (settled + 1) + " begins has no COMMIT, and is undone");
+            throw new CliException("the transaction" + (settled == 0 ? "" : " after statement " + settled)
+                    + " has no COMMIT, and is undone");
         }
         print(format.finish());
     }
@@ -94,7 +98,8 @@ record SqlSession(BaseConnection connection, RowFormat format, Console console) 
             long chars = row.stream().filter(Objects::nonNull).mapToLong(String::length).sum();
             batchChars += chars;
             widestChars = Math.max(widestChars, chars);
-            rows.setFetchSize(Math.clamp(MAX_BATCH_CHARS / widestChars, 1, MAX_BATCH_ROWS));
+            // A few narrow rows say little of the next ones, so a fetch is no larger than all before it.
+            rows.setFetchSize(Math.clamp(Math.min(MAX_BATCH_CHARS / widestChars, printedRows + batch.size()), 1, MAX_BATCH_ROWS));
         }
         note(rows.getWarnings());
         return format.rows(columns, batch, printedRows == 0) + format.end(printedRows + batch.size());
@@ -103,7 +108,8 @@ record SqlSession(BaseConnection connection, RowFormat format, Console console) 
     private void print(String text) {
         console.printRaw(text);
         if (console.hasLostOutput()) {
-            throw new CliException("standard output takes no more, so the rest was not run");
+            throw new CliException("standard output takes no more, so the rest was not run; "
+                    + (isInTransaction() ? "the open transaction is undone" : "what was committed stays"));
         }
     }
 

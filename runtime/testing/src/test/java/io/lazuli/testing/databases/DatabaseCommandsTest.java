@@ -107,11 +107,25 @@ class DatabaseCommandsTest {
     }
 
     @Test
+    void sqlMayBeginWithACommentButAnUnknownOptionIsRefused() {
+        assertEquals("n\n1\n", query("-- n = 1\nselect 1 n", "--csv"));
+        Output refused = cloud.run("database", "query", "shop", "--cvs");
+        assertTrue(refused.status() == 2 && refused.error().contains("--cvs"), refused::toString);
+    }
+
+    @Test
+    void aChainedCommitIsNotCalledUndone() {
+        assertRefused("after statement 3", "database", "query", "shop", "begin; create table c (); commit and chain; select");
+        assertEquals("[]\n", query("drop table c", "--json"));
+    }
+
+    @Test
     void theShellGetsItsArgumentsAndNoOtherServer(@TempDir Path files) throws IOException {
         Path out = files.resolve("out");
         cloud.command(Map.of("PATH", programs.toString(), "PGSERVICE", "other"),
                 "database", "shell", "shop", "-XAt", "-o", out.toString(), "-c", "select current_user");
         assertEquals("shop_owner\n", Files.readString(out));
+        assertRefused("with -f", "database", "shell", "shop", "schema.sql");
     }
 
     @Test
