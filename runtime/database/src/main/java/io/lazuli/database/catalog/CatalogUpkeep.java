@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
 /** Keeps the supervisors awake and informed, and finishes what a crash has left. All that is due follows from the catalog. */
-record CatalogUpkeep(StoredCatalog catalog, StorageNodes nodes, Passwords passwords) implements Runnable {
+record CatalogUpkeep(StoredCatalog catalog, NodeOrderBook nodes, Passwords passwords) implements Runnable {
 
     @Override
     public void run() {

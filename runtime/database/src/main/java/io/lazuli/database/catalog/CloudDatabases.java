@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Makes and deletes databases within their projects. It keeps no state. */
-record CloudDatabases(ServiceContext node, StoredCatalog catalog, StorageNodes nodes, Passwords passwords) implements Databases {
+record CloudDatabases(ServiceContext node, StoredCatalog catalog, NodeOrderBook nodes, Passwords passwords) implements Databases {
 
     private static final Logger LOG = LoggerFactory.getLogger(CloudDatabases.class);
     private static final int ID_BYTES = 8;

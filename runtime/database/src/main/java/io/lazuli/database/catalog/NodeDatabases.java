@@ -44,7 +44,7 @@ public final class NodeDatabases implements Service {
         StoredCatalog catalog = new StoredCatalog(node.documents(),
                 () -> node.formatLevel().hasReached(FormatLevel.DATABASES), () -> node.require(Supervisors.class));
         Passwords passwords = new Passwords(node.require(Keyring.class));
-        StorageNodes nodes = new StorageNodes(node, catalog);
+        NodeOrderBook nodes = new NodeOrderBook(node, catalog);
         CloudDatabases databases = new CloudDatabases(node, catalog, nodes, passwords);
         node.provide(Databases.class, databases);
         node.provide(DatabaseOwners.class, () -> catalog.reading().thenApply(
@@ -63,7 +63,7 @@ public final class NodeDatabases implements Service {
                 TlsMode.ofPort(config, DatabasePorts.WRITE.key()).word());
     }
 
-    private record Retiring(StorageNodes nodes) implements Hooks.Retire {
+    private record Retiring(NodeOrderBook nodes) implements Hooks.Retire {
 
         @Override
         public CompletionStage<Optional<String>> refusal(Hooks.Retire.Order order) {

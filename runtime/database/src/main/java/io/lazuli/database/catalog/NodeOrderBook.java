@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** Keeps the catalog's orders on nodes in step with those that the fabric and the store have got. The methods block. */
-record StorageNodes(ServiceContext node, StoredCatalog catalog) {
+record NodeOrderBook(ServiceContext node, StoredCatalog catalog) {
 
     /** The nodes on which a new database can run. */
     EngineChoice engines() {
