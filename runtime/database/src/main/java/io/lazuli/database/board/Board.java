@@ -104,10 +104,9 @@ public final class Board implements Topology {
         return storageNodes;
     }
 
-    /** Empty for a node that is not reachable, so that no messages pile up for it. */
+    /** It is known also for a node that is not reachable. */
     public Optional<ActorRef<AgentRequest>> agentOf(String name) {
-        return Optional.ofNullable(heard.get(name)).filter(last -> storageNodes.reachable().contains(name))
-                .map(last -> last.bulletin().agent());
+        return Optional.ofNullable(heard.get(name)).map(last -> last.bulletin().agent());
     }
 
     private StorageNodes findStorageNodes() {

@@ -34,6 +34,8 @@ public final class CopyKeeper {
     private static final long FLOOR_INTERVAL_MILLIS = 5_000;
     /** After so many starts or rewinds in a row that fail, the data are copied afresh. */
     private static final int MAX_REPAIRS = 3;
+    /** After so many failed fences or writes of its record in a row, no election counts on the copy. */
+    private static final int MAX_LOCAL_FAILURES = 3;
 
     private interface ServerCall<T> {
         T call() throws IOException, InterruptedException;
@@ -55,6 +57,7 @@ public final class CopyKeeper {
     private boolean seenInStep;
     private String problem = "";
     private int failedRepairs;
+    private int failedFences;
     private int unansweredCalls;
     private long unansweredSinceMillis;
     private long streamedAtMillis;
@@ -178,7 +181,7 @@ public final class CopyKeeper {
             return true;
         }
         standDown();
-        Optional<WalPosition> end = server.hasData() ? ask(server::fence) : Optional.empty();
+        Optional<WalPosition> end = server.hasData() ? ask(this::fenceServer) : Optional.empty();
         if (end.isEmpty()) {
             return false;
         } else if (end.get().compareTo(promises.record().floor()) < 0) {
@@ -188,6 +191,18 @@ public final class CopyKeeper {
         promises.setFloor(end.get());
         fencedAt = end;
         return true;
+    }
+
+    /** A server that crashes late in each replay has answered in between, so only a fence that ends resets the count. */
+    private Optional<WalPosition> fenceServer() throws IOException, InterruptedException {
+        try {
+            Optional<WalPosition> end = server.fence();
+            failedFences = end.isPresent() ? 0 : failedFences;
+            return end;
+        } catch (IOException e) {
+            failedFences++;
+            throw e;
+        }
     }
 
     private void lead(Order order) throws IOException, InterruptedException {
@@ -309,6 +324,7 @@ public final class CopyKeeper {
         standDown();
         promises.setFloor(WalPosition.NONE);
         role = repair;
+        failedFences = 0;
         unansweredCalls = 0;
         if (problem.isEmpty() || !words.equals(lastRepair)) {
             site.note(words);
@@ -378,7 +394,7 @@ public final class CopyKeeper {
     private void publish() {
         CopyRecord record = promises.record();
         long pid = server.pid();
-        boolean failed = isSilentFor(FAILED_AFTER_MILLIS);
+        boolean failed = isSilentFor(FAILED_AFTER_MILLIS) || Math.max(failedFences, promises.failedSaves()) >= MAX_LOCAL_FAILURES;
         Report.Figures figures = new Report.Figures(seen.position().lsn(), seen.sizeBytes(), pid == 0 ? 0 : seen.connections(),
                 pid, pid == 0 ? Optional.empty() : Optional.of(server.address()));
         String told = problem.isEmpty() && seen.corrupt() && recopiedForCorruption

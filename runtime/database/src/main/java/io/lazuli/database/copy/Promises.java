@@ -17,6 +17,7 @@ final class Promises {
 
     private final CopySite site;
     private CopyRecord record;
+    private int failedSaves;
 
     private Promises(CopySite site) {
         this.site = site;
@@ -43,6 +44,11 @@ final class Promises {
 
     CopyRecord record() {
         return record;
+    }
+
+    /** Since the last one that has succeeded. */
+    int failedSaves() {
+        return failedSaves;
     }
 
     boolean isOutdated(DatabaseState state) {
@@ -84,7 +90,9 @@ final class Promises {
 
     private void save(CopyRecord next) throws IOException {
         if (!next.equals(record)) {
+            failedSaves++;
             site.save(next);
+            failedSaves = 0;
             record = next;
         }
     }

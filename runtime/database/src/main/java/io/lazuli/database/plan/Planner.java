@@ -33,6 +33,8 @@ public final class Planner {
     private static final long SILENT_PRIMARY_MILLIS = 5_000;
     /** Nodes that share a disk notice its state at different moments. It also spaces switchovers that miss their aim. */
     private static final long BURDEN_MILLIS = 2_000;
+    /** A rewind or base backup counts as progress when it has run for so long. Shorter ones may be retries that all fail. */
+    private static final long PROMISING_REPAIR_MILLIS = 60_000;
 
     private record Heard(Report report, long atMillis) {}
 
@@ -57,6 +59,11 @@ public final class Planner {
 
     public void hear(Report report) {
         heard.put(report.host().node(), new Heard(report, nowMillis));
+    }
+
+    /** The cluster calls a node unreachable as soon as any member misses it, so a recent report counts too. */
+    public boolean reaches(String node) {
+        return nodes.reachable().contains(node) || heard.containsKey(node);
     }
 
     /** The next events, which are stored together. Call it again after them. */
@@ -173,7 +180,7 @@ public final class Planner {
         if (now.primaryReport().filter(Report::resigned).isPresent()) {
             reason = "has ended";
         } else if (now.primaryReport().filter(report -> !report.intact()).isPresent()) {
-            reason = "does not answer";
+            reason = "has failed";
         } else if (now.isReplaced(primary)) {
             reason = "has lost its data";
         } else if (now.reportOf(primary).isEmpty()
@@ -213,9 +220,14 @@ public final class Planner {
                 .collect(Collectors.toSet()));
     }
 
-    /** Its node lacks the room or the engine, for example. */
-    private static boolean isStuck(Report report) {
-        return !report.intact() && report.role() != DatabaseStatus.Role.COPYING && report.role() != DatabaseStatus.Role.REWINDING;
+    /** Its node lacks the room or the engine, or cannot reach the primary's server, for example. */
+    private boolean isStuck(Report report) {
+        boolean hasPrimary = heard.values().stream().anyMatch(last -> last.report().lead().isPresent());
+        return switch (report.role()) {
+            case PRIMARY, STANDBY -> false;
+            case COPYING, REWINDING -> !lasts("repair " + report.host().node(), PROMISING_REPAIR_MILLIS);
+            case STARTING, FAILED, AWAY -> hasPrimary || !report.intact();
+        };
     }
 
     /** Notes that a condition holds, and tells whether each plan has noted it for so long. */

@@ -190,7 +190,8 @@ public final class Supervisor extends EventSourcedBehavior<Supervisor.Command, E
     private void sendOrders(DatabaseState state) {
         Map<String, Order> orders = planner.orders(state);
         orders.forEach((node, order) -> {
-            if (!sent.containsKey(node) || !order.demandsTheSameAs(sent.get(node))) {
+            // Messages for a node that is away would pile up.
+            if (planner.reaches(node) && (!sent.containsKey(node) || !order.demandsTheSameAs(sent.get(node)))) {
                 dependencies.board().agentOf(node).ifPresent(agent -> agent.tell(new AgentRequest.Obey(order)));
             }
         });

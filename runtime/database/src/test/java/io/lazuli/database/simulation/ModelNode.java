@@ -27,6 +27,7 @@ final class ModelNode implements CopySite {
     final ModelServer server;
     boolean up = true;
     boolean paused;
+    boolean readOnly;
     /** Nodes reach each other on the same side of a partition. The supervisor is on side 0. */
     int side;
     Report.Intent intent = Report.Intent.STAYS;
@@ -124,7 +125,10 @@ final class ModelNode implements CopySite {
     }
 
     @Override
-    public void save(CopyRecord next) {
+    public void save(CopyRecord next) throws IOException {
+        if (readOnly) {
+            throw new IOException("Read-only file system");
+        }
         mayBeDisturbed();
         record = Optional.of(next);
         mayBeDisturbed();

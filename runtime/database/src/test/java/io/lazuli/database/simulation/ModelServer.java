@@ -19,6 +19,8 @@ import java.util.stream.IntStream;
 /** What the protocol relies on of PostgreSQL: a log, streaming, and commits that wait for a named standby. */
 final class ModelServer implements Server {
 
+    private static final long CONNECT_TIMEOUT_MILLIS = 1_000;
+
     /** One record of the log. Its number is unique in a run. */
     record Entry(int timeline, long number) {}
 
@@ -27,6 +29,9 @@ final class ModelServer implements Server {
     final List<Entry> log = new ArrayList<>();
     boolean hasData;
     boolean corrupt;
+    boolean crashesInReplay;
+    /** Whether a firewall keeps it from other servers, while its node is reachable. */
+    boolean walledIn;
 
     private final World world;
     private final ModelNode node;
@@ -90,11 +95,15 @@ final class ModelServer implements Server {
     }
 
     @Override
-    public Optional<WalPosition> fence() {
+    public Optional<WalPosition> fence() throws IOException {
         node.mayBeDisturbed();
+        boolean crashes = crashesInReplay && mode == Mode.STANDBY;
         kill();
+        if (crashes) {
+            throw new IOException("the replay has failed");
+        }
         mode = Mode.STANDBY;
-        return world.random.nextInt(4) == 0 ? Optional.empty() : Optional.of(end());
+        return crashesInReplay || world.random.nextInt(4) == 0 ? Optional.empty() : Optional.of(end());
     }
 
     @Override
@@ -118,6 +127,9 @@ final class ModelServer implements Server {
 
     @Override
     public void copyFrom(Upstream upstream, String slot) throws IOException {
+        if (walledIn) {
+            world.run(CONNECT_TIMEOUT_MILLIS);
+        }
         primaryAt(upstream);
         kill();
         hasData = false;
@@ -212,7 +224,7 @@ final class ModelServer implements Server {
     }
 
     private boolean reaches(ModelServer other) {
-        return other.mode != Mode.STOPPED && node.side == other.node.side;
+        return other.mode != Mode.STOPPED && node.side == other.node.side && !walledIn;
     }
 
     private boolean isPrefixOf(ModelServer other) {

@@ -97,6 +97,46 @@ class ScenariosTest {
     }
 
     @Test
+    void copyThatCannotFollowMovesToAnotherNode() {
+        world.addNode();
+        c.server.walledIn = true;
+        world.awaitReady();
+        assertEquals(List.of("a", "b", "d"), world.state.places());
+    }
+
+    @Test
+    void copyWhoseBaseBackupsFailMovesToAnotherNode() {
+        world.addNode();
+        c.server.walledIn = true;
+        c.restartWith(ModelNode.Disk.EMPTY);
+        world.awaitReady();
+        assertEquals(List.of("a", "b", "d"), world.state.places());
+    }
+
+    @Test
+    void copyThatCrashesInEachReplayIsWaitedForAndBlocksNoAcceptedLoss() {
+        c.server.crashesInReplay = true;
+        a.die(true);
+        world.run(LONG_MILLIS);
+        assertWaitsFor("a or c");
+        world.promised.retainAll(b.server.log);
+        world.store(world.planner.acceptLoss(world.state));
+        world.awaitCommits();
+        assertEquals(b, world.primary());
+    }
+
+    @Test
+    void electedCopyWhoseDiskTurnsReadOnlyIsReplaced() {
+        world.store(world.planner.switchOver(world.state, "c"));
+        world.await("the election", () -> world.status().primary().equals("c"));
+        c.readOnly = true;
+        world.awaitCommits();
+        assertNotEquals(c, world.primary());
+        c.readOnly = false;
+        world.awaitReady();
+    }
+
+    @Test
     void storeThatIsOlderThanTheCopiesDecidesNothingUntilAPersonAgrees() {
         DatabaseState older = world.state;
         a.server.kill();
