@@ -37,11 +37,15 @@ import java.util.concurrent.CompletableFuture;
 import javax.net.SocketFactory;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A database of three copies, where clients and nodes must speak TLS. Another program has the shared port for reading. */
 @NeedsPostgres
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class SecureDatabaseTest {
 
     private static final String HOST = SecureCloud.HOST;
@@ -128,9 +132,7 @@ class SecureDatabaseTest {
     @Test
     void eachEdgeLeadsWritersToThePrimaryAndReadersToAStandby() throws SQLException {
         for (String node : cloud.nodeIds()) {
-            try (Connection writer = connect(node, DatabasePorts.WRITE, ""); Statement statement = writer.createStatement()) {
-                assertEquals(1, statement.executeUpdate("create table \"" + node + "\" as select 1"));
-            }
+            assertEquals(1, execute(node, "create table \"" + node + "\" as select 1"));
         }
         Await.until("a standby has the tables", () -> holds(DatabasePorts.READ,
                 "select pg_is_in_recovery() and count(*) = 3 from pg_tables where tablename like 'node-%'"));
@@ -157,6 +159,22 @@ class SecureDatabaseTest {
     }
 
     @Test
+    @Order(Integer.MAX_VALUE)
+    void allCopiesRejoinThroughTheTunnelsAfterAFailover() throws SQLException {
+        execute("node-1", "create table kept as select 1 n");
+        DatabaseApi.Database before = cloud.admin().call(DatabaseApi.SHOW, SHOP);
+        before.copies().stream().filter(copy -> copy.node().equals(before.primary()))
+                .forEach(copy -> ProcessHandle.of(copy.pid()).orElseThrow().destroyForcibly());
+        Await.until("all copies run again", () -> {
+            DatabaseApi.Database now = cloud.admin().call(DatabaseApi.SHOW, SHOP);
+            return now.epoch() > before.epoch() && now.state().equals("ready");
+        });
+        for (String node : cloud.nodeIds()) {
+            assertEquals(1, execute(node, "update kept set n = n + 1"));
+        }
+    }
+
+    @Test
     void theRolesOfAnEdgeNeedNoTls() throws SQLException {
         assertFalse(forRoles.requiresTls());
         String url = "jdbc:postgresql://" + forRoles.host() + ":" + forRoles.port() + "/shop?sslmode=disable";
@@ -169,6 +187,12 @@ class SecureDatabaseTest {
     void thePortOfAnotherProgramIsNotSharedAndTheNodesWarn() {
         Await.until("a node warns",
                 () -> SecureCloud.warnings(cloud).contains("not served at " + HOST + ":" + stranger.getLocalPort()));
+    }
+
+    private static int execute(String node, String sql) throws SQLException {
+        try (Connection writer = connect(node, DatabasePorts.WRITE, ""); Statement statement = writer.createStatement()) {
+            return statement.executeUpdate(sql);
+        }
     }
 
     private static boolean holds(DatabasePorts port, String condition) {
