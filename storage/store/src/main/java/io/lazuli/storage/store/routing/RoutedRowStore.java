@@ -28,6 +28,7 @@ import io.lazuli.storage.store.replica.Replica;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -71,6 +72,8 @@ public final class RoutedRowStore implements RowStore, AutoCloseable {
     private final long maxPendingBytes;
     private final AtomicLong pendingBytes = new AtomicLong();
     private final Map<PartitionId, WriterSession> sessions = new ConcurrentHashMap<>();
+    /** The timeout of a remote call ends with the actor system, so only {@link #close} frees whoever waits for it then. */
+    private final Set<CompletableFuture<?>> underWay = ConcurrentHashMap.newKeySet();
     private final ScheduledThreadPoolExecutor timer;
     private final WriterSession.Surroundings surroundings = new Surroundings();
     private volatile boolean closed;
@@ -166,6 +169,11 @@ public final class RoutedRowStore implements RowStore, AutoCloseable {
         closed = true;
         timer.shutdown();
         sessions.values().forEach(WriterSession::close);
+        underWay.forEach(RoutedRowStore::failAsClosing);
+    }
+
+    private static void failAsClosing(CompletableFuture<?> result) {
+        result.completeExceptionally(new StoreUnavailableException("the store is closing", false));
     }
 
     /** This node's own replica if it has what is asked for, else the leader. */
@@ -190,6 +198,11 @@ public final class RoutedRowStore implements RowStore, AutoCloseable {
     public <T> CompletionStage<T> repeat(int group, Supplier<CompletionStage<T>> call) {
         CompletableFuture<T> result = new CompletableFuture<>();
         tryOnce(group, call, result, System.nanoTime() + requestTimeoutMillis * 1_000_000, 1);
+        underWay.add(result);
+        result.whenComplete((value, failure) -> underWay.remove(result));
+        if (closed) {
+            failAsClosing(result);
+        }
         return result;
     }
 
@@ -216,7 +229,7 @@ public final class RoutedRowStore implements RowStore, AutoCloseable {
         try {
             timer.schedule(task, millis, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
-            failedOtherwise.completeExceptionally(new StoreUnavailableException("the store is closing", false));
+            failAsClosing(failedOtherwise);
         }
     }
 

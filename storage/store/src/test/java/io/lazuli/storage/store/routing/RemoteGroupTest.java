@@ -4,10 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import com.typesafe.config.ConfigFactory;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.store.LeaderBoard;
 import io.lazuli.storage.store.ReadPoint;
+import io.lazuli.storage.store.StoreSettings;
 import io.lazuli.storage.store.StoreUnavailableException;
 import io.lazuli.storage.store.access.GroupAccess;
 import io.lazuli.storage.store.keeper.LiveLeaderBoard;
@@ -20,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -52,6 +56,21 @@ class RemoteGroupTest {
         heard("node-2", 3, new RemoteGroup(1, null, gate.ref(), kit.system(), Duration.ofMinutes(5)));
         assertUnavailable(read);
         assertUnavailable(first.get(PARTITION, new byte[1], ReadPoint.latest()).toCompletableFuture());
+    }
+
+    /** A thread that waited on would keep the whole former life of a node that rejoins within its process. */
+    @Test
+    void whatWaitsForALeaderFailsWhenTheStoreCloses() {
+        RemoteGroup silent = new RemoteGroup(1, null, gate.ref(), kit.system(), Duration.ofMinutes(5));
+        RoutedRowStore store =
+                new RoutedRowStore(null, StoreSettings.of(ConfigFactory.load()), FormatLevel.at(FormatLevel.FIRST));
+        Supplier<CompletableFuture<?>> read =
+                () -> store.repeat(1, () -> silent.get(PARTITION, new byte[1], ReadPoint.latest())).toCompletableFuture();
+        CompletableFuture<?> before = read.get();
+        store.close();
+        for (CompletableFuture<?> call : List.of(before, read.get())) {
+            assertInstanceOf(StoreUnavailableException.class, call.exceptionNow());
+        }
     }
 
     private static void assertUnavailable(CompletableFuture<?> read) {
