@@ -94,7 +94,7 @@ final class WalReader implements AutoCloseable {
     }
 
     /**
-     * Old records with valid checksums can lie behind the end, in a recycled file or in one that pg_rewind has copied. So a record
+     * Old records with valid checksums can lie behind the end, in a recycled file or one that pg_rewind has copied. So a record
      * must point back to the one that ends at its start. If that cannot be read, it must be near, unless it lies in the files of
      * the parent timeline.
      */
