@@ -3,6 +3,7 @@ package io.lazuli.database.plan;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.plan.Member.Standing;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -53,9 +54,8 @@ final class Membership {
         }
         Predicate<Member> goes = member -> now.isReplaced(member) || Placement.mayVacate(now, member.node())
                 || now.reportInEpoch(member).filter(Membership::needsNewData).isPresent();
-        if (now.followingVoters().stream().anyMatch(goes.negate())) {
-            events.addAll(set(now, member -> member.standing() == Standing.VOTER && goes.test(member), Standing.LEAVING));
-        }
+        remainingVoter(now, goes).ifPresent(remaining -> events.addAll(set(now,
+                goes.and(member -> member.standing() == Standing.VOTER && !member.equals(remaining)), Standing.LEAVING)));
         Predicate<Member> caughtUp = member -> now.follows(member) && now.flushLagBytes(member) <= CAUGHT_UP_BYTES
                 && (!goes.test(member) || (member.votes() && now.followingVoters().isEmpty()));
         events.addAll(set(now, caughtUp.and(member -> !member.acknowledges() && staying.contains(member.node())),
@@ -68,6 +68,16 @@ final class Membership {
         DatabaseState state = now.state();
         boolean safe = state.wantedCopies() == 1 || state.voters().size() > 1 || !state.definition().seedNode().isEmpty();
         return !state.open() && safe ? List.of(new Event.Opened()) : List.of();
+    }
+
+    /**
+     * The standby that acknowledges commits while others leave. If all are to go, the best waits for its turn. Damaged standbys
+     * of a damaged primary all stay, because each may have the only good version of a page.
+     */
+    private static Optional<Member> remainingVoter(Situation now, Predicate<Member> goes) {
+        boolean hasSoundPrimary = !now.primaryReport().orElseThrow().corrupt();
+        return now.followingVoters().stream().filter(member -> hasSoundPrimary || !goes.test(member))
+                .min(Comparator.comparing(goes::test).thenComparing(now::burden));
     }
 
     private static boolean needsNewData(Report report) {

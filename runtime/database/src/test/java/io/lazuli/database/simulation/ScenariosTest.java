@@ -88,6 +88,25 @@ class ScenariosTest {
     }
 
     @Test
+    void twoStandbysWithDamagedPagesAreCopiedOneAfterTheOther() {
+        b.server.corrupt = true;
+        c.server.corrupt = true;
+        world.await("the fresh copies", () -> {
+            assertTrue(world.state.voters().size() >= 2);
+            return !b.server.corrupt && !c.server.corrupt;
+        });
+        world.awaitReady();
+    }
+
+    @Test
+    void noCopyIsDiscardedWhileAllHaveDamagedPages() {
+        world.nodes.values().forEach(node -> node.server.corrupt = true);
+        world.run(LONG_MILLIS);
+        assertTrue(a.server.corrupt && b.server.corrupt && c.server.corrupt);
+        assertEquals(3, world.state.voters().size());
+    }
+
+    @Test
     void copyThatHasNoRoomMovesToAnotherNode() {
         world.addNode();
         c.room = Room.LOW;
