@@ -32,13 +32,19 @@ record SqlSession(BaseConnection connection, RowFormat format, Console console) 
         int settled = 0;
         try {
             for (SqlStatement statement : statements) {
-                execute(statement);
+                String rest = execute(statement);
+                settled = !isInTransaction() || COMMITS.contains(statement.verb()) ? done + 1 : settled;
+                print(rest);
                 done++;
-                settled = !isInTransaction() || COMMITS.contains(statement.verb()) ? done : settled;
             }
-        } catch (SQLException e) {
+        } catch (SQLException | CliException | OutOfMemoryError e) {
+            String cause = switch (e) {
+                case SQLException failure -> explain(failure);
+                case CliException refusal -> refusal.getMessage();
+                default -> "the rows are too large for the memory; use 'lazuli database shell'";
+            };
             throw new CliException((statements.size() == 1 ? "" : "statement " + (done + 1) + " of " + statements.size() + ": ")
-                    + explain(e) + (settled == 0 ? "" : "; what was committed up to statement " + settled + " stays"));
+                    + cause + (settled == 0 ? "" : "; what was committed up to statement " + settled + " stays"));
         } finally {
             hook.remove();
         }
@@ -49,7 +55,8 @@ record SqlSession(BaseConnection connection, RowFormat format, Console console) 
         print(format.finish());
     }
 
-    private void execute(SqlStatement sql) throws SQLException {
+    /** Returns the end of its output, which is not printed yet. */
+    private String execute(SqlStatement sql) throws SQLException {
         // The driver fetches rows in parts only within a transaction.
         boolean wrapped = !isInTransaction() && sql.mayReturnManyRows();
         connection.setAutoCommit(!wrapped && !isInTransaction());
@@ -68,7 +75,7 @@ record SqlSession(BaseConnection connection, RowFormat format, Console console) 
                 note(connection.getWarnings());
                 connection.clearWarnings();
             }
-            print(rest);
+            return rest;
         }
     }
 
@@ -106,10 +113,12 @@ record SqlSession(BaseConnection connection, RowFormat format, Console console) 
     }
 
     private void print(String text) {
+        if (!console.isTerminal() && !console.canPrint(text)) {
+            throw new CliException("your locale lacks a character of the result; set LC_ALL=C.UTF-8");
+        }
         console.printRaw(text);
         if (console.hasLostOutput()) {
-            throw new CliException("standard output takes no more, so the rest was not run; "
-                    + (isInTransaction() ? "the open transaction is undone" : "what was committed stays"));
+            throw new CliException("standard output takes no more");
         }
     }
 

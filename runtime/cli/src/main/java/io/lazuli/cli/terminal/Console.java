@@ -46,6 +46,11 @@ public final class Console {
         return out.checkError();
     }
 
+    /** Whether the character set of standard output has all of the text. It prints a question mark for what it lacks. */
+    public boolean canPrint(String text) {
+        return out.charset().newEncoder().canEncode(text);
+    }
+
     /** Standard output, for a library that prints by itself. */
     public PrintWriter writer() {
         return new PrintWriter(out, true, out.charset());

@@ -8,12 +8,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.api.database.DatabaseApi;
+import io.lazuli.cli.Main;
+import io.lazuli.cli.terminal.Console;
 import io.lazuli.database.engine.Installations;
 import io.lazuli.database.engine.NeedsPostgres;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Output;
 import io.lazuli.testing.TestCloud;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.DriverManager;
@@ -87,6 +92,17 @@ class DatabaseCommandsTest {
         assertEquals("a,a,n,r,b,j,t\n,\"\",-12345678901234567890.10,NaN,t,[1],\"'=é,\"\"\"\n", query(sql, "--csv"));
         assertEquals("a     b   n\nNULL     10\n(1 row)\n",
                 cloud.command("database", "query", "select null a, '' b, 10 n").text());
+    }
+
+    @Test
+    void anExportLosesNoCharacterToTheLocale() {
+        ByteArrayOutputStream printed = new ByteArrayOutputStream();
+        PrintStream latin = new PrintStream(printed, true, StandardCharsets.ISO_8859_1);
+        assertEquals(1, Main.run(new Console(latin, latin, false, 80), Map.of(), "--endpoint=" + cloud.adminEndpoint("node-1"),
+                "database", "query", "shop", "select 'é' a; select 'ł' b", "--csv"));
+        String text = printed.toString(StandardCharsets.ISO_8859_1);
+        assertTrue(text.startsWith("a\né\nlazuli: statement 2 of 2: your locale lacks a character"), text);
+        assertTrue(text.contains("committed up to statement 2 stays"), text);
     }
 
     @Test
