@@ -229,13 +229,23 @@ public final class CopyKeeper {
             handOver(lead);
             return;
         }
-        if (!lead.hasApplied(state)) {
-            server.configure(state.definition(), Leadership.standbys(state));
-            lead.apply(state, observe());
+        try {
+            if (!lead.hasApplied(state)) {
+                server.configure(state.definition(), Leadership.standbys(state));
+                lead.apply(state, observe());
+            }
+        } catch (IOException e) {
+            // Clients write on while a change fails.
+            limitWrites(order);
+            throw e;
         }
-        // Its own disk counts also while no supervisor runs.
-        server.limitWrites(Collections.max(List.of(order.room(), site.host().room())));
+        limitWrites(order);
         raiseFloor();
+    }
+
+    /** Its own disk counts also while no supervisor runs. */
+    private void limitWrites(Order order) throws IOException, InterruptedException {
+        server.limitWrites(Collections.max(List.of(order.room(), site.host().room())));
     }
 
     private void handOver(Leadership lead) throws IOException, InterruptedException {

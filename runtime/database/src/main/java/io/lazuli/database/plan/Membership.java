@@ -1,6 +1,7 @@
 package io.lazuli.database.plan;
 
 import io.lazuli.database.model.DatabaseStatus;
+import io.lazuli.database.model.Room;
 import io.lazuli.database.plan.Member.Standing;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -71,12 +72,14 @@ final class Membership {
     }
 
     /**
-     * The standby that acknowledges commits while others leave. If all are to go, the best waits for its turn. Damaged standbys
-     * of a damaged primary all stay, because each may have the only good version of a page.
+     * The standby that acknowledges commits while others leave. If all are to go, the best waits for its turn. That needs
+     * room on all of them, and a primary that reports no damage: a standby may have the only good version of its page.
      */
     private static Optional<Member> remainingVoter(Situation now, Predicate<Member> goes) {
-        boolean hasSoundPrimary = !now.primaryReport().orElseThrow().corrupt();
-        return now.followingVoters().stream().filter(member -> hasSoundPrimary || !goes.test(member))
+        boolean mayTakeTurns = !now.primaryReport().orElseThrow().corrupt() && now.followingVoters().stream()
+                .map(member -> now.reportOf(member).orElseThrow().host())
+                .allMatch(host -> host.room() == Room.AMPLE && host.intent() == Report.Intent.STAYS);
+        return now.followingVoters().stream().filter(member -> mayTakeTurns || !goes.test(member))
                 .min(Comparator.comparing(goes::test).thenComparing(now::burden));
     }
 

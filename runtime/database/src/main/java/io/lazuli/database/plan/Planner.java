@@ -215,16 +215,17 @@ public final class Planner {
         heard.forEach((node, last) -> reports.put(node, last.report()));
         return new Situation(state, reports, nodes, state.places().stream()
                 .filter(node -> reports.containsKey(node)
-                        ? isStuck(reports.get(node)) && lasts("stuck " + node, rebuildAfterMillis)
+                        ? isStuck(state, reports.get(node)) && lasts("stuck " + node, rebuildAfterMillis)
                         : lasts("silent " + node, rebuildAfterMillis))
                 .collect(Collectors.toSet()));
     }
 
     /** Its node lacks the room or the engine, or cannot reach the primary's server, for example. */
-    private boolean isStuck(Report report) {
+    private boolean isStuck(DatabaseState state, Report report) {
         boolean hasPrimary = heard.values().stream().anyMatch(last -> last.report().lead().isPresent());
         return switch (report.role()) {
-            case PRIMARY, STANDBY -> false;
+            case PRIMARY -> false;
+            case STANDBY -> report.corrupt() && state.member(report.token()).filter(Member::votes).isEmpty();
             case COPYING, REWINDING -> !lasts("repair " + report.host().node(), PROMISING_REPAIR_MILLIS);
             case STARTING, FAILED, AWAY -> hasPrimary || !report.intact();
         };

@@ -32,6 +32,8 @@ final class ModelServer implements Server {
     boolean crashesInReplay;
     /** Whether a firewall keeps it from other servers, while its node is reachable. */
     boolean walledIn;
+    boolean refusesChanges;
+    Room writeLimit = Room.AMPLE;
 
     private final World world;
     private final ModelNode node;
@@ -155,12 +157,16 @@ final class ModelServer implements Server {
     @Override
     public void configure(Definition definition, Standbys next) throws IOException {
         expect(Mode.PRIMARY);
+        if (refusesChanges) {
+            throw new IOException("the change is refused");
+        }
         standbys = next;
     }
 
     @Override
     public void limitWrites(Room room) throws IOException {
         expect(Mode.PRIMARY);
+        writeLimit = room;
     }
 
     @Override

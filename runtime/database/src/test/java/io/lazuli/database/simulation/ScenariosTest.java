@@ -99,11 +99,42 @@ class ScenariosTest {
     }
 
     @Test
+    void twoDamagedStandbysKeepTheirVotesWhileOneLacksRoom() {
+        c.room = Room.LOW;
+        world.run(LONG_MILLIS);
+        world.storeServes = false;
+        b.server.corrupt = true;
+        c.server.corrupt = true;
+        world.run(LONG_MILLIS);
+        world.storeServes = true;
+        world.run(LONG_MILLIS);
+        assertEquals(3, world.state.voters().size());
+    }
+
+    @Test
+    void damagedStandbyWithoutRoomForAFreshCopyMovesToAnotherNode() {
+        world.addNode();
+        c.room = Room.LOW;
+        c.server.corrupt = true;
+        world.await("the move", () -> world.state.places().equals(List.of("a", "b", "d")));
+        world.awaitReady();
+    }
+
+    @Test
     void noCopyIsDiscardedWhileAllHaveDamagedPages() {
         world.nodes.values().forEach(node -> node.server.corrupt = true);
         world.run(LONG_MILLIS);
         assertTrue(a.server.corrupt && b.server.corrupt && c.server.corrupt);
         assertEquals(3, world.state.voters().size());
+    }
+
+    @Test
+    void primaryThatRefusesAChangeStillProtectsItsDisk() {
+        a.server.refusesChanges = true;
+        world.define(Life.LIVE, NodeOrders.NONE);
+        world.run(LONG_MILLIS);
+        world.nodes.values().forEach(node -> node.room = Room.FULL);
+        world.await("the limit", () -> a.server.writeLimit == Room.FULL);
     }
 
     @Test
