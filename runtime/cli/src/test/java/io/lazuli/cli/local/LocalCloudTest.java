@@ -285,7 +285,9 @@ class LocalCloudTest {
     private static List<String> fakeNode() {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         String classes = Path.of("target/test-classes").toAbsolutePath().toString();
-        return List.of(java, "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx32m", "-cp", classes, FakeNode.class.getName());
+        // A JVM that shares its counters leaves its working directory for a moment, and a node is known by that directory.
+        return List.of(java, "-XX:+PerfDisableSharedMem", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-Xmx32m",
+                "-cp", classes, FakeNode.class.getName());
     }
 
     private CloudStopper stopper() {
