@@ -221,9 +221,23 @@ public final class TestCloud implements Cloud {
         return node(nodeId).clock;
     }
 
-    /** So much time passes at once on every node; see {@link TestClock#advance}. */
+    /**
+     * So much time passes at once on every node; see {@link TestClock#advance}. That can end the nodes' leases, so it returns
+     * when those that have served before serve again.
+     */
     public void advance(Duration time) {
+        List<AdminClient> serving = reachable().stream().map(node -> admin(node).impatient(STATUS_TIMEOUT))
+                .filter(TestCloud::serves).toList();
         nodes.forEach(node -> node.clock.advance(time));
+        Await.until("the nodes have renewed their leases", () -> serving.stream().allMatch(TestCloud::serves));
+    }
+
+    private static boolean serves(AdminClient node) {
+        try {
+            return node.readiness().serves();
+        } catch (AdminException | CliException silent) {
+            return false;
+        }
     }
 
     /** The cloud's format level as this node knows it. */

@@ -108,6 +108,12 @@ class TestCloudTest {
     }
 
     @Test
+    void allNodesServeWhenTheClockHasPassedTheirLeases() {
+        cloud.advance(Duration.ofMinutes(1));
+        cloud.nodeIds().forEach(node -> assertTrue(cloud.admin(node).readiness().serves(), node));
+    }
+
+    @Test
     void twoCloudsInOneJvmHaveTheirOwnFormatLevels() {
         int highest = FormatLevel.UNDERSTOOD.highest();
         try (TestCloud other = TestCloud.start(1)) {

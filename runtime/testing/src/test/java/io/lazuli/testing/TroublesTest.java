@@ -50,8 +50,6 @@ class TroublesTest {
             Await.until("the message has left its queue", () -> run("queue", "list").matches("(?s).*\nmail +0\\b.*"));
             cloud.advance(Duration.ofMinutes(1));
             awaitStatus(status -> status.contains("of shop/report ha"));
-            // The jump has ended the node's lease on the keys of accounts.
-            Await.until("the node is ready again", () -> cloud.http("node-1", "GET", "/api/v1/ready", "").statusCode() == 200);
 
             String doctor = cloud.run(Map.of(), "doctor", "--json").text();
             for (String part : new String[] {"no mailbox ada", "lazuli queue requeue mail", "lazuli jobs logs shop/report/"}) {
