@@ -1,6 +1,8 @@
 package io.lazuli.bench;
 
 import io.lazuli.api.database.DatabaseApi;
+import io.lazuli.api.monitor.StatusApi;
+import io.lazuli.kernel.HostPort;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,7 +15,10 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Runs pgbench on one primary in three ways: directly, through the address and through HAProxy. All are without TLS. */
+/**
+ * Runs pgbench on one primary in four ways, all without TLS: directly, through HAProxy, through the address that the nodes of a
+ * machine share, and through the last node's own port. That port has one proxy, as a machine with a single node has.
+ */
 record DatabaseLoad(LaunchedCloud cloud, Path directory, Servers servers, SpeedTable table) {
 
     private static final String NAME = "bench";
@@ -36,7 +41,7 @@ record DatabaseLoad(LaunchedCloud cloud, Path directory, Servers servers, SpeedT
               server primary %1$s:%3$d
             """;
 
-    private enum Way { DIRECT, ADDRESS, HAPROXY }
+    private enum Way { DIRECT, ADDRESS, ONE_NODE, HAPROXY }
 
     void measure(Rounds rounds) throws IOException, InterruptedException {
         cloud.up();
@@ -79,7 +84,9 @@ record DatabaseLoad(LaunchedCloud cloud, Path directory, Servers servers, SpeedT
         Path passwords = Files.writeString(Files.createTempFile(directory, "pgpass", ""), "*:*:*:*:" + login.password() + "\n");
         String target = "host=%s dbname=%s user=%s passfile=%s sslmode=disable port="
                 .formatted(GatewayProcess.LOOPBACK, NAME, login.user(), passwords.getFileName());
-        return Map.of(Way.DIRECT, target + direct, Way.ADDRESS, target + login.address().port(), Way.HAPROXY, target + haproxy);
+        String ofLastNode = cloud.adminClient().call(StatusApi.STATUS).nodes().getLast().endpoints().get("database");
+        return Map.of(Way.DIRECT, target + direct, Way.ADDRESS, target + login.address().port(),
+                Way.ONE_NODE, target + HostPort.parse(ofLastNode).port(), Way.HAPROXY, target + haproxy);
     }
 
     /** Each round begins with another way. A ratio is the median of the rounds' ratios, so a drift of the machine cancels out. */
@@ -100,8 +107,10 @@ record DatabaseLoad(LaunchedCloud cloud, Path directory, Servers servers, SpeedT
         table.rate(title + "direct", cloud.nodes(), rate(results, Way.DIRECT));
         table.rate(title + "through HAProxy", cloud.nodes(), rate(results, Way.HAPROXY),
                 ratio(results, Way.HAPROXY, Way.DIRECT, "direct"));
-        table.rate(title + "through the address", cloud.nodes(), rate(results, Way.ADDRESS),
-                ratio(results, Way.ADDRESS, Way.DIRECT, "direct"), ratio(results, Way.ADDRESS, Way.HAPROXY, "HAProxy"));
+        for (Way way : List.of(Way.ADDRESS, Way.ONE_NODE)) {
+            table.rate(title + (way == Way.ADDRESS ? "through the address" : "through one node"), cloud.nodes(),
+                    rate(results, way), ratio(results, way, Way.DIRECT, "direct"), ratio(results, way, Way.HAPROXY, "HAProxy"));
+        }
     }
 
     private static ClosedLoop.Result rate(List<Map<Way, Double>> results, Way way) {
