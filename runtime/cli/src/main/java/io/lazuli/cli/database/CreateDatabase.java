@@ -37,12 +37,19 @@ final class CreateDatabase extends OneDatabase {
                     .put("jdbcUrl", login.jdbcUrl()).put("readUrl", login.readUrl()));
         } else {
             console().print("Created " + name() + " in project " + database.project() + ": PostgreSQL " + database.majorVersion()
-                    + (database.wantedCopies() == 1 ? ", with one copy until the cloud has three storage nodes."
-                            : ", with " + database.wantedCopies() + " copies."));
+                    + ", with " + copies(database) + ".");
             console().print(new Table("URL", login.url()).row("JDBC URL", login.jdbcUrl()).toString());
             database.problems().forEach(problem -> console().note("lazuli: warning: " + problem));
         }
         return 0;
+    }
+
+    private static String copies(Database database) {
+        int wanted = database.wantedCopies();
+        if (wanted == 1) {
+            return "one copy until the cloud has three storage nodes";
+        }
+        return (database.copies().size() < wanted ? database.copies().size() + " of " : "") + wanted + " copies";
     }
 
     private DatabaseApi.Login login(DatabaseClient client, Database database) {

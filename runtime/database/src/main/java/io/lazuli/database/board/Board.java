@@ -81,6 +81,12 @@ public final class Board implements Topology {
     }
 
     @Override
+    public boolean missesStorageNode() {
+        StorageNodes nodes = storageNodes;
+        return nodes.reachable().size() < nodes.known().size();
+    }
+
+    @Override
     public void onChange(Runnable listener) {
         listeners.add(listener);
     }

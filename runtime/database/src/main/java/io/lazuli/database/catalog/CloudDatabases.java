@@ -144,9 +144,11 @@ record CloudDatabases(ServiceContext node, StoredCatalog catalog, NodeOrderBook 
                 .flatMap(users -> Blocking.await(users.of(entry.project(), entry.name())).stream()).toList();
     }
 
-    /** Whether it has got all its copies in time, and the address leads to it. */
+    /** Whether the address leads to it in time, with all the copies that it can get now. */
     boolean awaitReady(CatalogEntry entry, Duration limit) {
-        return catalog.await(entry, limit, status -> status.health() == DatabaseStatus.Health.READY && admits(entry, status));
+        Topology topology = node.require(Topology.class);
+        return catalog.await(entry, limit, status -> admits(entry, status) && (status.health() == DatabaseStatus.Health.READY
+                || (topology.missesStorageNode() && status.copies().stream().allMatch(DatabaseStatus.Copy::votes))));
     }
 
     private Entry serving(CatalogEntry entry) {

@@ -14,10 +14,13 @@ import java.util.stream.Collectors;
  *
  * @param offers of the storage nodes that have answered and are not retired
  * @param silent the other storage nodes that are not retired
+ * @param downNodes how many of those others are not up. It also counts the ones whose names are not known
  */
-record EngineChoice(List<EngineOffer> offers, List<String> silent) {
+record EngineChoice(List<EngineOffer> offers, List<String> silent, int downNodes) {
 
     private static final int REPLICATED_COPIES = 3;
+    /** A commit needs so many. */
+    private static final int MIN_REPLICATED_COPIES = 2;
 
     int newest() {
         return usable(0).getLast();
@@ -29,11 +32,12 @@ record EngineChoice(List<EngineOffer> offers, List<String> silent) {
     }
 
     private List<Integer> usable(int oldest) {
-        int needed = offers.size() + silent.size() >= REPLICATED_COPIES ? REPLICATED_COPIES : 1;
-        List<Integer> usable = offers.stream().flatMap(offer -> offer.majorVersions().stream()).distinct().sorted()
-                .filter(major -> major >= oldest)
-                .filter(major -> offers.stream().filter(offer -> offer.majorVersions().contains(major)).count() >= needed)
-                .toList();
+        int needed = offers.size() + Math.max(silent.size(), downNodes) >= REPLICATED_COPIES ? REPLICATED_COPIES : 1;
+        List<Integer> usable = offered(oldest, needed);
+        if (usable.isEmpty() && downNodes > 0) {
+            // The last copy is made when its node is back.
+            usable = offered(oldest, MIN_REPLICATED_COPIES);
+        }
         if (usable.isEmpty()) {
             boolean onlySilence = offers.size() < needed && offers.stream().noneMatch(offer -> offer.majorVersions().isEmpty());
             throw new DatabaseException(onlySilence ? Reason.BUSY : Reason.NO_ENGINE, "nothing was created: a database needs "
@@ -41,6 +45,14 @@ record EngineChoice(List<EngineOffer> offers, List<String> silent) {
                     + (needed == 1 ? " on a storage node" : " of one major version on three storage nodes") + findings());
         }
         return usable;
+    }
+
+    /** The versions that so many nodes have, the oldest first. */
+    private List<Integer> offered(int oldest, int nodes) {
+        return offers.stream().flatMap(offer -> offer.majorVersions().stream()).distinct().sorted()
+                .filter(major -> major >= oldest)
+                .filter(major -> offers.stream().filter(offer -> offer.majorVersions().contains(major)).count() >= nodes)
+                .toList();
     }
 
     /** Nodes of which the same is to say are named together. */

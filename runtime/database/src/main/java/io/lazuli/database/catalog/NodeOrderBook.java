@@ -26,7 +26,15 @@ record NodeOrderBook(ServiceContext node, StoredCatalog catalog) {
         List<String> retired = retirements().stream().map(Hooks.Retire.Order::node).toList();
         List<EngineOffer> offers = offers().stream().filter(offer -> !retired.contains(offer.node())).toList();
         return new EngineChoice(offers, node.storeVoters().stream().flatMap(voters -> voters.nodes().stream()).map(NodeId::value)
-                .filter(id -> !retired.contains(id) && offers.stream().noneMatch(offer -> offer.node().equals(id))).toList());
+                .filter(id -> !retired.contains(id) && offers.stream().noneMatch(offer -> offer.node().equals(id))).toList(),
+                downNodes(Stream.concat(retired.stream(), offers.stream().map(EngineOffer::node)).toList()));
+    }
+
+    /** It counts the store's voters, because nobody knows the name of one that has been away since the cloud's start. */
+    private int downNodes(List<String> except) {
+        return node.stores().leaderBoard().replicasOf(0).map(replicas -> replicas.voters()
+                - (int) replicas.nodes().stream().map(NodeId::value).filter(id -> except.contains(id) || isUp(id)).count())
+                .orElse(0);
     }
 
     List<EngineOffer> offers() {

@@ -18,6 +18,9 @@ public interface Topology {
     /** By the names of the databases. A name stays for a while when none of its copies is heard. It does not block. */
     Map<String, Route> routes();
 
+    /** Whether a storage node is down or unreachable. It is false before the first database, and does not block. */
+    boolean missesStorageNode();
+
     /** The listener runs after each change of the routes, and must not block. */
     void onChange(Runnable listener);
 

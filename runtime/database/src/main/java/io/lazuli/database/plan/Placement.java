@@ -23,8 +23,10 @@ final class Placement {
         DatabaseState state = now.state();
         Definition definition = state.definition();
         int kept = (int) state.places().stream().filter(node -> !definition.nodes().fewerCopies().contains(node)).count();
-        boolean mayShrink = kept < state.places().size();
         long storageNodes = now.nodes().known().stream().filter(node -> !definition.nodes().retired().contains(node)).count();
+        // The node that goes has no place if it has been down since the database was created.
+        boolean mayShrink = kept < state.places().size()
+                || (!definition.nodes().fewerCopies().isEmpty() && storageNodes < REPLICATED_COPIES && kept == storageNodes);
         if (state.wantedCopies() < REPLICATED_COPIES && storageNodes >= REPLICATED_COPIES && !mayShrink) {
             return List.of(new Event.Resized(REPLICATED_COPIES));
         }

@@ -58,7 +58,7 @@ final class Statuses {
             problemOn(now, node).ifPresent(problem -> problems.add("The copy on " + node + " " + problem + "."));
         }
         if (now.staying().size() < state.wantedCopies() && health != Health.WAITING) {
-            problems.add("A copy needs a storage node that has PostgreSQL " + state.definition().majorVersion()
+            problems.add("A copy needs a storage node that is up and has PostgreSQL " + state.definition().majorVersion()
                     + ", room on its disk and no other copy.");
         }
         if (now.serves() && state.wantedCopies() > 1 && state.voters().size() == 1) {

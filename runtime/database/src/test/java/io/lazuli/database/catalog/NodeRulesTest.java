@@ -25,20 +25,29 @@ class NodeRulesTest {
     @Test
     void aDatabaseGetsAVersionThatEnoughNodesHave() {
         EngineChoice choice =
-                new EngineChoice(List.of(offer("a", 15, 17, 18), offer("b", 15, 17), offer("c", 15, 17)), List.of());
+                new EngineChoice(List.of(offer("a", 15, 17, 18), offer("b", 15, 17), offer("c", 15, 17)), List.of(), 0);
         assertEquals(List.of(17, 15, 17), List.of(choice.newest(), choice.nearest(15), choice.nearest(16)));
         assertThrows(DatabaseException.class, () -> choice.nearest(18));
-        assertEquals(16, new EngineChoice(List.of(offer("a"), offer("b", 16)), List.of()).newest());
+        assertEquals(16, new EngineChoice(List.of(offer("a"), offer("b", 16)), List.of(), 0).newest());
+    }
+
+    @Test
+    void twoNodesAreEnoughWhileAThirdIsDown() {
+        assertEquals(15, new EngineChoice(List.of(offer("a", 15, 17), offer("b", 15)), List.of("c"), 1).newest());
+        assertEquals(15, new EngineChoice(
+                List.of(offer("a", 15, 17), offer("b", 15, 17), offer("c", 15)), List.of("d"), 1).newest());
+        assertEquals(Reason.NO_ENGINE, assertThrows(DatabaseException.class,
+                new EngineChoice(List.of(offer("a", 15), offer("b")), List.of(), 1)::newest).reason());
     }
 
     @Test
     void aMissingEngineIsToldWithItsNodesAndItsRemedy() {
         DatabaseException refused = assertThrows(DatabaseException.class,
-                new EngineChoice(List.of(offer("a"), offer("b", 15), offer("c")), List.of("d"))::newest);
+                new EngineChoice(List.of(offer("a"), offer("b", 15), offer("c")), List.of("d"), 0)::newest);
         assertEquals(Reason.NO_ENGINE, refused.reason());
         assertTrue(refused.getMessage().endsWith("On a, c: install it. On b: PostgreSQL 15. On d: no answer"));
         assertTrue(assertThrows(DatabaseException.class,
-                new EngineChoice(List.of(offer("a", 15), offer("b", 15)), List.of("c"))::newest).isTemporary());
+                new EngineChoice(List.of(offer("a", 15), offer("b", 15)), List.of("c"), 0)::newest).isTemporary());
     }
 
     @Test

@@ -179,6 +179,11 @@ final class ProxyFixture implements Topology {
     }
 
     @Override
+    public boolean missesStorageNode() {
+        return false;
+    }
+
+    @Override
     public void onChange(Runnable changed) {
         listener = changed;
     }

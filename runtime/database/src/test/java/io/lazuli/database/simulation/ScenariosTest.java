@@ -14,6 +14,7 @@ import io.lazuli.database.model.Room;
 import io.lazuli.database.plan.DatabaseState;
 import io.lazuli.database.plan.Report;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** Single stories in the simulation's world. At first a is the primary of b and c. */
@@ -47,6 +48,18 @@ class ScenariosTest {
         b.up = true;
         world.awaitReady();
         assertEquals(c, world.primary());
+    }
+
+    @Test
+    void databaseThatBeginsWithoutANodeSurvivesTheLossOfItsFirstDisk() {
+        World begun = new World(SEED, 3, Set.of("c"));
+        begun.awaitCommits();
+        assertEquals(2, begun.state.voters().size());
+        begun.primary().restartWith(ModelNode.Disk.EMPTY);
+        begun.awaitCommits();
+        begun.nodes.get("c").up = true;
+        begun.awaitReady();
+        assertEquals(3, begun.state.voters().size());
     }
 
     @Test
@@ -287,6 +300,15 @@ class ScenariosTest {
         world.define(Life.LIVE, new NodeOrders(List.of(), two, two));
         world.awaitReady();
         assertEquals(List.of("c"), world.state.places());
+    }
+
+    @Test
+    void databaseThatBeginsWithoutANodeStopsWaitingWhenThatIsRemoved() {
+        World begun = new World(SEED, 3, Set.of("c"));
+        begun.awaitCommits();
+        begun.define(Life.LIVE, new NodeOrders(List.of(), List.of("c"), List.of("c")));
+        begun.awaitReady();
+        assertEquals(2, begun.state.voters().size());
     }
 
     @Test

@@ -52,11 +52,17 @@ final class World {
 
     /** Returns when the database is ready. */
     World(long seed, int nodeCount) {
+        this(seed, nodeCount, Set.of());
+        awaitReady();
+    }
+
+    /** Returns when the database is defined. */
+    World(long seed, int nodeCount, Set<String> down) {
         this.seed = seed;
         this.random = new Random(seed);
         IntStream.range(0, nodeCount).forEach(index -> addNode());
+        down.forEach(name -> nodes.get(name).up = false);
         define(Definition.Life.LIVE, Definition.NodeOrders.NONE);
-        awaitReady();
     }
 
     /** The first of a run. {@code -Dlazuli.seed} sets it. */

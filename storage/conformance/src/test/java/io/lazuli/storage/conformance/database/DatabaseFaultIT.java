@@ -2,10 +2,12 @@ package io.lazuli.storage.conformance.database;
 
 import static io.lazuli.storage.conformance.database.TrialDatabase.without;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.lazuli.cli.local.Processes;
 import io.lazuli.database.engine.NeedsPostgres;
+import io.lazuli.database.model.DatabaseStatus.Health;
 import io.lazuli.storage.conformance.cloud.Launcher;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
 import io.lazuli.storage.conformance.cloud.LongForm;
@@ -61,7 +63,7 @@ class DatabaseFaultIT {
             """);
 
     @Test
-    void aKilledNodeLosesNoCommitAndLeavesNoOrphanInItsWay() throws SQLException {
+    void aKilledNodeLosesNoCommitLeavesNoOrphanAndHindersNoCreation() throws SQLException {
         try (LazuliCloud cloud = SharedCloud.EVERYDAY.take()) {
             cloud.keepLogs();
             List<String> nodes = cloud.nodeIds();
@@ -75,10 +77,17 @@ class DatabaseFaultIT {
                 cloud.kill(victim);
                 long againNanos = rows.awaitPrimaryAfter(timeline, without(nodes, victim));
                 System.out.println("writes again " + seconds(Duration.ofNanos(againNanos - faultNanos)) + " s after kill -9");
+                String created = cloud.command("database", "create", "meanwhile").text();
+                assertTrue(created.contains("with 2 of 3 copies"), created);
+                cloud.command("database", "query", "meanwhile", "create table kept as select 1 n");
                 cloud.awaitWhole();
                 database.assertWholeOn(nodes);
                 assertEquals(List.of(), orphans.stream().filter(Processes::isRunning).toList());
             }
+            Await.until("the new database has its third copy", () ->
+                    TrialDatabase.is(cloud.command("database", "show", "meanwhile", "--json").json(), Health.READY));
+            assertEquals("n\n1\n", cloud.command("database", "query", "meanwhile", "table kept", "--csv").text());
+            cloud.command("database", "delete", "meanwhile", "--yes");
             database.command("delete", "--yes");
             Await.until("its servers have ended", () -> DatabaseProcesses.in(cloud.data()).isEmpty());
             SharedCloud.EVERYDAY.handOn(cloud);
