@@ -52,7 +52,7 @@ record OwnCgroup(boolean unified, Path mount, Path directory) {
             Path mount = Path.of(unescape(fields[MOUNT_FIELD]));
             Path path = Path.of(group);
             // A group outside of the process' namespace begins with "/..".
-            return path.startsWith(root) && path.equals(path.normalize())
+            return mount.isAbsolute() && path.startsWith(root) && path.equals(path.normalize())
                     ? Optional.of(new OwnCgroup(unified, mount, mount.resolve(root.relativize(path)))) : Optional.empty();
         } catch (IllegalArgumentException noPath) {
             return Optional.empty();

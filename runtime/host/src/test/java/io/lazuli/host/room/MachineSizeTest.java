@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.host.NodeCapacity;
 import io.lazuli.host.RoomSettings;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
@@ -58,6 +60,14 @@ class MachineSizeTest {
         assertEquals(new NodeCapacity(1_044, 1_500), small.offer(settings(OptionalInt.empty(), 108 << 20), GIB / 2));
         assertEquals(new NodeCapacity(0, 150), new MachineSize(GIB, 300).offer(settings(OptionalInt.empty(), 0), GIB));
         assertEquals(new NodeCapacity(7, 7), small.offer(settings(OptionalInt.of(7), 0), GIB));
+    }
+
+    @Test
+    void aMountPointThatIsNotAbsoluteIsPassedOver() {
+        for (String point : List.of("", "c")) {
+            assertEquals(Optional.empty(),
+                    OwnCgroup.find(Controller.MEMORY, "0::/a\n", "1 2 0:3 / " + point + " rw - cgroup2 cgroup2 rw\n"));
+        }
     }
 
     @Test
