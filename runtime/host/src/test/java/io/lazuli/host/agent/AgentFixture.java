@@ -126,8 +126,10 @@ abstract class AgentFixture {
     NodeReport awaitReport(Predicate<NodeReport> wanted) {
         TestProbe<NodeReport> probe = kit.createTestProbe();
         agent.tell(new Report(probe.getRef()));
+        long deadlineNanos = System.nanoTime() + PATIENCE.toNanos();
         NodeReport report = probe.receiveMessage(PATIENCE);
         while (!wanted.test(report)) {
+            assertTrue(System.nanoTime() - deadlineNanos < 0, "The wanted report did not come. The last one was " + report);
             report = probe.receiveMessage(PATIENCE);
         }
         probe.stop();
