@@ -13,12 +13,14 @@ import com.azure.storage.queue.models.QueueStorageException;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.grpc.StatusRuntimeException;
 import io.lazuli.storage.conformance.workflow.RawHub;
+import io.lazuli.storage.store.disk.Ballast;
 import io.lazuli.storage.workflow.proto.Nothing;
 import io.lazuli.storage.workflow.proto.PurgeRequest;
 import io.lazuli.storage.workflow.proto.WorkItem;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.TestCloud;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.Base64;
@@ -34,6 +36,8 @@ import org.junit.jupiter.api.Test;
 class FullDiskIT {
 
     private static final int DISK_MIB = 240;
+    /** The reserve is a quarter of a small disk, and the ballast is a quarter of that. */
+    private static final long BALLAST_BYTES = ((long) DISK_MIB << 20) / 16;
     private static final int MESSAGE_BYTES = 40_000;
     /** Together, so that one commit takes many. */
     private static final int MESSAGES_AT_ONCE = 16;
@@ -71,7 +75,7 @@ class FullDiskIT {
         }
     }
 
-    private static void workflowsEndOnAFullDiskAndGoOnAfterwards(Cloud cloud, SmallDisk disk) throws IOException {
+    private static void workflowsEndOnAFullDiskAndGoOnAfterwards(LazuliCloud cloud, SmallDisk disk) throws IOException {
         String endpoint = cloud.workflowEndpoint("node-1");
         try (RawHub hub = new RawHub(endpoint, "full"); RawHub doomed = new RawHub(endpoint, "doomed")) {
             RawHub.Worker worker = hub.work();
@@ -80,7 +84,7 @@ class FullDiskIT {
             WorkItem step = worker.next();
             doomed.start("one", "flow");
 
-            disk.fillUp();
+            leaveOnlyTheBallastsRoom(cloud, disk);
             Await.until("starts are refused", () -> {
                 try {
                     doomed.start("", "flow");
@@ -103,6 +107,20 @@ class FullDiskIT {
             hub.answer(episode, RawHub.end("done"));
             assertEquals("done", hub.finished("running").getOutput().getValue());
         }
+    }
+
+    /** The node is paused meanwhile. Otherwise it could give up its ballast early, and the filling would take that room too. */
+    private static void leaveOnlyTheBallastsRoom(LazuliCloud cloud, SmallDisk disk) throws IOException {
+        File ballast = cloud.data().resolve("node-1/store").resolve(Ballast.FILE).toFile();
+        Await.until("the ballast is made again", () -> ballast.length() == BALLAST_BYTES);
+        long pid = cloud.pid("node-1");
+        cloud.pause(pid);
+        try {
+            disk.fillUp();
+        } finally {
+            cloud.resume(pid);
+        }
+        Await.until("the ballast is given up", () -> !ballast.exists());
     }
 
     @Test
