@@ -51,7 +51,7 @@ public final class Chunks implements AutoCloseable {
         custody = chunkNode.map(node -> new Custody(
                 node.local(), peers, node.served(), settings.replication(), settings.transport().upkeepTimeoutMillis(), clock));
         store = new ReplicatedChunkStore(
-                peers, buffers, settings.replication(), settings.transport().readTimeoutMillis(), timer, clock,
+                peers, this::update, buffers, settings.replication(), settings.transport().readTimeoutMillis(), timer, clock,
                 () -> ThreadLocalRandom.current().nextLong());
         upkeep = new CloudUpkeep(peers, clock);
         update();

@@ -55,6 +55,8 @@ final class ChunkRead {
     private final Deque<Attempt> attempts = new ArrayDeque<>();
     private final List<NodeChunks> undecided = new ArrayList<>();
     private final AtomicReference<ChunkBuffer> reserved = new AtomicReference<>();
+    /** The nodes of the first round. */
+    private List<NodeChunks> voters;
     private boolean secondRound;
     private volatile boolean noMemory;
 
@@ -68,7 +70,7 @@ final class ChunkRead {
     }
 
     CompletionStage<ChunkBuffer> start() {
-        List<NodeChunks> voters = store.placementOf(id.group()).map(Peers.Placement::nodes).orElse(List.of());
+        voters = store.placementOf(id.group()).map(Peers.Placement::nodes).orElse(List.of());
         add(voters, store.readTimeoutMillis());
         reserve();
         return result;
@@ -99,12 +101,8 @@ final class ChunkRead {
         Attempt attempt = attempts.poll();
         if (attempt == null && !secondRound) {
             secondRound = true;
-            List<NodeChunks> voters = store.placementOf(id.group()).map(Peers.Placement::nodes).orElse(List.of());
-            List<NodeChunks> rest = new ArrayList<>(store.allNodes());
-            rest.removeAll(voters);
-            rest.addAll(undecided);
-            add(rest, store.readTimeoutMillis() * SECOND_ROUND_FACTOR);
-            attempt = attempts.poll();
+            store.refreshNodes().thenRun(this::beginSecondRound);
+            return;
         }
         if (attempt == null) {
             LOG.error("no good copy of chunk {} can be reached", id);
@@ -118,6 +116,14 @@ final class ChunkRead {
         NodeChunks node = attempt.node();
         node.read(id, offset, wantedBytes, this::take, Lane.READS, attempt.timeoutMillis())
                 .whenComplete((part, failure) -> answered(node, part, failure));
+    }
+
+    private void beginSecondRound() {
+        List<NodeChunks> rest = new ArrayList<>(store.allNodes());
+        rest.removeAll(voters);
+        rest.addAll(undecided);
+        add(rest, store.readTimeoutMillis() * SECOND_ROUND_FACTOR);
+        next();
     }
 
     /** What is reserved, once; then more. Remembers whether memory was refused: no other replica helps then. */

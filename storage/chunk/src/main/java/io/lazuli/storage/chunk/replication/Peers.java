@@ -22,7 +22,7 @@ public final class Peers implements AutoCloseable {
     private final BiFunction<NodeId, InetSocketAddress, RemoteNode> connecting;
     private final Map<NodeId, RemoteNode> remotes = new TreeMap<>();
     private volatile StorageNodes nodes = StorageNodes.NONE;
-    private volatile Map<NodeId, NodeChunks> peers = Map.of();
+    private volatile Map<NodeId, NodeChunks> peers;
     private boolean closed;
 
     /**
@@ -32,6 +32,7 @@ public final class Peers implements AutoCloseable {
     public Peers(Optional<NodeChunks> own, BiFunction<NodeId, InetSocketAddress, RemoteNode> connecting) {
         this.own = own;
         this.connecting = connecting;
+        peers = own.map(chunks -> Map.of(chunks.node(), chunks)).orElse(Map.of());
     }
 
     /**

@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -31,6 +32,7 @@ public final class ReplicatedChunkStore implements ChunkStore, AutoCloseable {
     private static final long TELL_LACKING_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     private final Peers peers;
+    private final Runnable updatePeers;
     private final ChunkBuffers buffers;
     private final ReplicationSettings settings;
     private final long readTimeoutMillis;
@@ -42,13 +44,15 @@ public final class ReplicatedChunkStore implements ChunkStore, AutoCloseable {
     private volatile boolean closed;
 
     /**
+     * @param updatePeers tells {@code peers} what is known now; it runs on the timer's thread
      * @param readTimeoutMillis for one replica to answer while there are others
      * @param nonces random numbers
      */
     public ReplicatedChunkStore(
-            Peers peers, ChunkBuffers buffers, ReplicationSettings settings, long readTimeoutMillis, CallTimer timer, Clock clock,
-            LongSupplier nonces) {
+            Peers peers, Runnable updatePeers, ChunkBuffers buffers, ReplicationSettings settings, long readTimeoutMillis,
+            CallTimer timer, Clock clock, LongSupplier nonces) {
         this.peers = peers;
+        this.updatePeers = updatePeers;
         this.buffers = buffers;
         this.settings = settings;
         this.readTimeoutMillis = readTimeoutMillis;
@@ -102,6 +106,19 @@ public final class ReplicatedChunkStore implements ChunkStore, AutoCloseable {
 
     Optional<Peers.Placement> placementOf(int group) {
         return peers.placementOf(group);
+    }
+
+    /**
+     * Learns of the nodes that have become known since the last periodic update. It never fails, and completes within the read
+     * timeout also if the timer is closed.
+     */
+    CompletionStage<Void> refreshNodes() {
+        CompletableFuture<Void> refreshed = new CompletableFuture<>();
+        timer.after(0, () -> {
+            updatePeers.run();
+            refreshed.complete(null);
+        });
+        return refreshed.completeOnTimeout(null, readTimeoutMillis, TimeUnit.MILLISECONDS);
     }
 
     List<NodeChunks> allNodes() {

@@ -58,6 +58,7 @@ final class ChunkCloud implements AutoCloseable {
     private final Map<Integer, Integer> ports = new HashMap<>();
     private final Map<Integer, Long> aheadMillisByNode = new ConcurrentHashMap<>();
     private volatile StorageNodes known = StorageNodes.NONE;
+    private volatile boolean hidden;
 
     /** Gives a node its chunks, open. */
     interface Opening {
@@ -163,6 +164,11 @@ final class ChunkCloud implements AutoCloseable {
         known = new StorageNodes(known.sites(), replicas);
     }
 
+    /** While they are hidden, a node that looks sees no members and no voters, as before it has joined. */
+    void hideNodes(boolean hide) {
+        hidden = hide;
+    }
+
     Node node(int number) {
         return nodes.get(number);
     }
@@ -254,7 +260,8 @@ final class ChunkCloud implements AutoCloseable {
     }
 
     private Chunks start(NodeId id, Optional<ChunkNode> chunkNode, Clock clock) {
-        return new Chunks(settings, NAME, new FormatLevel(), id, chunkNode, () -> known, PeerRoutes.DIRECT, clock);
+        return new Chunks(settings, NAME, new FormatLevel(), id, chunkNode, () -> hidden ? StorageNodes.NONE : known,
+                PeerRoutes.DIRECT, clock);
     }
 
     /** From now on the node's clock is so much ahead of the others'. */

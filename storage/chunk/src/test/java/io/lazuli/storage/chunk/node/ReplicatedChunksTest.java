@@ -16,9 +16,12 @@ import io.lazuli.storage.chunk.MemoryChunks;
 import io.lazuli.storage.model.ChunkRun;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -159,6 +162,49 @@ class ReplicatedChunksTest {
         ChunkRun run = write(store, 1, bytes);
         cloud.voters(1, 2, 3);
         assertArrayEquals(bytes, read(store, run, 0, bytes.length));
+    }
+
+    private ChunkRun writeToALoneNode(String overrides, byte[] bytes) throws Exception {
+        cloud = new ChunkCloud(overrides);
+        cloud.voters(0, 1);
+        return write(cloud.startStorage(1).store(), 0, bytes);
+    }
+
+    @Test
+    void aNodeReadsItsOwnChunksBeforeItHasHeardOfAnyNode() throws Exception {
+        byte[] bytes = content(random, 1_000);
+        ChunkRun run = writeToALoneNode("", bytes);
+        MemoryChunks disk = cloud.node(1).memory;
+        cloud.stop(1);
+        cloud.hideNodes(true);
+        assertArrayEquals(bytes, read(cloud.startStorage(1, disk).store(), run, 0, bytes.length));
+    }
+
+    @Test
+    void aNodeThatHasJustJoinedReadsBeforeItsNextLookIsDue() throws Exception {
+        byte[] bytes = content(random, 1_000);
+        ChunkRun run = writeToALoneNode("lazuli.chunk.replication.look-interval = 60 s", bytes);
+        cloud.hideNodes(true);
+        ChunkStore store = cloud.startOther(2).store();
+        cloud.hideNodes(false);
+        assertArrayEquals(bytes, read(store, run, 0, bytes.length));
+    }
+
+    @Test
+    void aVoterThatBecomesKnownDuringAReadIsAsked() throws Exception {
+        byte[] bytes = content(random, 1_000);
+        ChunkRun run = writeToALoneNode("lazuli.chunk.max-buffered-bytes = 4 MiB", bytes);
+        cloud.hideNodes(true);
+        Chunks reader = cloud.startOther(2).chunks;
+        List<ChunkBuffer> allMemory = new ArrayList<>();
+        while (allMemory.size() < cloud.settings().maxBufferedBytes() / MIB) {
+            allMemory.add(await(reader.store().buffers().take(MIB)));
+        }
+        CompletionStage<ChunkBuffer> waiting = reader.store().read(run, 0, bytes.length);
+        cloud.hideNodes(false);
+        awaitThat("the reader knows the voter", () -> !reader.upkeep().status().toCompletableFuture().join().isEmpty());
+        allMemory.forEach(ChunkBuffer::release);
+        assertEquals(ByteBuffer.wrap(bytes), await(waiting).bytes());
     }
 
     @Test
