@@ -137,10 +137,14 @@ final class DamageTrial {
 
     /** The same of the node's log, from its first start on. */
     List<String> loggedAlarms(String node) throws IOException {
+        return loggedProblems(node).stream().filter(DamageTrial::isAlarm).toList();
+    }
+
+    private List<String> loggedProblems(String node) throws IOException {
         Path log = cloud.data(node).resolve("log/node.log");
         // A power cut may leave bytes that are no text.
         String text = Files.exists(log) ? new String(Files.readAllBytes(log), StandardCharsets.UTF_8) : "";
-        return text.lines().filter(line -> line.contains("WARN") || line.contains("ERROR")).filter(DamageTrial::isAlarm).toList();
+        return text.lines().filter(line -> line.contains("WARN") || line.contains("ERROR")).toList();
     }
 
     private static boolean isAlarm(String text) {
@@ -166,7 +170,11 @@ final class DamageTrial {
                 && chunks.isPresent() && LazuliCloud.areBlobsWhole(chunks.get(), cloud.ids().size(), sinceMillis);
     }
 
-    void assertNothingIsMissing() {
-        cloud.ids().forEach(id -> assertEquals(List.of(), data.missing(id), id));
+    /** A failure quotes the node's log, because that of a {@link PowerDisk} is not kept. */
+    void assertNothingIsMissing() throws IOException {
+        for (String id : cloud.ids()) {
+            List<String> missing = data.missing(id);
+            assertEquals(List.of(), missing, id + " has logged " + loggedProblems(id));
+        }
     }
 }
