@@ -199,6 +199,7 @@ final class ApiRouter implements Handler<HttpServerRequest> {
             case UPLOAD -> 2 * settings.uploadTimeoutMillis();
             // The stream limits its silence, and lasts as long as it moves.
             case STREAM -> Answers.NO_TIMEOUT;
+            case DOWNLOAD -> Answers.NO_TIMEOUT;
             case EVENTS, OPAQUE -> throw new IllegalArgumentException("only the server itself can serve " + endpoint);
         };
         Route route = endpoint(endpoint);
@@ -211,7 +212,8 @@ final class ApiRouter implements Handler<HttpServerRequest> {
             }));
         }
         route.handler(context -> {
-            if (endpoint.transport() == Transport.BUFFERED && (endpoint.method().equals("POST") || endpoint.hasBody())) {
+            boolean small = endpoint.transport() == Transport.BUFFERED || endpoint.transport() == Transport.DOWNLOAD;
+            if (small && (endpoint.method().equals("POST") || endpoint.hasBody())) {
                 long maxBytes = Math.max(settings.maxBodyBytes(), endpoint.maxBodyBytes());
                 BodyHandler.create(false).setBodyLimit(maxBytes).handle(context.put(BODY_LIMIT, maxBytes));
             } else {

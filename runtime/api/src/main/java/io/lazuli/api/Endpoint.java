@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  *
  * @param path from the root of the server; {@code {name}} stands for the request's component of that name
  * @param request a record whose components are {@link InPath}, {@link InQuery} or {@link InBody}
- * @param reply a record or {@code JsonNode}, which is sent as JSON; or {@code byte[]}
+ * @param reply a record or {@code JsonNode}, which is sent as JSON; or {@code byte[]} or {@link Download}
  * @param statuses of the answers that carry a reply, the usual one first; errors have an {@link ErrorReply}
  * @param target where the caller needs the permission
  * @param changes whether the audit log records a request as a change
@@ -31,6 +31,8 @@ public record Endpoint<Q extends Record, R>(
         UPLOAD,
         /** The request brings bytes without a limit, which the handler reads from {@link Call#stream}. */
         STREAM,
+        /** The request is small, and the reply is a {@link Download}. The handler limits its own time. */
+        DOWNLOAD,
         /** The answer is a stream of server-sent events, of all {@link Feed}s. */
         EVENTS,
         /** The server passes on what is not JSON: pages, metrics, the storage protocol. */

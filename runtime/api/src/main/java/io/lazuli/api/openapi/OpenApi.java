@@ -3,6 +3,7 @@ package io.lazuli.api.openapi;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.api.ApiJson;
+import io.lazuli.api.Download;
 import io.lazuli.api.Empty;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.Endpoint.Transport;
@@ -20,6 +21,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -28,6 +30,7 @@ public final class OpenApi {
 
     private static final String JSON = "application/json";
     private static final String BYTES = "application/octet-stream";
+    private static final Set<Transport> ANY_TYPE = Set.of(Transport.OPAQUE, Transport.DOWNLOAD);
     private static final String SERVER_AREA = "server";
     private static final Map<Integer, String> MEANINGS = Map.of(
             200, "Done", 201, "Created", 202, "Accepted: it is durable and will happen", 503, "Not ready");
@@ -140,8 +143,8 @@ public final class OpenApi {
         if (endpoint.transport() == Transport.EVENTS) {
             ObjectNode events = response.putObject("content").putObject("text/event-stream").putObject("x-events");
             feeds.forEach(feed -> events.set(feed.name(), schemas.of(feed.event())));
-        } else if (endpoint.reply() == byte[].class) {
-            response.putObject("content").putObject(endpoint.transport() == Transport.OPAQUE ? "*/*" : BYTES);
+        } else if (endpoint.reply() == byte[].class || endpoint.transport() == Transport.DOWNLOAD) {
+            response.putObject("content").putObject(ANY_TYPE.contains(endpoint.transport()) ? "*/*" : BYTES);
         } else if (!endpoint.method().equals("HEAD")) {
             response.putObject("content").putObject(JSON).set("schema", schemas.of(endpoint.reply()));
         }
@@ -158,7 +161,8 @@ public final class OpenApi {
 
     /** The service whose package has its records. */
     private static String area(Endpoint<?, ?> endpoint) {
-        return Stream.of(endpoint.reply(), endpoint.request()).filter(type -> type.isRecord() && type != Empty.class)
+        return Stream.of(endpoint.reply(), endpoint.request())
+                .filter(type -> type.isRecord() && type != Empty.class && type != Download.class)
                 .findFirst().map(Schemas::area).orElse(SERVER_AREA);
     }
 }

@@ -7,6 +7,7 @@ import io.lazuli.api.ApiJson;
 import io.lazuli.api.Empty;
 import io.lazuli.api.InQuery;
 import io.lazuli.api.Named;
+import io.lazuli.api.NullItems;
 import io.lazuli.api.Nullable;
 import io.lazuli.api.Omittable;
 import io.lazuli.api.Range;
@@ -115,12 +116,24 @@ final class Schemas {
             if (part.getAccessor().isAnnotationPresent(JsonValue.class)) {
                 return field;
             }
+            if (part.isAnnotationPresent(NullItems.class)) {
+                allowNullItems(field);
+            }
             properties.set(part.getName(), part.isAnnotationPresent(Nullable.class) ? orNull(field) : field);
             if (!part.isAnnotationPresent(Omittable.class)) {
                 schema.withArrayProperty("required").add(part.getName());
             }
         }
         return schema;
+    }
+
+    private static void allowNullItems(ObjectNode list) {
+        ObjectNode items = list.withObjectProperty("items");
+        if (items.has("items")) {
+            allowNullItems(items);
+        } else {
+            list.set("items", orNull(items));
+        }
     }
 
     private static ObjectNode orNull(ObjectNode schema) {

@@ -1,8 +1,8 @@
 package io.lazuli.cli.audit;
 
+import io.lazuli.api.Csv;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.audit.AuditApi.Entry;
-import io.lazuli.cli.report.Csv;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.Table;
 import java.time.Instant;

@@ -1,17 +1,15 @@
 package io.lazuli.cli.database;
 
-import io.lazuli.cli.report.Csv;
+import io.lazuli.api.Csv;
 import io.lazuli.cli.terminal.Console;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** CSV as PostgreSQL's COPY reads it: NULL is nothing, and an empty text is two quotes. */
 final class CsvRows implements RowFormat {
-
-    /** Alone on a line and without quotes, it ends the data of COPY. */
-    private static final String END_MARK = "\\.";
 
     private final boolean exact;
     private final Console console;
@@ -36,14 +34,11 @@ final class CsvRows implements RowFormat {
     }
 
     private String cell(String value, boolean number) {
-        if (value == null) {
-            return "";
-        }
-        String text = exact || number ? value : Csv.withoutFormulas(value);
-        if (!warned && !text.equals(value)) {
+        String text = value == null || exact || number ? value : Csv.withoutFormulas(value);
+        if (!warned && !Objects.equals(text, value)) {
             warned = true;
             console.note("lazuli: warning: texts that a spreadsheet would run have got an apostrophe; --exact adds none");
         }
-        return text.isEmpty() || text.equals(END_MARK) ? '"' + text + '"' : Csv.quoted(text);
+        return Csv.cell(text);
     }
 }

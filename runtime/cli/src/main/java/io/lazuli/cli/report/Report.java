@@ -1,5 +1,6 @@
 package io.lazuli.cli.report;
 
+import io.lazuli.api.Csv;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.Table;
 import java.math.BigDecimal;

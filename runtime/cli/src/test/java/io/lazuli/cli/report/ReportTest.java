@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.api.ApiJson;
+import io.lazuli.api.Csv;
 import io.lazuli.api.meter.BillingApi;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package io.lazuli.cli.report;
+package io.lazuli.api;
 
 import java.util.List;
 import java.util.regex.Pattern;
@@ -11,6 +11,8 @@ public final class Csv {
     /** Where the separator is a semicolon, a cell begins behind it whatever the quotes say. */
     private static final Pattern INNER_FORMULA = Pattern.compile("([;\t])(?=[\\s\"]*[=+@\\-])");
     private static final Pattern NEEDS_QUOTES = Pattern.compile("[\",;\t\r\n]");
+    /** Alone on a line and without quotes, it ends the data of COPY. */
+    private static final String END_MARK = "\\.";
 
     private Csv() {}
 
@@ -23,8 +25,15 @@ public final class Csv {
         return (FORMULA.matcher(value).lookingAt() ? "'" : "") + INNER_FORMULA.matcher(value).replaceAll("$1'");
     }
 
-    /** The cell, in quotes if it needs them. */
-    public static String quoted(String text) {
+    /** A value of SQL as PostgreSQL's COPY reads it: NULL is nothing, and an empty text is two quotes. */
+    public static String cell(String value) {
+        if (value == null) {
+            return "";
+        }
+        return value.isEmpty() || value.equals(END_MARK) ? '"' + value + '"' : quoted(value);
+    }
+
+    private static String quoted(String text) {
         return NEEDS_QUOTES.matcher(text).find() ? '"' + text.replace("\"", "\"\"") + '"' : text;
     }
 }
