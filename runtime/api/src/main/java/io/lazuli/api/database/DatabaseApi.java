@@ -59,7 +59,9 @@ public final class DatabaseApi {
     public record Create(
             @InPath @Named(Name.DATABASE) String database,
             @InQuery(value = "Up to 64 characters; a repetition with the same ones is no conflict", fallback = "")
-            String requestId) {}
+            String requestId,
+            @InQuery("The major version of PostgreSQL; by default the newest that enough nodes have")
+            @Range(min = 1) Integer version) {}
 
     public record Delete(
             @InPath @Named(Name.DATABASE) String database,

@@ -5,6 +5,7 @@ import io.lazuli.api.database.DatabaseApi;
 import io.lazuli.api.database.DatabaseApi.Database;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.admin.Reply;
+import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.NumberOptions;
 import io.lazuli.cli.terminal.Table;
 import java.util.UUID;
@@ -15,6 +16,14 @@ import picocli.CommandLine.Option;
 @Command(name = "create", description = "Creates a database, and prints its URLs. Only an owner gets them with the password.")
 final class CreateDatabase extends OneDatabase {
 
+    @Option(names = "--version", paramLabel = "N",
+            description = "The major version of PostgreSQL (default: the newest that enough nodes have).")
+    private Integer version;
+
+    /** The standard options are left out, because one of them is {@code --version}. */
+    @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help message and exit.")
+    private boolean help;
+
     @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "120", converter = NumberOptions.Seconds.class,
             description = "How long to wait (default: ${DEFAULT-VALUE}).")
     private int timeoutSeconds;
@@ -22,11 +31,15 @@ final class CreateDatabase extends OneDatabase {
     @Override
     public Integer call() {
         DatabaseClient client = new DatabaseClient(this);
-        DatabaseApi.Create request = new DatabaseApi.Create(name(), UUID.randomUUID().toString());
+        DatabaseApi.Create request = new DatabaseApi.Create(name(), UUID.randomUUID().toString(), version);
         if (console().isTerminal()) {
             console().progress("creating " + name());
         }
         Reply<Database> made = client.repeat(DatabaseApi.CREATE, request);
+        if (version != null && made.value().majorVersion() != version) {
+            throw new CliException("a node with an earlier version of Lazuli has ignored --version, and has created " + name()
+                    + " with PostgreSQL " + made.value().majorVersion() + "; delete that database, and upgrade the cloud first");
+        }
         if (!made.value().serves()) {
             made = client.awaitServing(name(), 0, timeoutSeconds);
         }

@@ -39,9 +39,10 @@ record CatalogOperations(ServiceContext node, StoredCatalog catalog, CloudDataba
     }
 
     @Override
-    public Seen create(String name, String project, String requestId, Duration limit) {
+    public Seen create(String name, String project, Optional<Integer> majorVersion, String requestId, Duration limit) {
         String request = requestId.isEmpty() ? UUID.randomUUID().toString() : requestId;
-        CatalogEntry entry = databases.begin(name, project, request, existing -> existing.requestId().equals(request));
+        CatalogEntry entry =
+                databases.begin(name, project, majorVersion, request, existing -> existing.requestId().equals(request));
         databases.awaitReady(entry, limit);
         return new Seen(entry.summary(), catalog.status(entry));
     }

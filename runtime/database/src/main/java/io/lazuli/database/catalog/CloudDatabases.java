@@ -64,7 +64,7 @@ record CloudDatabases(ServiceContext node, StoredCatalog catalog, NodeOrderBook 
 
     @Override
     public Entry create(String name, String project) {
-        return serving(begin(name, project, "", existing -> true));
+        return serving(begin(name, project, Optional.empty(), "", existing -> true));
     }
 
     /**
@@ -72,9 +72,11 @@ record CloudDatabases(ServiceContext node, StoredCatalog catalog, NodeOrderBook 
      *
      * @param accepted whether one that the project has under this name counts as the result
      */
-    CatalogEntry begin(String name, String project, String requestId, Predicate<CatalogEntry> accepted) {
+    CatalogEntry begin(
+            String name, String project, Optional<Integer> majorVersion, String requestId, Predicate<CatalogEntry> accepted) {
+        ToIntFunction<EngineChoice> version = engines -> majorVersion.map(engines::exactly).orElseGet(engines::newest);
         CatalogEntry entry = catalog.read().named(name).orElseGet(
-                () -> add(draft(name, project, Life.LIVE, EngineChoice::newest, Optional.empty(), requestId)));
+                () -> add(draft(name, project, Life.LIVE, version, Optional.empty(), requestId)));
         if (!entry.project().equals(project) || !accepted.test(entry)) {
             throw Catalog.taken(name);
         }

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -23,34 +24,36 @@ record EngineChoice(List<EngineOffer> offers, List<String> silent, int downNodes
     private static final int MIN_REPLICATED_COPIES = 2;
 
     int newest() {
-        return usable(0).getLast();
+        return usable(major -> true, "PostgreSQL").getLast();
     }
 
     /** That version, else the next newer one. */
     int nearest(int majorVersion) {
-        return usable(majorVersion).getFirst();
+        return usable(major -> major >= majorVersion, "PostgreSQL " + majorVersion + " or newer").getFirst();
     }
 
-    private List<Integer> usable(int oldest) {
+    int exactly(int majorVersion) {
+        return usable(major -> major == majorVersion, "PostgreSQL " + majorVersion).getFirst();
+    }
+
+    private List<Integer> usable(Predicate<Integer> wanted, String description) {
         int needed = offers.size() + Math.max(silent.size(), downNodes) >= REPLICATED_COPIES ? REPLICATED_COPIES : 1;
-        List<Integer> usable = offered(oldest, needed);
+        List<Integer> usable = offered(wanted, needed);
         if (usable.isEmpty() && downNodes > 0) {
             // The last copy is made when its node is back.
-            usable = offered(oldest, MIN_REPLICATED_COPIES);
+            usable = offered(wanted, MIN_REPLICATED_COPIES);
         }
         if (usable.isEmpty()) {
             boolean onlySilence = offers.size() < needed && offers.stream().noneMatch(offer -> offer.majorVersions().isEmpty());
             throw new DatabaseException(onlySilence ? Reason.BUSY : Reason.NO_ENGINE, "nothing was created: a database needs "
-                    + "PostgreSQL" + (oldest == 0 ? "" : " " + oldest + " or newer")
-                    + (needed == 1 ? " on a storage node" : " of one major version on three storage nodes") + findings());
+                    + description + (needed == 1 ? " on a storage node" : ", the same on three storage nodes") + findings());
         }
         return usable;
     }
 
     /** The versions that so many nodes have, the oldest first. */
-    private List<Integer> offered(int oldest, int nodes) {
-        return offers.stream().flatMap(offer -> offer.majorVersions().stream()).distinct().sorted()
-                .filter(major -> major >= oldest)
+    private List<Integer> offered(Predicate<Integer> wanted, int nodes) {
+        return offers.stream().flatMap(offer -> offer.majorVersions().stream()).distinct().sorted().filter(wanted)
                 .filter(major -> offers.stream().filter(offer -> offer.majorVersions().contains(major)).count() >= nodes)
                 .toList();
     }

@@ -22,8 +22,12 @@ public interface DatabaseOperations {
 
     Seen show(Named database);
 
-    /** Waits until the database is ready, but at most for the limit. */
-    Seen create(String name, String project, String requestId, Duration limit);
+    /**
+     * Waits until the database is ready, but at most for the limit.
+     *
+     * @param majorVersion empty for the newest that enough nodes have
+     */
+    Seen create(String name, String project, Optional<Integer> majorVersion, String requestId, Duration limit);
 
     /** @param id empty for any */
     void delete(Named database, String id);

@@ -72,7 +72,8 @@ public record DatabaseRoutes(DatabaseOperations databases, Function<String, Data
             throw ApiException.invalid("'requestId' can have at most " + MAX_REQUEST_ID_CHARS + " characters");
         }
         String project = call.admittedIn().or(call::project).orElse(Resource.DEFAULT_PROJECT);
-        return databases.create(request.database(), project, request.requestId(), limit(call));
+        return databases.create(request.database(), project, Optional.ofNullable(request.version()), request.requestId(),
+                limit(call));
     }
 
     private <T> CompletionStage<T> run(Call call, Function<DatabaseApi.Address, T> work) {

@@ -32,6 +32,17 @@ class NodeRulesTest {
     }
 
     @Test
+    void aVersionThatIsAskedForIsNeverReplacedByAnother() {
+        EngineChoice choice =
+                new EngineChoice(List.of(offer("a", 15, 17, 18), offer("b", 15, 17), offer("c", 15, 17)), List.of(), 0);
+        assertEquals(15, choice.exactly(15));
+        assertEquals(Reason.NO_ENGINE, assertThrows(DatabaseException.class, () -> choice.exactly(16)).reason());
+        assertEquals("nothing was created: a database needs PostgreSQL 18, the same on three storage nodes. "
+                + "On a: PostgreSQL 15 and 17 and 18. On b, c: PostgreSQL 15 and 17",
+                assertThrows(DatabaseException.class, () -> choice.exactly(18)).getMessage());
+    }
+
+    @Test
     void twoNodesAreEnoughWhileAThirdIsDown() {
         assertEquals(15, new EngineChoice(List.of(offer("a", 15, 17), offer("b", 15)), List.of("c"), 1).newest());
         assertEquals(15, new EngineChoice(

@@ -70,6 +70,13 @@ class DatabaseCommandsTest {
     }
 
     @Test
+    void aVersionThatTheNodesLackIsRefusedWithWhatTheyHave() {
+        assertRefused("PostgreSQL 14, the same on three storage nodes. On node-1, node-2, node-3: PostgreSQL "
+                + show().path("majorVersion"), "database", "create", "mail", "--version", "14");
+        assertRefused("there is no database", "database", "show", "mail");
+    }
+
+    @Test
     void aDatabaseBelongsToItsProject() {
         assertEquals("[\"shop\"]", cloud.command("project", "show", "blue", "--json").json().path("databases").toString());
         assertTrue(cloud.command("database", "list", "--project", "default", "--json").json().path("databases").isEmpty());

@@ -124,7 +124,7 @@ class SecureDatabaseTest {
             assertThrows(ConnectException.class, () -> new Socket(HOST, unused).close());
         }
         AdminClient admin = cloud.admin().impatient(Await.PATIENCE);
-        admin.call(DatabaseApi.CREATE, new DatabaseApi.Create(SHOP.database(), "once"));
+        admin.call(DatabaseApi.CREATE, new DatabaseApi.Create(SHOP.database(), "once", null));
         Await.until("all copies run", () -> admin.call(DatabaseApi.SHOW, SHOP).state().equals("ready"));
         login = admin.call(DatabaseApi.PASSWORD, SHOP);
     }
