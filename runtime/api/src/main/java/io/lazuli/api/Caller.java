@@ -44,6 +44,11 @@ public interface Caller {
         return Optional.empty();
     }
 
+    /** As an operator of the account, or by a data role. The project owns the account. */
+    default boolean mayWriteBlobs(String account, String container, String project) {
+        return may(Permission.OPERATE, Resource.account(account), project);
+    }
+
     default boolean mayInCloud(Permission needed) {
         return may(needed, Resource.CLOUD, "");
     }

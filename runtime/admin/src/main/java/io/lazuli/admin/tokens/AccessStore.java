@@ -188,6 +188,13 @@ public final class AccessStore {
         return level.hasReached(FormatLevel.TEAMS);
     }
 
+    /** An older node cannot read a table that has a runner. */
+    void requireLevelOf(Role role) {
+        if (role == Role.RUNNER && !level.hasReached(FormatLevel.REPORTS)) {
+            throw ApiException.nodesTooOld("runners", FormatLevel.REPORTS);
+        }
+    }
+
     /** The table as it is stored now. */
     CompletionStage<AccessTable> read() {
         long sentNanos = clock.nanos();
@@ -201,12 +208,16 @@ public final class AccessStore {
      */
     CompletionStage<AccessTable> update(UnaryOperator<AccessTable> change) {
         return read().thenCompose(before -> {
-            if (change.apply(before).equals(before)) {
+            AccessTable after = change.apply(before);
+            if (after.equals(before)) {
                 return CompletableFuture.completedStage(before);
             }
             if (!isWritable()) {
                 throw ApiException.nodesTooOld("tokens", FormatLevel.TEAMS);
             }
+            after.grants().stream().map(Grant::role).distinct()
+                    .filter(role -> before.grants().stream().noneMatch(known -> known.role() == role))
+                    .forEach(this::requireLevelOf);
             long sentNanos = clock.nanos();
             return documents.update(DOCUMENT, text -> change.apply(AccessTable.read(text)).revised().text()).thenApply(text -> {
                 hold(Optional.of(text), sentNanos);

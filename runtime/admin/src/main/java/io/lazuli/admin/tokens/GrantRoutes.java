@@ -96,6 +96,7 @@ public final class GrantRoutes {
         String role = IdentityRoles.parse(request.role());
         GrantScope scope = scopeOf(request.scope(), role, call);
         IdentityRoles.requireFit(role, scope);
+        Role.find(role).ifPresent(store::requireLevelOf);
         call.note(request.principal() + ", " + role + " on " + scope);
         return current(call).thenCompose(caller -> Place.find(scope, projects, caller, call).thenCompose(place -> directory
                 .add(request.principal(), role, scope.toString(), place.scope().project(), caller.principal())

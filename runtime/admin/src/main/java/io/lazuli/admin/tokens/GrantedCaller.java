@@ -10,7 +10,7 @@ import java.util.Optional;
 /** A caller who may do only what it is granted. */
 public sealed interface GrantedCaller extends Caller permits TokenCaller, SignedInCaller {
 
-    /** Those of the roles reader, operator and owner that apply to it. */
+    /** Those of the roles runner, reader, operator and owner that apply to it. */
     List<Grant> grants();
 
     /** With whom it shares a node's places, unless it owns the cloud. */
@@ -36,10 +36,15 @@ public sealed interface GrantedCaller extends Caller permits TokenCaller, Signed
                 .toList();
     }
 
-    /** It is empty if there are grants in several projects, or on the cloud. */
+    /**
+     * It is empty if there are grants in several projects, or on the cloud. Those of a runner count only if there are no others,
+     * so that who may run the reports of another team keeps the own project.
+     */
     default Optional<String> onlyProject() {
-        List<String> projects = projects();
-        return projects.size() == 1 && !mayInCloud(Permission.READ) ? Optional.of(projects.getFirst()) : Optional.empty();
+        boolean onlyRuns = !mayAnywhere(Permission.READ);
+        List<String> projects = grants().stream().filter(grant -> onlyRuns || grant.role() != Role.RUNNER)
+                .map(grant -> grant.scope().project()).distinct().toList();
+        return projects.stream().findFirst().filter(name -> projects.size() == 1 && !name.isEmpty());
     }
 
     /** Its {@link #share}. It is empty for an owner of the cloud. */

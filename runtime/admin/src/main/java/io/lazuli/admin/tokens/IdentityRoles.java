@@ -32,7 +32,7 @@ final class IdentityRoles {
     }
 
     static String parse(String text) {
-        return find(text).orElseThrow(() -> ApiException.invalid("a role is reader, operator, owner, "
+        return find(text).orElseThrow(() -> ApiException.invalid("a role is runner, reader, operator, owner, "
                 + String.join(", ", SPECIAL) + ", or one of "
                 + Stream.of(DataRole.values()).map(DataRole::word).collect(Collectors.joining(", "))));
     }
@@ -47,6 +47,9 @@ final class IdentityRoles {
         } else if (role.equals(RoleGrant.DATA_GRANTER)) {
             require(scope.isWhole() && (kind == Resource.Kind.PROJECT || kind == Resource.Kind.ACCOUNT), role,
                     "project/NAME or account/NAME");
+        } else if (role.equals(Role.RUNNER.word())) {
+            require(kind != Resource.Kind.ACCOUNT && kind != Resource.Kind.DEPLOYMENT, role,
+                    "cloud, project/NAME or database/NAME");
         } else if (!scope.isWhole()) {
             throw ApiException.invalid("only data roles, such as blob-data-reader, hold on a " + scope.kind());
         }

@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 /** What a grant allows within its scope. The names are stored. */
 public enum Role {
+    RUNNER(Permission.RUN),
     READER(Permission.READ),
     OPERATOR(Permission.OPERATE),
     OWNER(Permission.OWN);
@@ -27,7 +28,7 @@ public enum Role {
     static Role parse(String word) {
         return find(word).orElseThrow(() -> ApiException.invalid(IdentityRoles.find(word)
                 .map(other -> "a named token cannot be " + other + "; a user, group, client or deployment can")
-                .orElse("a role is reader, operator or owner")));
+                .orElse("a role is runner, reader, operator or owner")));
     }
 
     /** The answer to a caller who lacks the permission on the resource. It names nothing that the request has not named. */

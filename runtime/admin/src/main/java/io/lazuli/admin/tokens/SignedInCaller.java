@@ -2,9 +2,12 @@ package io.lazuli.admin.tokens;
 
 import io.lazuli.api.ApiException;
 import io.lazuli.api.Caller;
+import io.lazuli.api.Permission;
 import io.lazuli.api.Resource;
 import io.lazuli.api.access.AccessApi;
+import io.lazuli.api.access.GrantScope;
 import io.lazuli.kernel.Failures;
+import io.lazuli.security.identity.DataRole;
 import io.lazuli.security.identity.IdentityException;
 import io.lazuli.security.identity.Login;
 import io.lazuli.security.identity.Principal;
@@ -57,9 +60,17 @@ public record SignedInCaller(Login login, Principal who, String principal, List<
         });
     }
 
-    /** The scopes in which it has a role that includes no {@link io.lazuli.api.Permission}. */
+    /** The scopes in which it has a role that includes no {@link Permission}. */
     public Stream<Scope> scopesOf(String role) {
         return who.grants().stream().filter(grant -> grant.role().equals(role)).map(SignedInCaller::scopeOf);
+    }
+
+    @Override
+    public boolean mayWriteBlobs(String account, String container, String project) {
+        GrantScope wanted = new GrantScope(Resource.account(account), GrantScope.CONTAINER, container);
+        return may(Permission.OPERATE, wanted.resource(), project)
+                || Stream.of(DataRole.BLOB_DATA_CONTRIBUTOR, DataRole.BLOB_DATA_OWNER).flatMap(role -> scopesOf(role.word()))
+                        .anyMatch(own -> own.project().equals(project) && GrantScope.parse(own.resource()).includes(wanted));
     }
 
     @Override

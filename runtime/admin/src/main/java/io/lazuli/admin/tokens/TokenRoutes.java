@@ -54,6 +54,7 @@ public final class TokenRoutes {
         Optional<Role> role = Optional.ofNullable(request.token().role()).map(Role::parse);
         Optional<Long> seconds = Optional.ofNullable(request.token().seconds());
         Resource resource = Place.named(request.token().scope(), call);
+        role.ifPresent(first -> IdentityRoles.requireFit(first.word(), GrantScope.of(resource)));
         call.note("token/" + name + ", " + role.map(Role::word).orElse("no role") + " on " + resource);
         String secret = TokenText.random(random);
         Delegation.Minted minted = new Delegation.Minted(randomId(), TokenText.hash(secret), randomId());

@@ -13,8 +13,9 @@ import java.util.List;
 
 /**
  * Named tokens, and the table of grants. A principal is {@code token/NAME}, {@code user/NAME}, {@code group/NAME},
- * {@code client/NAME} or {@code deployment/NAME}. A role is {@code reader}, {@code operator} or {@code owner}; all but tokens can
- * also have data roles, {@code data-granter} and {@code directory-reader}. A scope is the text form of a {@link GrantScope}.
+ * {@code client/NAME} or {@code deployment/NAME}. A role is {@code runner}, {@code reader}, {@code operator} or {@code owner};
+ * all but tokens can also have data roles, {@code data-granter} and {@code directory-reader}. A scope is the text form of a
+ * {@link GrantScope}.
  */
 public final class AccessApi {
 
@@ -37,7 +38,7 @@ public final class AccessApi {
             .on(Target.ANY);
     public static final Endpoint<AddGrant, Granted> ADD_GRANT = Endpoint.post(
             "/grants", Permission.OWN, AddGrant.class, Granted.class,
-            "Gives a principal a role in a scope; reader, operator and owner replace each other there")
+            "Gives a principal a role in a scope; runner, reader, operator and owner replace each other there")
             .on(Target.ANY);
     public static final Endpoint<RemoveGrant, Grant> REMOVE_GRANT = Endpoint.delete(
             "/grants", Permission.OWN, RemoveGrant.class, Grant.class, "Takes away a principal's role in a scope")

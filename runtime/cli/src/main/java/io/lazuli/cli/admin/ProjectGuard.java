@@ -51,10 +51,10 @@ final class ProjectGuard {
             try {
                 projects = ofCloud.call(ProjectApi.LIST).projects();
             } catch (AdminException e) {
-                if (e.status() != HttpURLConnection.HTTP_NOT_FOUND) {
+                if (e.status() != HttpURLConnection.HTTP_NOT_FOUND && e.status() != HttpURLConnection.HTTP_FORBIDDEN) {
                     throw e;
                 }
-                // The node is of an earlier release.
+                // The node is of an earlier release, or the caller only runs reports.
                 projects = List.of();
             }
         }

@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
 
 @Command(name = "grant", synopsisSubcommandLabel = "[COMMAND]", description = {
     "Gives a token, user, group, client or deployment a role in a scope. Without arguments it lists the grants.",
-    "The roles reader, operator and owner replace each other on one scope. All others add up."},
+    "The roles runner, reader, operator and owner replace each other on one scope. All others add up."},
         subcommands = {GrantCommand.ListGrants.class, GrantCommand.Remove.class})
 final class GrantCommand extends TeamCall {
 
@@ -48,11 +48,11 @@ final class GrantCommand extends TeamCall {
             return;
         }
         if (role == null) {
-            throw new ParameterException(command.commandLine(), "the role is missing: reader, operator or owner");
+            throw new ParameterException(command.commandLine(), "the role is missing: runner, reader, operator or owner");
         }
         if (principal(principal).startsWith(OF_TOKEN)
                 && Stream.of(Role.values()).map(Role::name).noneMatch(role::equalsIgnoreCase)) {
-            throw new ParameterException(command.commandLine(), "a token is reader, operator or owner, not '" + role
+            throw new ParameterException(command.commandLine(), "a token is runner, reader, operator or owner, not '" + role
                     + "'; others are named with their kind, such as user/alice");
         }
         Reply<AccessApi.Granted> granted = admin().ask(AccessApi.ADD_GRANT,

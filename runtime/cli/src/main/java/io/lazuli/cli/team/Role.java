@@ -1,9 +1,9 @@
 package io.lazuli.cli.team;
 
-/** What a grant allows. Each role includes those before it. */
+/** What a grant allows. */
 enum Role {
-    reader, operator, owner;
+    runner, reader, operator, owner;
 
-    static final String HELP = "reader (sees states, logs and bills), operator (also deploys, scales and uses data) "
-            + "or owner (also deletes, grants, and reads keys and secrets)";
+    static final String HELP = "runner (only runs reports), reader (sees states, logs and bills), "
+            + "operator (also deploys, scales and uses data) or owner (also deletes, grants, and reads keys and secrets)";
 }

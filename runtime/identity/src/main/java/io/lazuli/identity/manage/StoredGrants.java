@@ -24,8 +24,8 @@ public record StoredGrants(Management management, Holders holders) implements Id
     /** A grant makes such a user and keeps it, so one project could otherwise take the places of all. */
     static final int MAX_OUTSIDE_USERS_OF_PROJECT = 1_000;
 
-    /** Each includes the one before, so a holder has one of them on a scope. */
-    private static final Set<String> RANKED = Set.of("reader", "operator", "owner");
+    /** These replace each other, so a holder has one of them on a scope. */
+    private static final Set<String> RANKED = Set.of("runner", "reader", "operator", "owner");
 
     @Override
     public CompletionStage<List<AccessApi.Grant>> list(String principal) {

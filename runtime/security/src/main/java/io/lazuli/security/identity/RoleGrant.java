@@ -7,7 +7,7 @@ import java.util.stream.Stream;
  * One role of a user, group, client or deployment.
  *
  * @param holder such as {@code group/staff}
- * @param role {@code reader}, {@code operator}, {@code owner}, the word of a {@link DataRole}, or one of the constants here
+ * @param role {@code runner}, {@code reader}, {@code operator}, {@code owner}, the word of a {@link DataRole}, or a constant here
  * @param scope the text form of a resource, such as {@code account/photos}. For a data role it may go on with
  *     {@code /container/NAME}, {@code /queue/NAME}, {@code /table/NAME} or {@code /hub/NAME}, in lower case
  * @param project is the scope or owns it; empty for the cloud
