@@ -1,20 +1,17 @@
 package io.lazuli.cli.database;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.api.database.DatabaseApi;
 import io.lazuli.api.database.DatabaseApi.Database;
-import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.NumberOptions;
-import io.lazuli.cli.terminal.Table;
 import java.util.UUID;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Creates a database, and waits until it serves. */
 @Command(name = "create", description = "Creates a database, and prints its URLs. Only an owner gets them with the password.")
-final class CreateDatabase extends OneDatabase {
+final class CreateDatabase extends NewDatabase {
 
     @Option(names = "--version", paramLabel = "N",
             description = "The major version of PostgreSQL (default: the newest that enough nodes have).")
@@ -44,16 +41,8 @@ final class CreateDatabase extends OneDatabase {
             made = client.awaitServing(name(), 0, timeoutSeconds);
         }
         Database database = made.value();
-        DatabaseApi.Login login = login(client, database);
-        if (json()) {
-            printJson(((ObjectNode) made.json()).put("password", login.password()).put("url", login.url())
-                    .put("jdbcUrl", login.jdbcUrl()).put("readUrl", login.readUrl()));
-        } else {
-            console().print("Created " + name() + " in project " + database.project() + ": PostgreSQL " + database.majorVersion()
-                    + ", with " + copies(database) + ".");
-            console().print(new Table("URL", login.url()).row("JDBC URL", login.jdbcUrl()).toString());
-            database.problems().forEach(problem -> console().note("lazuli: warning: " + problem));
-        }
+        report(made, "Created " + name() + " in project " + database.project() + ": PostgreSQL " + database.majorVersion()
+                + ", with " + copies(database) + ".");
         return 0;
     }
 
@@ -63,17 +52,5 @@ final class CreateDatabase extends OneDatabase {
             return "one copy until the cloud has three storage nodes";
         }
         return (database.copies().size() < wanted ? database.copies().size() + " of " : "") + wanted + " copies";
-    }
-
-    private DatabaseApi.Login login(DatabaseClient client, Database database) {
-        try {
-            return client.login(name()).value();
-        } catch (AdminException e) {
-            if (!e.isDenial()) {
-                throw e;
-            }
-            console().note("Only an owner sees the password. Roles get it by 'databases = [" + name() + "]' in service.conf.");
-            return DatabaseApi.Login.of(name(), database.user(), "", database.passwordVersion(), database.address());
-        }
     }
 }

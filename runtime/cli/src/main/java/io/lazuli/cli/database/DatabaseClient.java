@@ -27,10 +27,10 @@ import java.util.stream.Collectors;
 public final class DatabaseClient {
 
     /** Longer than a node waits for the servers of a database. */
-    private static final Duration SLOW_TIMEOUT = Duration.ofSeconds(40);
+    static final Duration SLOW_TIMEOUT = Duration.ofSeconds(40);
 
     /** The code with which an earlier release answers. */
-    private static final String NO_ROUTE = "NotFound";
+    static final String NO_ROUTE = "NotFound";
 
     private final AdminClient admin;
     private final Console console;

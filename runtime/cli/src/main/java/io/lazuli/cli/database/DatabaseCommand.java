@@ -1,13 +1,16 @@
 package io.lazuli.cli.database;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.api.Empty;
+import io.lazuli.api.database.ArchiveApi.Archive;
 import io.lazuli.api.database.DatabaseApi;
+import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.Destroys;
-import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
-import io.lazuli.cli.terminal.Keyboard;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -16,28 +19,47 @@ import picocli.CommandLine.Option;
         synopsisSubcommandLabel = "COMMAND", subcommands = {
             CreateDatabase.class, DatabaseCommand.ListDatabases.class, DatabaseCommand.Show.class, DatabaseShell.class,
             QueryCommand.class, DatabaseCommand.Password.class, PrimaryChange.Switchover.class, PrimaryChange.Promote.class,
-            DatabaseCommand.Delete.class})
+            FromArchive.Restore.class, FromArchive.Copy.class, DeleteDatabase.class})
 public final class DatabaseCommand {
 
     @Command(name = "list", description = "Lists the databases with their states, sizes and connections.")
     static final class ListDatabases extends CloudCommand {
+
+        @Option(names = "--deleted", description = "List the deleted databases that can still be restored.")
+        private boolean deleted;
 
         @Option(names = "--json", description = "Print JSON.")
         private boolean json;
 
         @Override
         public Integer call() {
-            print(new DatabaseClient(this).ask(DatabaseApi.LIST, Empty.INSTANCE), json, DatabaseText::table);
+            if (deleted) {
+                printDeleted(new ArchiveClient(admin(), console()).list("").stream()
+                        .filter(archive -> archive.value().deletedAtMillis() != 0).toList());
+            } else {
+                print(new DatabaseClient(this).ask(DatabaseApi.LIST, Empty.INSTANCE), json, DatabaseText::table);
+            }
             return 0;
+        }
+
+        private void printDeleted(List<Reply<Archive>> archives) {
+            if (json) {
+                printJson(Map.of("archives", archives));
+            } else {
+                console().print(ArchiveText.ofDeleted(Reply.values(archives)));
+            }
         }
     }
 
-    @Command(name = "show", description = "Shows a database, its copies and what is wrong with it.")
+    @Command(name = "show", description = "Shows a database, its copies, the times that can be restored, and problems.")
     static final class Show extends OneDatabase {
 
         @Override
         public Integer call() {
-            print(new DatabaseClient(this).show(name()), json(), DatabaseText::of);
+            Reply<DatabaseApi.Database> shown = new DatabaseClient(this).show(name());
+            Optional<Reply<Archive>> archive = archives().of(shown.value());
+            archive.ifPresent(found -> ((ObjectNode) shown.json()).set("archive", found.json()));
+            print(shown, json(), database -> DatabaseText.of(database, archive.map(Reply::value)));
             return 0;
         }
     }
@@ -63,34 +85,6 @@ public final class DatabaseCommand {
                 rolled.deployments().forEach(sentence -> told.print(Console.plain(sentence)));
             }
             print(client.login(name()), json(), DatabaseText::of);
-            return 0;
-        }
-    }
-
-    @Destroys
-    @Command(name = "delete", description = "Deletes a database with all its data. No deployment may name it.")
-    static final class Delete extends OneDatabase {
-
-        @Option(names = {"-y", "--yes"}, description = "Do not ask. It is needed where there is no terminal.")
-        private boolean yes;
-
-        @Override
-        public Integer call() {
-            DatabaseClient client = new DatabaseClient(this);
-            DatabaseApi.Database database = client.show(name()).value();
-            if (!yes) {
-                Keyboard keyboard = Keyboard.find().orElseThrow(() -> new CliException(
-                        "nothing was deleted: there is no terminal to ask; --yes deletes " + name() + " with all its data"));
-                if (!keyboard.confirms("Delete database " + name() + " of project " + database.project() + " with all data?")) {
-                    throw new CliException("nothing was deleted");
-                }
-            }
-            client.delete(database);
-            if (json()) {
-                printJson(Map.of("deleted", name()));
-            } else {
-                console().print("Deleted " + name() + ".");
-            }
             return 0;
         }
     }

@@ -1,5 +1,6 @@
 package io.lazuli.cli.database;
 
+import io.lazuli.api.database.ArchiveApi;
 import io.lazuli.api.database.DatabaseApi;
 import io.lazuli.api.database.DatabaseApi.Database;
 import io.lazuli.cli.terminal.ByteCount;
@@ -8,6 +9,7 @@ import io.lazuli.cli.terminal.Table;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Optional;
 
 /** Databases for people. */
 final class DatabaseText {
@@ -29,12 +31,13 @@ final class DatabaseText {
                 : table + (problems.isEmpty() ? "" : "\n" + Console.plain(problems.toString()));
     }
 
-    static String of(Database database) {
+    static String of(Database database, Optional<ArchiveApi.Archive> archive) {
         Table facts = new Table("Database", database.name()).row("Project", database.project()).row("State", database.state())
                 .row("Engine", "PostgreSQL " + database.majorVersion()).row("Id", database.id())
                 .row("Created", Instant.ofEpochMilli(database.createdAtMillis()).truncatedTo(ChronoUnit.SECONDS))
                 .row("Failovers", database.failovers()).row("URL", database.address().url(database.name(), database.user(), ""))
                 .row("Read URL", database.address().forReading().url(database.name(), database.user(), ""));
+        archive.ifPresent(found -> ArchiveText.addTo(facts, found));
         Table copies = new Table("NODE", "ROLE", "VOTES", "LAG", "SIZE", "CONNECTIONS", "PID", "PORT");
         database.copies().forEach(copy -> copies.row(copy.node(), copy.role(), copy.votes() ? "yes" : "no",
                 copy.role().equals("primary") ? "-" : lag(copy.lagBytes()), size(copy.sizeBytes()), copy.connections(),

@@ -20,4 +20,8 @@ abstract class OneDatabase extends CloudCommand {
     final boolean json() {
         return json;
     }
+
+    final ArchiveClient archives() {
+        return new ArchiveClient(adminOfCloud().inProject(options().project()), console());
+    }
 }
