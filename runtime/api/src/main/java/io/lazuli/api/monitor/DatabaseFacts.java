@@ -16,8 +16,13 @@ public record DatabaseFacts(List<Database> databases, List<Engine> engines) {
     /**
      * @param id differs from that of an earlier database of the name
      * @param state null if its supervisor did not answer
+     * @param archive null if it has none, or if that is not known now
      */
-    public record Database(String name, String id, String project, int majorVersion, @Omittable State state) {}
+    public record Database(
+            String name, String id, String project, int majorVersion, @Omittable State state, @Omittable Archive archive) {}
+
+    /** The troubles of the {@link State} have the causes. */
+    public record Archive(boolean fails, boolean failedTest) {}
 
     /**
      * @param waits whether it does not serve until a copy comes back

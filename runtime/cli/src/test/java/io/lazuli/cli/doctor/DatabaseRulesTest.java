@@ -50,7 +50,7 @@ class DatabaseRulesTest {
     }
 
     private void judge(State state, Engine... engines) {
-        DatabaseFacts.Database shop = new DatabaseFacts.Database("shop", "1f", "red", 15, state);
+        DatabaseFacts.Database shop = new DatabaseFacts.Database("shop", "1f", "red", 15, state, null);
         DatabaseRules.judge(new Facts.Databases(new DatabaseFacts(List.of(shop), List.of(engines)), ""), diagnosis);
     }
 

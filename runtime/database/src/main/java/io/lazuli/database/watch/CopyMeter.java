@@ -9,8 +9,9 @@ import io.lazuli.service.usage.UsageKey;
 import io.lazuli.service.usage.UsageSink;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 
-/** Counts the seconds of this node's copies, and the bytes of its primaries. One thread at a time. */
+/** Counts the seconds of this node's copies, and the bytes of its primaries with their archives. One thread at a time. */
 final class CopyMeter {
 
     /** The word in bills. */
@@ -21,10 +22,13 @@ final class CopyMeter {
     static final long MAX_GAP_SECONDS = 30;
 
     private final UsageSink usage;
+    private final ToLongFunction<String> archivedBytes;
     private long countedUntilNanos;
 
-    CopyMeter(UsageSink usage, long nowNanos) {
+    /** @param archivedBytes by the id of a database */
+    CopyMeter(UsageSink usage, ToLongFunction<String> archivedBytes, long nowNanos) {
         this.usage = usage;
+        this.archivedBytes = archivedBytes;
         this.countedUntilNanos = nowNanos;
     }
 
@@ -39,7 +43,8 @@ final class CopyMeter {
                 Owner owner = Owner.database(local.definition().name());
                 usage.add(new UsageKey(owner, Meter.INSTANCES, RESOURCE, COPY_MIB), seconds);
                 if (role == Role.PRIMARY) {
-                    usage.add(new UsageKey(owner, Meter.STORAGE, RESOURCE, ""), seconds * local.copy().sizeBytes());
+                    long bytes = local.copy().sizeBytes() + archivedBytes.applyAsLong(local.definition().id());
+                    usage.add(new UsageKey(owner, Meter.STORAGE, RESOURCE, ""), seconds * bytes);
                 }
             }
         }

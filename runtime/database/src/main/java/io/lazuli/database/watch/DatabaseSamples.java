@@ -1,6 +1,7 @@
 package io.lazuli.database.watch;
 
 import io.lazuli.api.ApiJson;
+import io.lazuli.api.database.ArchiveApi.Archive;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.DatabaseStatus.Role;
 import io.lazuli.database.model.Definition;
@@ -8,6 +9,7 @@ import io.lazuli.database.model.LocalCopies.LocalCopy;
 import io.lazuli.database.model.Room;
 import io.lazuli.service.Samples;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 
 /** The metrics of databases. The catalog's limit on their number bounds the series. Pure. */
 final class DatabaseSamples {
@@ -16,7 +18,7 @@ final class DatabaseSamples {
 
     private DatabaseSamples() {}
 
-    static void addCloud(Samples samples, List<Sighting> all) {
+    static void addCloud(Samples samples, List<Sighting> all, long nowMillis) {
         samples.gauge("lazuli.databases", "SQL databases", all.size());
         for (Sighting one : all) {
             samples.gauge("lazuli.database.health", "1 for the present health of a database", 1, DATABASE, one.name(),
@@ -24,6 +26,7 @@ final class DatabaseSamples {
             samples.flag("lazuli.database.serves", "Whether a database is known to admit clients",
                     one.status().filter(DatabaseStatus::serves).isPresent(), DATABASE, one.name());
             one.status().ifPresent(status -> add(samples, status, DATABASE, one.name()));
+            one.archive().ifPresent(archive -> add(samples, archive, nowMillis, DATABASE, one.name()));
         }
     }
 
@@ -45,6 +48,26 @@ final class DatabaseSamples {
                         DATABASE, name);
             }
         });
+    }
+
+    private static void add(Samples samples, Archive archive, long nowMillis, String... labels) {
+        samples.gauge("lazuli.database.archive.bytes", "Of the base backups and the WAL in an archive", archive.sizeBytes(),
+                labels);
+        samples.flag("lazuli.database.archive.failing", "Whether an archive falls behind", !archive.failure().isEmpty(), labels);
+        samples.flag("lazuli.database.archive.test.failed", "Whether the last test restore has failed",
+                !archive.testFailure().isEmpty(), labels);
+        if (!archive.ranges().isEmpty()) {
+            samples.gauge("lazuli.database.archive.age.seconds", "Of the newest time that an archive has",
+                    secondsBetween(archive.ranges().getLast().toMillis(), nowMillis), labels);
+        }
+        if (archive.testedAtMillis() > 0) {
+            samples.gauge("lazuli.database.archive.test.age.seconds", "Since the end of the last test restore",
+                    secondsBetween(archive.testedAtMillis(), nowMillis), labels);
+        }
+    }
+
+    private static long secondsBetween(long fromMillis, long toMillis) {
+        return TimeUnit.MILLISECONDS.toSeconds(Math.max(0, toMillis - fromMillis));
     }
 
     private static void add(Samples samples, DatabaseStatus status, String... labels) {

@@ -1,11 +1,13 @@
 package io.lazuli.database.watch;
 
 import io.lazuli.api.monitor.DatabaseFacts;
+import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.Databases;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.Supervisors;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Failures;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -14,14 +16,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Asks the supervisors of all live databases at once. Any thread that may block. */
-record DatabaseSurvey(Databases databases, Supervisors supervisors) {
+record DatabaseSurvey(Databases databases, Supervisors supervisors, RecentArchives archives) {
 
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseSurvey.class);
     /** Shorter than its callers wait, so that one silent supervisor hides no other database. */
     private static final long ANSWER_TIMEOUT_MILLIS = 2_000;
+    private static final Duration ARCHIVE_INTERVAL = Duration.ofSeconds(5);
 
     List<Sighting> look() {
-        List<CompletionStage<Sighting>> asked = databases.list().stream().map(entry -> ask(entry.definition())).toList();
+        List<CompletionStage<Sighting>> asked = databases.list().stream().map(Databases.Entry::definition)
+                .map(definition -> ask(definition).thenCombine(archives.readEvery(ARCHIVE_INTERVAL),
+                        (status, all) -> new Sighting(definition, status, Optional.ofNullable(all.get(definition.id())))))
+                .toList();
         return asked.stream().map(Blocking::await).toList();
     }
 
@@ -35,11 +41,11 @@ record DatabaseSurvey(Databases databases, Supervisors supervisors) {
                 .map(offer -> new DatabaseFacts.Engine(offer.node(), offer.majorVersions(), offer.obstacle())).toList());
     }
 
-    private CompletionStage<Sighting> ask(Definition definition) {
-        return supervisors.status(definition.id()).thenApply(status -> new Sighting(definition, Optional.of(status)))
+    private CompletionStage<Optional<DatabaseStatus>> ask(Definition definition) {
+        return supervisors.status(definition.id()).thenApply(Optional::of)
                 .toCompletableFuture().orTimeout(ANSWER_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).exceptionally(failure -> {
                     LOG.debug("database {} cannot be looked at now: {}", definition, Failures.cause(failure).toString());
-                    return new Sighting(definition, Optional.empty());
+                    return Optional.empty();
                 });
     }
 }

@@ -1,6 +1,7 @@
 package io.lazuli.database.watch;
 
 import io.lazuli.api.ApiJson;
+import io.lazuli.api.database.ArchiveApi.Archive;
 import io.lazuli.api.monitor.TroubleApi;
 import io.lazuli.api.monitor.TroubleApi.Trouble;
 import io.lazuli.database.model.DatabaseStatus;
@@ -35,6 +36,22 @@ final class DatabaseTroubles {
         }
         if (!found.isEmpty()) {
             found.set(0, found.getFirst().withCause(String.join(" ", status.problems())));
+        }
+        return List.copyOf(found);
+    }
+
+    static List<Trouble> of(Archive archive) {
+        String name = archive.database();
+        List<Trouble> found = new ArrayList<>();
+        if (!archive.failure().isEmpty()) {
+            found.add(trouble(name, "has an archive that fails", "its newest times cannot be restored, and a gap may stay",
+                    "remove the cause, and the archive goes on by itself. 'lazuli database show " + name
+                            + "' prints the times that can be restored").withCause(archive.failure()));
+        }
+        if (!archive.testFailure().isEmpty()) {
+            found.add(trouble(name, "has failed its test restore", "its archive or its own data may be damaged",
+                    "run 'lazuli backup' now and keep the earlier backups. Then try 'lazuli database copy' on it")
+                    .withCause(archive.testFailure()));
         }
         return List.copyOf(found);
     }

@@ -17,17 +17,17 @@ import org.junit.jupiter.api.Test;
 class CopyMeterTest {
 
     private final Map<String, Long> counted = new HashMap<>();
-    private final CopyMeter meter =
-            new CopyMeter((key, amount) -> counted.merge(key.owner() + " " + key.meter().id(), amount, Long::sum), 0);
+    private final CopyMeter meter = new CopyMeter(
+            (key, amount) -> counted.merge(key.owner() + " " + key.meter().id(), amount, Long::sum), Map.of("1f", 500L)::get, 0);
 
     @Test
-    void eachServingCopyCountsItsSecondsAndOnlyThePrimaryItsBytes() {
+    void eachServingCopyCountsItsSecondsAndOnlyThePrimaryItsBytesAndThoseOfTheArchive() {
         List<LocalCopy> copies = List.of(copy("a", Life.LIVE, Role.PRIMARY), copy("b", Life.LIVE, Role.STANDBY),
                 copy("c", Life.LIVE, Role.COPYING), copy("a", Life.HIDDEN, Role.PRIMARY));
         for (int look = 1; look <= 10; look++) {
             meter.count(copies, TimeUnit.MILLISECONDS.toNanos(2_700L * look));
         }
-        assertEquals(Map.of("database/a instances", 27L, "database/a storage", 27_000L, "database/b instances", 27L), counted);
+        assertEquals(Map.of("database/a instances", 27L, "database/a storage", 40_500L, "database/b instances", 27L), counted);
     }
 
     @Test

@@ -16,19 +16,24 @@ import java.util.Optional;
 /** The databases in the picture, and the events of one of them. Pure. */
 record DatabaseEvents(String name, long nowMillis) {
 
-    /** @param starting whether the cloud may still be coming together, so that waiting means nothing yet */
+    /** @param starting whether the cloud may still be coming together, so that waiting and falling behind mean nothing yet */
     static Map<String, Database> picture(Map<String, Database> before, List<DatabaseFacts.Database> seen, boolean starting) {
         Map<String, Database> all = new HashMap<>();
         for (DatabaseFacts.Database one : seen) {
             Database known = Optional.ofNullable(before.get(one.name())).filter(same -> same.id().equals(one.id()))
                     .orElseGet(() -> unseen(one.id(), one.project()));
             DatabaseFacts.State state = one.state();
+            DatabaseFacts.Archive archive = Optional.ofNullable(one.archive())
+                    .filter(told -> !starting || !told.fails())
+                    .orElseGet(() -> new DatabaseFacts.Archive(known.archiveFails(), known.failedTest()));
             if (state != null && state.serves()) {
                 all.put(one.name(), new Database(one.id(), one.project(),
-                        new Primary(state.primary(), state.epoch(), state.failovers()), false, state.readOnly()));
+                        new Primary(state.primary(), state.epoch(), state.failovers()), false, state.readOnly(),
+                        archive.fails(), archive.failedTest()));
             } else {
                 all.put(one.name(), new Database(one.id(), one.project(), known.primary(),
-                        known.waits() || (state != null && state.waits() && !starting), known.readOnly()));
+                        known.waits() || (state != null && state.waits() && !starting), known.readOnly(),
+                        archive.fails(), archive.failedTest()));
             }
         }
         return all;
@@ -51,7 +56,7 @@ record DatabaseEvents(String name, long nowMillis) {
     }
 
     private static Database unseen(String id, String project) {
-        return new Database(id, project, Primary.NONE, false, false);
+        return new Database(id, project, Primary.NONE, false, false, false, false);
     }
 
     private List<Event> changes(Database was, Database is) {
@@ -64,6 +69,14 @@ record DatabaseEvents(String name, long nowMillis) {
         if (was.readOnly() != is.readOnly()) {
             events.add(is.readOnly() ? event(is, Severity.ERROR, "read-only", "is read-only for lack of room")
                     : event(is, Severity.INFO, "writable", "takes writes again"));
+        }
+        if (was.archiveFails() != is.archiveFails()) {
+            events.add(is.archiveFails() ? event(is, Severity.WARNING, "archive-failing", "has an archive that fails")
+                    : event(is, Severity.INFO, "archive-recovered", "is archived again"));
+        }
+        if (was.failedTest() != is.failedTest()) {
+            events.add(is.failedTest() ? event(is, Severity.WARNING, "test-failed", "has failed its test restore")
+                    : event(is, Severity.INFO, "test-passed", "has passed its test restore"));
         }
         return events;
     }

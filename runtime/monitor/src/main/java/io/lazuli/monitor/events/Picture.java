@@ -120,7 +120,9 @@ record Picture(
 
     record FailedRun(String role, int number, long endedAtMillis, String error) {}
 
-    record Database(String id, String project, Primary primary, boolean waits, boolean readOnly) {}
+    record Database(String id, String project, Primary primary, boolean waits, boolean readOnly,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean archiveFails,
+            @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean failedTest) {}
 
     /** The last one that was seen serving. */
     record Primary(String node, long epoch, long failovers) {

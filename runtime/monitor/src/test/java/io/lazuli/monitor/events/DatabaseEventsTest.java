@@ -2,6 +2,7 @@ package io.lazuli.monitor.events;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.lazuli.api.monitor.DatabaseFacts.Archive;
 import io.lazuli.api.monitor.DatabaseFacts.Database;
 import io.lazuli.api.monitor.DatabaseFacts.State;
 import java.util.List;
@@ -30,14 +31,28 @@ class DatabaseEventsTest {
     @Test
     void waitingWhileTheCloudStartsIsNoEvent() {
         see(serving(1, "a", 0));
-        assertEquals(List.of(), look(new Database("shop", "1f", "red", 15, WAITING), true));
+        assertEquals(List.of(), look(new Database("shop", "1f", "red", 15, WAITING, null), true));
     }
 
     @Test
     void theNextOwnerOfANameHearsNothingOfTheEarlierDatabase() {
         see(serving(4, "a", 2));
         assertEquals(List.of("red: Database shop was deleted", "blue: Database shop was created"),
-                look(new Database("shop", "2e", "blue", 15, serving(1, "b", 0)), false));
+                look(new Database("shop", "2e", "blue", 15, serving(1, "b", 0), null), false));
+    }
+
+    @Test
+    void theFailuresOfAnArchiveAreToldOnceAndNotForgottenWhileItIsUnknown() {
+        see(serving(1, "a", 0));
+        assertEquals(List.of("red: Database shop has an archive that fails"), seeArchive(true, false));
+        assertEquals(List.of(), see(serving(1, "a", 0)));
+        assertEquals(List.of("red: Database shop is archived again", "red: Database shop has failed its test restore"),
+                seeArchive(false, true));
+        assertEquals(List.of("red: Database shop has passed its test restore"), seeArchive(false, false));
+    }
+
+    private List<String> seeArchive(boolean fails, boolean failedTest) {
+        return look(new Database("shop", "1f", "red", 15, null, new Archive(fails, failedTest)), false);
     }
 
     private static State serving(long epoch, String primary, long failovers) {
@@ -45,7 +60,7 @@ class DatabaseEventsTest {
     }
 
     private List<String> see(State state) {
-        return look(new Database("shop", "1f", "red", 15, state), false);
+        return look(new Database("shop", "1f", "red", 15, state, null), false);
     }
 
     private List<String> look(Database seen, boolean starting) {
