@@ -10,10 +10,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The items that a restore leaves out. A project goes with all that it owns, an account with all that is in it, and a deployment
- * with its hub. One thread.
+ * The items that a restore leaves out. A project goes with all that it owns, an account with all that is in it, a deployment
+ * with its hub, and a database with the archives of its name. One thread.
  */
 final class Exclusions {
+
+    private static final String ALL_ARCHIVES = "archive";
 
     private final Set<String> names = new TreeSet<>();
     private final Set<String> unmatched = new TreeSet<>();
@@ -23,6 +25,8 @@ final class Exclusions {
     Exclusions(List<String> except) {
         except.forEach(name -> names.add(normalize(name)));
         unmatched.addAll(names);
+        // It names nothing that could be misspelt, and a script cannot know whether a backup has archives.
+        unmatched.remove(ALL_ARCHIVES);
     }
 
     /** What leaves this item out, such as {@code table:shop/orders}. */
@@ -35,6 +39,9 @@ final class Exclusions {
     boolean leaveOut(Item item) {
         String name = normalize(nameOf(item));
         unmatched.remove(name);
+        List<String> ofArchive = item.kind().equals(ItemKind.ARCHIVE)
+                ? List.of(ALL_ARCHIVES, "archive:" + item.archivedDatabase(), "database:" + item.archivedDatabase()) : List.of();
+        ofArchive.forEach(unmatched::remove);
         String project = "project:" + StoredItem.projectOf(item);
         if (!StoredItem.projectOf(item).isEmpty() && names.contains(project)) {
             unmatched.remove(project);
@@ -43,7 +50,7 @@ final class Exclusions {
             }
             return true;
         }
-        return names.contains(name) || accountsOfProjects.contains(item.account())
+        return names.contains(name) || ofArchive.stream().anyMatch(names::contains) || accountsOfProjects.contains(item.account())
                 || (item.kind().hasAccount() && names.contains("account:" + item.account()))
                 || names.contains("deployment:" + StoredItem.deploymentOf(item));
     }
@@ -53,7 +60,8 @@ final class Exclusions {
         if (!unmatched.isEmpty()) {
             throw new BackupException(Reason.FAILED, "there is no " + Examples.of(unmatched) + " to leave out; write "
                     + "account:NAME, queue:ACCOUNT/NAME, table:ACCOUNT/NAME, container:ACCOUNT/NAME, hub:ACCOUNT/NAME, "
-                    + "database:NAME, deployment:NAME, project:NAME, secret:PROJECT/NAME, identity, access, audit or billing");
+                    + "database:NAME, archive:NAME, deployment:NAME, project:NAME, secret:PROJECT/NAME, archive, identity, "
+                    + "access, audit or billing");
         }
     }
 

@@ -23,6 +23,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Reads one checkpoint and turns it into pieces. Several items, and several parts of contents, are read at a time. */
 final class Export implements AutoCloseable {
@@ -34,10 +35,10 @@ final class Export implements AutoCloseable {
     /** Lets a failover end. */
     private static final Duration PAUSE_BETWEEN_TRIES = Duration.ofSeconds(5);
 
-    /** The cloud answers, but does not give all entries of a database. */
-    private static final class BrokenDump extends RuntimeException {
+    /** The cloud answers, but does not give all of a database or of an archive. */
+    private static final class BrokenItem extends RuntimeException {
 
-        BrokenDump(BackupException cause) {
+        BrokenItem(BackupException cause) {
             super(cause.getMessage(), cause);
         }
     }
@@ -103,14 +104,15 @@ final class Export implements AutoCloseable {
         }
     }
 
-    /** A database fails apart from the rest of the cloud, and then must not cost the rest its backup. */
+    /** A database that fails must not cost the rest its backup. Nor must an archive, whose lost blobs nobody can delete. */
     private StoredItem exportOrNoteGap(Item item) {
         for (int tries = 1; ; tries++) {
             try {
                 return exportItem(item);
-            } catch (BrokenDump e) {
+            } catch (BrokenItem e) {
                 Interrupts.check();
-                if (tries == MAX_TRIES_OF_A_DATABASE) {
+                // The parts of an archive that have failed are claimed, so a second try would not read them.
+                if (tries == MAX_TRIES_OF_A_DATABASE || item.kind().equals(ItemKind.ARCHIVE)) {
                     gaps.put(StoredItem.describe(item), e.getMessage());
                     return new StoredItem(bare(item), false, "", List.of(), false, Totals.NONE);
                 }
@@ -119,11 +121,11 @@ final class Export implements AutoCloseable {
         }
     }
 
-    private Page<Entry> entries(Item item, String cursor) {
+    private <T> T ask(ItemKind kind, Supplier<T> call) {
         try {
-            return context.tuning().retry().get(() -> checkpoint.entries(item, cursor));
+            return context.tuning().retry().get(call);
         } catch (BackupException e) {
-            throw item.kind().equals(ItemKind.DATABASE) && e.reason() != Reason.GONE ? new BrokenDump(e) : e;
+            throw kind.isOfDatabase() && e.reason() != Reason.GONE ? new BrokenItem(e) : e;
         }
     }
 
@@ -134,7 +136,11 @@ final class Export implements AutoCloseable {
     private StoredItem exportItem(Item item) {
         requireRestorable(TransferJson.bytes(TransferJson.toJson(item)), StoredItem.describe(item), "its definition");
         ItemReader reader = new ItemReader(item);
-        forEach(cursor -> entries(item, cursor), reader::add);
+        forEach(cursor -> ask(item.kind(), () -> checkpoint.entries(item, cursor)), reader::add);
+        if (item.kind().equals(ItemKind.ARCHIVE)) {
+            partReaders.awaitAll();
+            reader.requireAllParts();
+        }
         boolean hasSecrets = !item.secrets().isEmpty();
         return new StoredItem(bare(item), hasSecrets, hasSecrets && box.isPresent() ? box.get().encrypt(item) : "",
                 reader.stretches.finish(), reader.hasContents, new Totals(1, reader.entries, reader.bytes));
@@ -169,6 +175,7 @@ final class Export implements AutoCloseable {
         private final String activity;
         private final StretchCutter stretches = cutter(Pieces::entries);
         private final Set<String> contentsOfKey = new HashSet<>();
+        private volatile BrokenItem lostPart;
         private String key;
         private boolean hasContents;
         private long entries;
@@ -204,10 +211,25 @@ final class Export implements AutoCloseable {
                 long part = next;
                 String piece = Pieces.part(content, part);
                 if (sink.needs(piece)) {
-                    partReaders.run(() -> sink.add(piece, readPart(content, part)));
+                    partReaders.run(() -> addPart(piece, content, part));
                 } else {
                     context.reporter().advance(activity, Pieces.partBytes(content, part));
                 }
+            }
+        }
+
+        private void addPart(String piece, Content content, long part) {
+            try {
+                requireAllParts();
+                sink.add(piece, readPart(content, part));
+            } catch (BrokenItem e) {
+                lostPart = e;
+            }
+        }
+
+        void requireAllParts() {
+            if (lostPart != null) {
+                throw lostPart;
             }
         }
 
@@ -216,7 +238,7 @@ final class Export implements AutoCloseable {
             int filled = 0;
             while (filled < whole.length) {
                 long offset = part * Pieces.PART_BYTES + filled;
-                byte[] read = context.tuning().retry().get(() -> checkpoint.read(kind, content, offset));
+                byte[] read = ask(kind, () -> checkpoint.read(kind, content, offset));
                 if (read.length == 0) {
                     throw new BackupException(Reason.FAILED, activity + ": content " + content.id() + " ends at byte " + offset
                             + " of " + content.lengthBytes());

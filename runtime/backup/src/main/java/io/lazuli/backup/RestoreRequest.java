@@ -23,7 +23,7 @@ public record RestoreRequest(Optional<String> generation, Optional<String> cloud
         Optional<String> as, List<ItemName> items, List<String> except, boolean replace, Optional<String> passphrase,
         boolean withoutSecrets, long rateBytesPerSecond) {
 
-    /** @param kind {@code QUEUE}, {@code TABLE}, {@code CONTAINER}, {@code DEPLOYMENT}, or {@code PROJECT} with all it owns */
+    /** A project stands for all that it owns. Archives go by the name of their database, and come with it. */
     public record ItemName(ItemKind kind, String name) {}
 
     public RestoreRequest {
@@ -32,9 +32,9 @@ public record RestoreRequest(Optional<String> generation, Optional<String> cloud
         except = List.copyOf(except);
     }
 
-    /** The name of the database, if that is all that is asked for. */
+    /** The name of the database, if it or its archives are all that is asked for. */
     Optional<String> onlyDatabase() {
-        return items.stream().filter(item -> accounts.isEmpty() && items.size() == 1 && item.kind().equals(ItemKind.DATABASE))
+        return items.stream().filter(item -> accounts.isEmpty() && items.size() == 1 && item.kind().isOfDatabase())
                 .map(ItemName::name).findAny();
     }
 

@@ -13,7 +13,11 @@ import java.util.Map;
  * @param deployments the names of those that were restored, by this run or the interrupted one
  * @param pausedHubs likewise the hubs, each as {@code ACCOUNT/NAME}. The hub of a deployment is in the cloud's own account, and
  *     has only its name. The JSON is left out if there are none
+ * @param archives likewise the names of the databases of which an archive was restored
+ * @param keptArchives likewise those of which an archive was left out, because the cloud has all its times
  */
 public record RestoreResult(Generation generation, Map<ItemKind, Totals> restored, long skippedItems, List<String> keptAccounts,
         List<String> withoutSecrets, List<String> deployments,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> pausedHubs) {}
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> pausedHubs,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> archives,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> keptArchives) {}

@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
@@ -73,6 +74,8 @@ final class RestoreRun {
     private final List<String> withoutSecrets = new ArrayList<>();
     private final List<String> deployments = new ArrayList<>();
     private final List<String> hubs = new ArrayList<>();
+    private final Set<String> archives = new TreeSet<>();
+    private final Set<String> keptArchives = new TreeSet<>();
     private int surveyedItems;
     private int passedItems;
     private long skippedItems;
@@ -103,7 +106,7 @@ final class RestoreRun {
             throw new BackupException(Reason.FAILED, "a new name can be given to exactly one account or database: name that one");
         }
         if (request.as().isPresent() && request.onlyDatabase().isEmpty()
-                && request.items().stream().anyMatch(item -> item.kind().equals(ItemKind.DATABASE))) {
+                && request.items().stream().anyMatch(item -> item.kind().isOfDatabase())) {
             throw new BackupException(Reason.FAILED, "a new name is either for the account or for the database: name only one");
         }
         Manifests.requireAny(context.destination());
@@ -145,7 +148,7 @@ final class RestoreRun {
         }
         return new RestoreResult(generation.generation(), restored, skippedItems, keptAccounts.stream().sorted().toList(),
                 withoutSecrets.stream().sorted().toList(), deployments.stream().sorted().toList(),
-                hubs.stream().sorted().toList());
+                hubs.stream().sorted().toList(), List.copyOf(archives), List.copyOf(keptArchives));
     }
 
     private void forEachWanted(ItemKind kind, Consumer<StoredItem> consumer) {
@@ -263,6 +266,8 @@ final class RestoreRun {
             }
         } else if (item.kind().equals(ItemKind.ACCOUNT)) {
             noteKept(item);
+        } else if (item.kind().equals(ItemKind.ARCHIVE)) {
+            keptArchives.add(item.archivedDatabase());
         } else if (!item.kind().equals(ItemKind.PROJECT) && !selection.comesAlong(item)) {
             conflicts.add(StoredItem.describe(item));
         }
@@ -331,7 +336,8 @@ final class RestoreRun {
     private Item open(StoredItem stored) {
         Item item = stored.item();
         if (isRenamed(item) && !item.kind().hasAccount()) {
-            return new Item(item.kind(), "", newName.orElseThrow(), item.properties(), TransferJson.object(), "");
+            String name = newName.orElseThrow() + (item.kind().equals(ItemKind.ARCHIVE) ? "/" + item.archivedId() : "");
+            return new Item(item.kind(), "", name, item.properties(), TransferJson.object(), "");
         }
         if (isRenamed(item)) {
             String name = item.kind().equals(ItemKind.ACCOUNT) ? newName.orElseThrow() : item.name();
@@ -343,8 +349,7 @@ final class RestoreRun {
     }
 
     private boolean isRenamed(Item item) {
-        return newName.isPresent()
-                && (request.onlyDatabase().isPresent() ? item.kind().equals(ItemKind.DATABASE) : item.kind().hasAccount());
+        return newName.isPresent() && (request.onlyDatabase().isPresent() ? item.kind().isOfDatabase() : item.kind().hasAccount());
     }
 
     private synchronized void noteKept(Item account) {
@@ -357,6 +362,9 @@ final class RestoreRun {
         }
         if (item.kind().equals(ItemKind.DEPLOYMENT)) {
             deployments.add(item.name());
+        }
+        if (item.kind().equals(ItemKind.ARCHIVE)) {
+            archives.add(item.archivedDatabase());
         }
         if (item.kind().equals(ItemKind.HUB)) {
             boolean goesToOwnAccount = !StoredItem.deploymentOf(item).isEmpty() && !isRenamed(item);

@@ -26,6 +26,8 @@ final class Selection {
     private final Catalog catalog;
     private final Manifests.Found generation;
     private final Set<String> askedAccounts;
+    /** Whether the one database that is asked for gets a new name. */
+    private final boolean isRenamed;
     /** The accounts in which each name was found. Empty unless single items are asked for. */
     private final Map<ItemName, Set<String>> named = new LinkedHashMap<>();
     private final Set<String> accountsOfNamed = new TreeSet<>();
@@ -38,12 +40,13 @@ final class Selection {
     Selection(Catalog catalog, Manifests.Found generation, RestoreRequest request) {
         this.catalog = catalog;
         this.generation = generation;
+        this.isRenamed = request.as().isPresent() && request.onlyDatabase().isPresent();
         this.askedAccounts = new TreeSet<>(request.accounts());
         List<ItemName> singles = request.items().stream().filter(name -> !name.kind().equals(ItemKind.PROJECT)).toList();
         request.items().stream().filter(name -> !singles.contains(name)).forEach(name -> askedProjects.add(name.name()));
         singles.forEach(name -> named.put(normalize(name.kind(), name.name()), new TreeSet<>()));
         for (ItemKind kind : named.keySet().stream().map(ItemName::kind).collect(Collectors.toSet())) {
-            forEach(kind, stored -> Optional.ofNullable(named.get(normalize(kind, stored.item().name())))
+            forEach(kind, stored -> Optional.ofNullable(named.get(nameOf(stored.item())))
                     .ifPresent(accounts -> accounts.add(stored.item().account())));
         }
         singles.forEach(this::requireOne);
@@ -67,6 +70,10 @@ final class Selection {
 
     /** Whether the item only comes along with others. Such a one is never replaced. */
     boolean comesAlong(Item item) {
+        if (item.kind().equals(ItemKind.ARCHIVE)) {
+            return named.keySet().stream().noneMatch(name -> name.kind().equals(ItemKind.ARCHIVE)
+                    && (isRenamed || name.name().equals(item.archivedDatabase())));
+        }
         return isNeeded(item) || (item.kind().equals(ItemKind.ACCOUNT) && !named.isEmpty());
     }
 
@@ -96,8 +103,9 @@ final class Selection {
     private void findNeeded() {
         Set<ItemName> found = new HashSet<>();
         Set<String> projectsWithCode = new HashSet<>();
-        forEach(ItemKind.ACCOUNT, stored -> found.add(new ItemName(ItemKind.PROJECT, StoredItem.projectOf(stored.item()))));
-        forEach(ItemKind.DATABASE, stored -> found.add(new ItemName(ItemKind.PROJECT, StoredItem.projectOf(stored.item()))));
+        for (ItemKind kind : List.of(ItemKind.ACCOUNT, ItemKind.DATABASE, ItemKind.ARCHIVE)) {
+            forEach(kind, stored -> found.add(new ItemName(ItemKind.PROJECT, StoredItem.projectOf(stored.item()))));
+        }
         forEach(ItemKind.DEPLOYMENT, stored -> {
             String project = StoredItem.projectOf(stored.item());
             projectsWithCode.add(project);
@@ -132,7 +140,8 @@ final class Selection {
             return kind.hasAccount() || askedAccounts.isEmpty();
         }
         return kind.equals(ItemKind.ACCOUNT) || kind.equals(ItemKind.HUB)
-                || named.keySet().stream().anyMatch(name -> name.kind().equals(kind));
+                || named.keySet().stream().map(ItemName::kind).anyMatch(asked -> asked.equals(kind)
+                        || (asked.equals(ItemKind.DATABASE) && kind.equals(ItemKind.ARCHIVE)));
     }
 
     private boolean includes(Item item) {
@@ -145,7 +154,9 @@ final class Selection {
         if (item.kind().hasAccount() && !askedAccounts.isEmpty() && !askedAccounts.contains(item.account())) {
             return false;
         }
-        return named.isEmpty() || named.containsKey(normalize(item.kind(), item.name()))
+        return named.isEmpty() || named.containsKey(nameOf(item))
+                || (item.kind().equals(ItemKind.ARCHIVE)
+                        && named.containsKey(new ItemName(ItemKind.DATABASE, item.archivedDatabase())))
                 || (item.kind().equals(ItemKind.ACCOUNT) && accountsOfNamed.contains(item.account()));
     }
 
@@ -154,14 +165,26 @@ final class Selection {
         String what = StoredItem.describe(name.kind(), "'" + name.name() + "'");
         if (accounts.isEmpty()) {
             String where = name.kind().hasAccount() && !askedAccounts.isEmpty() ? " in " + Examples.of(askedAccounts) : "";
+            String other = name.kind().equals(ItemKind.DATABASE) && hasArchiveOf(name.name())
+                    ? ", or restore its archive with --archive " + name.name() : "";
             throw new BackupException(Reason.FAILED, "generation " + generation.id() + " of " + generation.manifest().to()
-                    + " holds no " + what + where + "; if it was deleted before, name an earlier time");
+                    + " holds no " + what + where + "; if it was deleted before, name an earlier time" + other);
         }
         if (accounts.size() > 1) {
             throw new BackupException(Reason.FAILED, "there is a " + what + " in " + Examples.of(accounts)
                     + ": name one account");
         }
         accountsOfNamed.addAll(accounts);
+    }
+
+    private static ItemName nameOf(Item item) {
+        return normalize(item.kind(), item.kind().equals(ItemKind.ARCHIVE) ? item.archivedDatabase() : item.name());
+    }
+
+    private boolean hasArchiveOf(String database) {
+        Set<String> archived = new HashSet<>();
+        forAll(ItemKind.ARCHIVE, stored -> archived.add(stored.item().archivedDatabase()));
+        return archived.contains(database);
     }
 
     private static ItemName normalize(ItemKind kind, String name) {

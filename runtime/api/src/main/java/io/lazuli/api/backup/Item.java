@@ -25,4 +25,14 @@ public record Item(ItemKind kind, String account, String name, ObjectNode proper
     public static final String SECRETS = "secretNames";
     /** The property of a deployment that lists the databases which it names. */
     public static final String DATABASES = "databaseNames";
+
+    /** Of an {@link ItemKind#ARCHIVE}: the name of its database. */
+    public String archivedDatabase() {
+        return name.substring(0, Math.max(0, name.indexOf('/')));
+    }
+
+    /** Of an {@link ItemKind#ARCHIVE}: the id that its database had. */
+    public String archivedId() {
+        return name.substring(name.indexOf('/') + 1);
+    }
 }

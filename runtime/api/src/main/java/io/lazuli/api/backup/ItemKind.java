@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 /**
  * What an {@link Item} is. A service may define a kind of its own. The name is part of the backup format, and says all that a
  * backup needs to know of the kind. A restore goes through the kinds in their natural order, in which an item follows what it
- * needs: projects, accounts with their data, secrets, databases, deployments, the billing, other kinds by name, access and the
- * audit log.
+ * needs: projects, accounts with their data, secrets, databases, deployments, the billing, other kinds by name, access, the
+ * audit log, and last the archives of databases, which are large and which nothing needs.
  *
  * @param name 1 to 40 of A-Z, 0-9 and _, with a letter first. It begins with {@code ACCOUNT_} if the items lie in accounts
  */
@@ -38,6 +38,8 @@ public record ItemKind(@JsonValue String name) implements Comparable<ItemKind> {
     /** Tokens and grants. */
     public static final ItemKind ACCESS = new ItemKind("ACCESS");
     public static final ItemKind AUDIT = new ItemKind("AUDIT");
+    /** The base backups and the WAL of a database, which may be deleted. Its name is {@code DATABASE/ID}. */
+    public static final ItemKind ARCHIVE = new ItemKind("ARCHIVE");
 
     /** The kinds of a cloud that names none. */
     public static final List<ItemKind> BUILT_IN = List.of(ACCOUNT, QUEUE, TABLE, CONTAINER, DEPLOYMENT, BILLING);
@@ -45,7 +47,7 @@ public record ItemKind(@JsonValue String name) implements Comparable<ItemKind> {
     private static final List<ItemKind> OF_ACCOUNTS = List.of(ACCOUNT, QUEUE, TABLE, CONTAINER);
     private static final List<ItemKind> FIRST =
             List.of(PROJECT, ACCOUNT, QUEUE, TABLE, CONTAINER, SECRET, DATABASE, DEPLOYMENT, BILLING);
-    private static final List<ItemKind> LAST = List.of(ACCESS, AUDIT);
+    private static final List<ItemKind> LAST = List.of(ACCESS, AUDIT, ARCHIVE);
 
     /** @throws IllegalArgumentException if that is no name of a kind */
     public ItemKind {
@@ -63,6 +65,11 @@ public record ItemKind(@JsonValue String name) implements Comparable<ItemKind> {
     /** Whether items of this kind are an account or lie in one. */
     public boolean hasAccount() {
         return OF_ACCOUNTS.contains(this) || name.startsWith(IN_ACCOUNT);
+    }
+
+    /** Whether items of this kind are a database or one of its archives. */
+    public boolean isOfDatabase() {
+        return equals(DATABASE) || equals(ARCHIVE);
     }
 
     /** For people, such as {@code queue} or {@code hub}. */

@@ -60,8 +60,12 @@ public final class RestoreCommand extends RepositoryCommand {
     @Option(names = "--hub", paramLabel = "NAME", description = "Only this hub of workflows; may be repeated.")
     private List<String> hubs = List.of();
 
-    @Option(names = "--database", paramLabel = "NAME", description = "Only this SQL database; may be repeated.")
+    @Option(names = "--database", paramLabel = "NAME",
+            description = "Only this SQL database, with its archives; may be repeated.")
     private List<String> databases = List.of();
+
+    @Option(names = "--archive", paramLabel = "NAME", description = "Only the archives of this SQL database; may be repeated.")
+    private List<String> archives = List.of();
 
     @Option(names = "--deployment", paramLabel = "NAME", description = "Only this deployment; may be repeated.")
     private List<String> deployments = List.of();
@@ -74,8 +78,8 @@ public final class RestoreCommand extends RepositoryCommand {
 
     @Option(names = "--except", paramLabel = "KIND:NAME", split = ",",
             description = "Leaves this out: account:NAME, queue:ACCOUNT/NAME, table:ACCOUNT/NAME, container:ACCOUNT/NAME, "
-                    + "hub:ACCOUNT/NAME, database:NAME, deployment:NAME, project:NAME, secret:PROJECT/NAME, identity, access, "
-                    + "audit or billing; may be repeated.")
+                    + "hub:ACCOUNT/NAME, database:NAME, archive:NAME, deployment:NAME, project:NAME, secret:PROJECT/NAME, "
+                    + "archive, identity, access, audit or billing; may be repeated.")
     private List<String> except = List.of();
 
     @Option(names = "--replace", description = "Replaces what exists under the same names. Its present data are lost.")
@@ -99,6 +103,7 @@ public final class RestoreCommand extends RepositoryCommand {
         containers.forEach(name -> items.add(new ItemName(ItemKind.CONTAINER, name)));
         hubs.forEach(name -> items.add(new ItemName(ItemKind.HUB, name)));
         databases.forEach(name -> items.add(new ItemName(ItemKind.DATABASE, name)));
+        archives.forEach(name -> items.add(new ItemName(ItemKind.ARCHIVE, name)));
         deployments.forEach(name -> items.add(new ItemName(ItemKind.DEPLOYMENT, name)));
         secrets.forEach(name -> items.add(new ItemName(ItemKind.SECRET,
                 name.contains("/") ? name : options().project().orElse(Resource.DEFAULT_PROJECT) + "/" + name)));
@@ -142,6 +147,14 @@ public final class RestoreCommand extends RepositoryCommand {
         if (!bare.get(true).isEmpty()) {
             text.add("Without the backup's passwords: " + String.join(", ", bare.get(true))
                     + ". 'lazuli database password NAME' shows the present one.");
+        }
+        if (!result.archives().isEmpty()) {
+            text.add("Archives were restored of: " + String.join(", ", result.archives())
+                    + ". 'lazuli database restore NAME --to TIME --as NEW' makes a database of one of their times.");
+        }
+        if (!result.keptArchives().isEmpty()) {
+            text.add("Archives were left out, because the cloud has all their times, of: "
+                    + String.join(", ", result.keptArchives()) + ".");
         }
         if (!result.deployments().isEmpty()) {
             text.add("Deployments and their schedules are stopped. This starts them: lazuli start "

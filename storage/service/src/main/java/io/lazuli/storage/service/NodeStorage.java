@@ -13,6 +13,7 @@ import io.lazuli.service.RowKind.Lifetime;
 import io.lazuli.service.Salvage;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
+import io.lazuli.service.backup.ContainerItems;
 import io.lazuli.service.periodic.Periodic;
 import io.lazuli.service.usage.Meter;
 import io.lazuli.storage.chunk.node.ChunkNode;
@@ -92,8 +93,10 @@ public final class NodeStorage implements Service {
 
         node.backup(ItemKind.QUEUE, new QueueTransfer(services.queueImport()));
         node.backup(ItemKind.TABLE, new TableTransfer(services.tableImport()));
-        node.backup(ItemKind.CONTAINER, new ContainerTransfer(
-                services.containerImport(), node.stores(), chunks.store(), settings, node.blocking(), node.clock()));
+        ContainerItems containers = new ContainerTransfer(
+                services.containerImport(), node.stores(), chunks.store(), settings, node.blocking(), node.clock());
+        node.backup(ItemKind.CONTAINER, containers);
+        node.provide(ContainerItems.class, containers);
         node.repeat(new Periodic.OnLeader("abandoned-imports", ABANDONED_IMPORTS_INTERVAL, FormatLevel.BACKUPS,
                 () -> List.of(services.tableImport(), services.containerImport())
                         .forEach(imports -> imports.abortAbandoned(node.clock().settledMillis()))));

@@ -15,6 +15,8 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Reads containers and their blobs from the checkpoints of all groups, as {@link RangeExport} does. Blobs come in the order of
@@ -119,6 +121,20 @@ public final class ContainerExport {
             parts.add((isIndexNext(index, data) ? index : data).take());
         }
         return new Parts(parts, new Cursor(at.slice, index.from, data.from).text());
+    }
+
+    /** The parts of one blob, as far as a page holds them. */
+    public List<BlobPart> partsOf(String account, long number, String blob) {
+        byte[] low = RangeRows.keyOf(BlobRows.currentKey(blob));
+        Slice one = new Slice(ranges.slice(account, number, low).partition(), low, RangeRows.keyOf(BlobRows.behind(blob)));
+        return Stream.of(RangeRows.INDEX, RangeRows.DATA)
+                .flatMap(span -> ranges.scan(one, one.begin(span), MAX_SPAN_ROWS).rows().stream()).map(BlobPart::of).toList();
+    }
+
+    /** Whether one group has all blobs of the container. */
+    public boolean liesInOneGroup(String account, long number) {
+        return Stream.iterate(Optional.of(ranges.first(account, number)), Optional::isPresent, at -> at.flatMap(ranges::next))
+                .map(slice -> slice.orElseThrow().partition().group()).distinct().count() == 1;
     }
 
     /** The slice up to the last blob of the page. Inline bytes behind it would be read in vain. */

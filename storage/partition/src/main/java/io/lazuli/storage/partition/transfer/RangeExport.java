@@ -114,7 +114,8 @@ public final class RangeExport {
         return Blocking.await(store.scan(slice.partition(), rows, ReadPoint.latest()));
     }
 
-    private Slice slice(String account, long number, byte[] low) {
+    /** From that key on. */
+    Slice slice(String account, long number, byte[] low) {
         return find(account, number, low).orElseThrow(() -> new IllegalStateException(
                 "a range of the table or container " + account + "-" + number + " is in none of the checkpoints"));
     }

@@ -8,28 +8,35 @@ import io.lazuli.api.backup.Item;
 import io.lazuli.api.backup.Page;
 import io.lazuli.api.backup.RestoreOptions;
 import io.lazuli.kernel.Clock;
+import io.lazuli.service.backup.ContainerItems;
 import io.lazuli.service.backup.FrozenRows;
-import io.lazuli.service.backup.ItemTransfer;
 import io.lazuli.storage.chunk.ChunkStore;
+import io.lazuli.storage.model.ChunkRun;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.partition.PartitionSettings;
 import io.lazuli.storage.partition.blob.BlobPart;
+import io.lazuli.storage.partition.blob.ContainerDecisions;
 import io.lazuli.storage.partition.blob.ContainerState;
+import io.lazuli.storage.partition.blob.LeaseState;
 import io.lazuli.storage.partition.directory.StagedName;
+import io.lazuli.storage.partition.format.Ticks;
 import io.lazuli.storage.partition.transfer.ContainerExport;
 import io.lazuli.storage.partition.transfer.ContainerImport;
 import io.lazuli.storage.partition.transfer.RangeImport;
 import io.lazuli.storage.partition.transfer.RangeImport.Staged;
 import io.lazuli.storage.partition.transfer.RunStreams;
 import io.lazuli.storage.store.wiring.Stores;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 
 /** Containers as items, the parts of their blobs as entries, and runs as contents. */
-public final class ContainerTransfer implements ItemTransfer {
+public final class ContainerTransfer implements ContainerItems {
 
     /** A staged container, and when its backup was made. */
     private record Handle(long backupMillis, Staged staged) {
@@ -49,6 +56,7 @@ public final class ContainerTransfer implements ItemTransfer {
 
     private final ContainerImport containers;
     private final ChunkStore chunks;
+    private final Clock clock;
 
     /**
      * @param ranges the import of containers
@@ -60,6 +68,7 @@ public final class ContainerTransfer implements ItemTransfer {
                 new ContainerImport.Needs(ranges, stores.rowStore(), chunks, stores.leaderBoard(), working, clock),
                 Duration.ofMillis(settings.requestTimeoutMillis()), settings.blobService().maxUnnamedMillis());
         this.chunks = chunks;
+        this.clock = clock;
     }
 
     @Override
@@ -82,6 +91,38 @@ public final class ContainerTransfer implements ItemTransfer {
     @Override
     public byte[] read(FrozenRows rows, Content content, long offset) {
         return RunStreams.read(chunks, RunContents.runOf(content), offset);
+    }
+
+    @Override
+    public Optional<Blob> blob(FrozenRows rows, Item container, String name) {
+        List<BlobPart> parts = exportOf(rows).partsOf(container.account(), Long.parseLong(container.location()), name);
+        if (parts.isEmpty() || !(parts.getFirst() instanceof BlobPart.State current)) {
+            return Optional.empty();
+        }
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        for (BlobPart part : parts) {
+            if (part instanceof BlobPart.InlineBytes inline && inline.contentId() == current.state().content().contentId()) {
+                bytes.writeBytes(inline.bytes());
+            }
+        }
+        for (ChunkRun run : current.runs()) {
+            for (int start = bytes.size(); bytes.size() - start < run.lengthBytes(); ) {
+                bytes.writeBytes(RunStreams.read(chunks, run, bytes.size() - start));
+            }
+        }
+        return Optional.of(new Blob(bytes.toByteArray(), Ticks.toEpochMillis(current.state().modifiedTicks())));
+    }
+
+    @Override
+    public boolean isOfOneMoment(FrozenRows rows, Item container) {
+        return exportOf(rows).liesInOneGroup(container.account(), Long.parseLong(container.location()));
+    }
+
+    @Override
+    public Item fresh(String account, String name) {
+        long ticks = Ticks.ofEpochMillis(clock.epochMillis());
+        return ContainerJson.itemOf(account, new ContainerState(name, 0, ticks, ContainerDecisions.etag(ticks),
+                ContainerState.PublicAccess.NONE, Map.of(), List.of(), LeaseState.NONE, false, 0, 0, null));
     }
 
     @Override

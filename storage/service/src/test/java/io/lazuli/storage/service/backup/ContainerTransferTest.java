@@ -1,6 +1,7 @@
 package io.lazuli.storage.service.backup;
 
 import static io.lazuli.storage.service.backup.BlobHistories.await;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -129,6 +130,20 @@ class ContainerTransferTest {
         assertEquals(50_000, await(blobs.blocks(TARGET, "long", new BlobTarget("blocks"))).committed().size());
         assertEquals(new BlobViews(blobs, SOURCE, "long").checksum(new BlobTarget("large")),
                 target.checksum(new BlobTarget("large")));
+    }
+
+    @Test
+    void oneBlobIsReadFromRowsOrChunksWithoutItsNeighbours() throws IOException {
+        ChunkRun run = create("single").run(ChunkRun.CHUNK_BYTES + 1);
+        Map<String, NewContent> contents = Map.of("hea", new NewContent.Stored(run),
+                "head", new NewContent.Inline(new byte[] {1, 2}), "head/er", new NewContent.Inline(new byte[] {3}));
+        contents.forEach((name, content) ->
+                change("single", new BlobCommand.PutBlockBlob(name, DRAFT, content, NONE, AccountRules.NONE)));
+        Item single = item(SOURCE, "single");
+        assertArrayEquals(new byte[] {1, 2}, transfer.blob(rows, single, "head").orElseThrow().bytes());
+        assertEquals(run.lengthBytes(), transfer.blob(rows, single, "hea").orElseThrow().bytes().length);
+        assertEquals(Optional.empty(), transfer.blob(rows, single, "he"));
+        assertTrue(transfer.isOfOneMoment(rows, single));
     }
 
     @Test

@@ -1,0 +1,106 @@
+package io.lazuli.backup;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.BackupException.Reason;
+import io.lazuli.api.backup.Item;
+import io.lazuli.api.backup.ItemKind;
+import io.lazuli.backup.RestoreRequest.ItemName;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The project team has the database books, with its archive and that of a predecessor. The database gone has only an archive. */
+class ArchiveItemsTest extends RepositoryFixture {
+
+    private static final Set<String> OF_BOOKS = Set.of("ARCHIVE//books/1f", "ARCHIVE//books/2e");
+    private static final Set<String> OF_GONE = Set.of("ARCHIVE//gone/3d");
+
+    private final Wish wish = new Wish();
+
+    @BeforeEach
+    void fill() {
+        cloud.put(ItemKind.PROJECT, "", "team", List.of());
+        cloud.put(ItemKind.DATABASE, "", "books", rows("piece", 2));
+        List.of("books/1f", "books/2e", "gone/3d").forEach(name -> cloud.put(ItemKind.ARCHIVE, "", name, blobs(cloud, 3)));
+        List.of("DATABASE//books", "ARCHIVE//books/1f", "ARCHIVE//books/2e")
+                .forEach(key -> cloud.items.get(key).item().properties().put(Item.PROJECT, "team"));
+        cloud.items.get("DEPLOYMENT//web").item().properties().putArray(Item.DATABASES).add("books");
+        backup();
+    }
+
+    @Test
+    void archivesComeWithTheirDatabaseOrProjectButNotWithADeployment() {
+        assertEquals(cloud.data(), wish.data());
+        assertEquals(OF_BOOKS, archivesWith(ItemKind.DATABASE, "books"));
+        assertEquals(OF_BOOKS, archivesWith(ItemKind.PROJECT, "team"));
+        assertEquals(Set.of(), archivesWith(ItemKind.DEPLOYMENT, "web"));
+        wish.as = "old";
+        assertEquals(Set.of("ARCHIVE//old/1f", "ARCHIVE//old/2e"), archivesWith(ItemKind.DATABASE, "books"));
+    }
+
+    @Test
+    void archivesCanBeRestoredAloneAndBringTheirProject() {
+        assertRefused("--archive gone", () -> archivesWith(ItemKind.DATABASE, "gone"));
+        assertRefused("holds no archive 'went'", () -> archivesWith(ItemKind.ARCHIVE, "went"));
+        assertEquals(OF_GONE, archivesWith(ItemKind.ARCHIVE, "gone"));
+        wish.items = List.of(new ItemName(ItemKind.ARCHIVE, "books"));
+        wish.as = "old";
+        assertEquals(Set.of("PROJECT//team", "ARCHIVE//old/1f", "ARCHIVE//old/2e"), wish.data().keySet());
+    }
+
+    @Test
+    void archivesAreLeftOutByThemselvesOrWithTheirOwner() {
+        for (String name : List.of("archive:books", "database:books", "project:team")) {
+            wish.except = List.of(name);
+            assertEquals(OF_GONE, archives(), name);
+        }
+        wish.except = List.of("archive:books/1f", "archive:books/2e");
+        assertEquals(OF_GONE, archives());
+        wish.except = List.of("archive");
+        assertEquals(Set.of(), archives());
+        assertTrue(wish.data().containsKey("DATABASE//books"));
+        wish.except = List.of("archive:book");
+        assertRefused("there is no archive:book", wish::data);
+    }
+
+    @Test
+    void anArchiveThatTheCloudHasIsNoObstacleAndIsRestoredAgainOnlyByName() {
+        cloud.items.remove("DATABASE//books");
+        wish.items = List.of(new ItemName(ItemKind.DATABASE, "books"));
+        assertEquals(List.of("books"), wish.into(cloud).keptArchives());
+        wish.replace = true;
+        assertEquals(Set.of(ItemKind.DATABASE), wish.into(cloud).restored().keySet());
+        wish.items = List.of(new ItemName(ItemKind.ARCHIVE, "books"));
+        assertEquals(List.of("books"), wish.into(cloud).archives());
+    }
+
+    @Test
+    void aLostBlobOfAnArchiveCostsOnlyThatArchiveItsBackup() {
+        cloud.put(ItemKind.ARCHIVE, "", "gone/3d", blobs(cloud, 20));
+        cloud.before = call -> {
+            if (call.equals("read")) {
+                throw new BackupException(Reason.BUSY, "no copy is left");
+            }
+        };
+        assertEquals(Map.of("archive gone/3d", "no copy is left"), backup().generation().gaps());
+        assertWhole(destination);
+        assertRefused("--except archive:gone/3d", wish::data);
+        wish.except = List.of("archive:gone/3d");
+        assertEquals(OF_BOOKS, archives());
+    }
+
+    private Set<String> archivesWith(ItemKind kind, String name) {
+        wish.items = List.of(new ItemName(kind, name));
+        return archives();
+    }
+
+    private Set<String> archives() {
+        return wish.data().keySet().stream().filter(key -> key.startsWith("ARCHIVE")).collect(Collectors.toSet());
+    }
+}
