@@ -1,7 +1,7 @@
 /**
  * Who is signed in, what they may do, and which project they look at. Views ask it only to leave out what would be refused; the
  * node decides. A role is 'reader', 'operator' or 'owner'. A scope is 'cloud', 'project/NAME', 'deployment/NAME',
- * 'account/NAME' or 'database/NAME'. Other roles, such as those for data, allow nothing here.
+ * 'account/NAME' or 'database/NAME'. A 'runner' only gets reports. Other roles, such as those for data, allow nothing here.
  *
  * The event 'lazuli:access' follows every change. With `detail.rebuild`, the grants or the chosen project have changed.
  */
@@ -41,6 +41,11 @@ export const mayAnywhere = role => me.grants.some(grant => includes(grant, role)
 export const mayWithSome = (role, kind) => me.grants.some(grant => includes(grant, role) && (grant.scope === 'cloud'
   || ['project', kind].includes(grant.scope.split('/')[0]) && ['', grant.project].includes(chosenProject())));
 
+export const mayRunReports = () => mayWithSome('operator', 'database') || me.grants.some(({ role }) => role === 'runner');
+
+/** The node refuses such a caller all but reports. */
+export const onlyRunsReports = () => mayRunReports() && !mayAnywhere('reader');
+
 /** The names of the projects in which the caller has the role. */
 export const projectsWith = role => (projectNames().length > 0 ? projectNames() : [DEFAULT_PROJECT])
   .filter(name => may(role, `project/${name}`));
@@ -70,6 +75,7 @@ export async function readIdentity() {
 
 /** Fails in a cloud without a majority; what was known stays. */
 export async function readProjects(signal) {
+  if (onlyRunsReports()) return [];
   const told = await api.get('/projects', { query: { project: null }, signal });
   const before = state();
   projects = told.projects;

@@ -11,7 +11,7 @@
  * The first area whose `paths` match owns a path. `found` heads its search results. If `allowed(path)` is false, the view is
  * not built; the search calls it without a path, and leaves the area out then.
  */
-import { may, mayAnywhere, mayInCloud, mayWithSome } from './access.js';
+import { may, mayAnywhere, mayInCloud, mayRunReports, mayWithSome, onlyRunsReports } from './access.js';
 
 const seesSome = kind => () => mayWithSome('reader', kind);
 const usesData = path => path ? may('operator', `account/${path.split('/')[2]}`) : mayWithSome('operator', 'account');
@@ -34,6 +34,7 @@ export const areas = [
   },
   { name: 'storage', paths: /^\/storage(\/|$)/, found: 'Accounts', icon: 'storage' },
   { name: 'databases', paths: /^\/databases(\/|$)/, found: 'Databases', icon: 'database' },
+  { name: 'reports', paths: /^\/reports(\/|$)/, found: 'Reports', icon: 'report', allowed: mayRunReports },
   { name: 'partitions', paths: /^\/partitions(\/|$)/, found: 'Partitions', icon: 'partitions', allowed: seesCloud },
   { name: 'billing', paths: /^\/(usage|bills)(\/|$)/, found: 'Usage and bills', icon: 'bill' },
   { name: 'events', paths: /^\/events(\/|$)/, found: 'Events', icon: 'events' },
@@ -61,6 +62,7 @@ const PAGES = [
     allowed: seesSome('account'),
   },
   { title: 'Databases', path: '/databases', icon: 'database', words: 'sql postgresql', allowed: seesSome('database') },
+  { title: 'Reports', path: '/reports', icon: 'report', words: 'sql queries charts dashboards', allowed: mayRunReports },
   { title: 'Secrets', path: '/secrets', icon: 'lock', words: 'passwords', allowed: usesSecrets },
   { title: 'Partitions', path: '/partitions', icon: 'partitions', group: 'Watch', words: 'load balance', allowed: seesCloud },
   { title: 'Events', path: '/events', icon: 'events', group: 'Watch', words: 'history', allowed: seesAny },
@@ -76,7 +78,8 @@ const PAGES = [
   { title: 'Manual', path: '/manual', icon: 'book', group: 'Help', words: 'help documentation' },
 ];
 
-export const isAllowed = (areaOrPage, path) => areaOrPage.allowed?.(path) ?? true;
+export const isAllowed = (areaOrPage, path) =>
+  onlyRunsReports() ? areaOrPage.allowed === mayRunReports : areaOrPage.allowed?.(path) ?? true;
 
 /** Those that the caller can use. */
 export const pages = () => PAGES.filter(page => isAllowed(page));

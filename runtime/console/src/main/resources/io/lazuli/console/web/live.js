@@ -87,14 +87,19 @@ document.addEventListener('visibilitychange', connect);
 export async function poll(task, { signal, everyMillis = 2000, onError = () => {} }) {
   let next;
   let running = Promise.resolve();
+  let underWay = 0;
   const schedule = () => {
     clearTimeout(next);
     if (!signal.aborted) next = setTimeout(whenVisible, everyMillis);
   };
-  const whenVisible = () => document.hidden || run();
+  const whenVisible = () => document.hidden || underWay > 0 || run();
   const run = () => {
     clearTimeout(next);
-    running = running.then(() => signal.aborted || task()).catch(error => signal.aborted || onError(error)).finally(schedule);
+    underWay++;
+    running = running.then(() => signal.aborted || task()).catch(error => signal.aborted || onError(error)).finally(() => {
+      underWay--;
+      schedule();
+    });
     return running;
   };
   await task();

@@ -10,7 +10,7 @@
  *   view.replaceQuery(changes) only changes the address and `view.query`, as while typing into a filter
  *   view.reload()              builds the view again, as after a change
  */
-import { refreshAccess } from './access.js';
+import { onlyRunsReports, refreshAccess } from './access.js';
 import { ApiError } from './api.js';
 import { areaOf, isAllowed, loadArea } from './areas.js';
 import { here, hrefWith, navigate } from './links.js';
@@ -52,6 +52,7 @@ export function preloadView() {
 /** Builds the view of the address, in place of the one that is shown. */
 export async function reload() {
   if (!outlet?.isConnected) return;
+  if (here().path === '/' && onlyRunsReports()) history.replaceState(history.state, '', '#/reports');
   const { path, query } = here();
   const previous = shown;
   const samePath = previous?.path === path;

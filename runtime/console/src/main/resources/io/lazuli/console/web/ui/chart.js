@@ -6,6 +6,13 @@ const AXIS_FONT = '11px system-ui, sans-serif';
 /** By the least distance of two ticks in seconds. The rest of a row tells uPlot to add no second line. */
 const TIME_LABELS = [[86_400, '{MMM} {D}'], [60, '{HH}:{mm}'], [0.001, '{HH}:{mm}:{ss}']]
   .map(row => [...row, ...Array(6).fill(null), 1]);
+/** The same for any length of time. After the label come what is added where the year, the month or the day changes. */
+const DATED_LABELS = [
+  [365 * 86_400, '{YYYY}', null, null, null], [28 * 86_400, '{MMM}', '\n{YYYY}', null, null],
+  [86_400, '{MMM} {D}', '\n{YYYY}', null, null],
+  ...[[60, '{HH}:{mm}'], [1, '{HH}:{mm}:{ss}'], [0.001, '{HH}:{mm}:{ss}.{fff}']]
+    .map(row => [...row, '\n{MMM} {D}', null, '\n{MMM} {D}']),
+].map(row => [...row, null, null, null, 1]);
 /** 1, 2 and 5 times the powers of ten. Steps of 2.5 would be rounded in the labels. */
 const VALUE_STEPS = Array.from({ length: 32 }, (_, i) => [1, 2, 5].map(digit => Number(`${digit}e${i - 12}`))).flat();
 export const WHOLE_STEPS = VALUE_STEPS.filter(step => step >= 1);
@@ -35,11 +42,12 @@ function loneValues(plot, series) {
  * `kind` is 'area', 'line' or 'bars' (stacked). `format` writes a value, `formatX` a time; `max` fixes the top; `utc` is for days
  * of bills. A value may be null, which breaks the line; with `legend: 'latest'` the legend skips nulls at the end.
  * `steps` are the distances that the value axis may have. `element.update(data)` shows new data.
+ * `dated` adds days and years to the time axis. A series with `textAt(index)` writes its own values, as with all digits.
  * It follows its width and the theme until `signal` aborts.
  */
 export function chart({
-  label, series, data, kind = 'area', format = formatCompact, formatX = formatTime, height = 180, max, utc, signal,
-  legend: legendShows, steps = VALUE_STEPS,
+  label, series, data, kind = 'area', format = formatCompact, formatX = millis => formatTime(millis), height = 180,
+  max, utc, dated, signal, legend: legendShows, steps = VALUE_STEPS,
 }) {
   const colors = series.map((one, i) => one.color ?? `--series-${i % SERIES_COLORS + 1}`);
   const canvas = h('div', { class: 'chart-canvas', role: 'img', style: { height: `${height}px` } });
@@ -58,11 +66,11 @@ export function chart({
     const isKnown = (_, at) => current.slice(1).some(values => values[at] !== null);
     const at = pointedAt ?? (bars ? -1 : legendShows === 'latest' ? current[0].findLastIndex(isKnown) : current[0].length - 1);
     const entries = series.map((one, i) =>
-      h('span', h('i', { style: { background: `var(${colors[i]})` } }), one.label, at >= 0 && h('b', show(current[i + 1][at]))));
-    patch(legend, entries, Number.isInteger(pointedAt) && h('span', { class: 'chart-time' }, formatX(current[0][at])));
+      h('span', h('i', { style: { background: `var(${colors[i]})` } }), one.label, at >= 0 && h('b', show(i, at))));
+    patch(legend, entries, Number.isInteger(pointedAt) && h('span', { class: 'chart-time' }, formatX(current[0][at], at)));
   }
 
-  const show = value => value === null || value === undefined ? '–' : format(value);
+  const show = (i, at) => series[i].textAt?.(at) ?? ((current[i + 1][at] ?? null) === null ? '–' : format(current[i + 1][at]));
 
   function describe(one, i) {
     const values = current[i + 1].filter(value => value !== null && value !== undefined);
@@ -76,14 +84,16 @@ export function chart({
     return current[0].length === 0 ? [null, null] : [current[0][0] / 1000 - step / 2, current[0].at(-1) / 1000 + step / 2];
   }
 
+  const valueRange = (_, low, high) => [Math.min(0, low * 1.1), max ?? (Math.max(0, high * 1.1) || (low < 0 ? 0 : 1))];
+
   function options(Plot) {
     const axis = { stroke: resolveColor('--muted'), font: AXIS_FONT, ticks: { show: false } };
     return {
       width: canvas.clientWidth, height, legend: { show: false }, padding: [10, 18, 0, 0],
       cursor: { y: false, drag: { x: false, y: false }, points: bars ? { show: false } : {} },
       ...utc && { tzDate: seconds => Plot.tzDate(new Date(seconds * 1000), 'Etc/UTC') },
-      scales: { x: bars ? { range: paddedRange } : {}, y: { range: (_, low, high) => [0, max ?? (high * 1.1 || 1)] } },
-      axes: [{ ...axis, grid: { show: false }, size: 26, space: 80, values: TIME_LABELS }, {
+      scales: { x: bars ? { range: paddedRange } : {}, y: { range: valueRange } },
+      axes: [{ ...axis, grid: { show: false }, size: dated ? 40 : 26, space: 80, values: dated ? DATED_LABELS : TIME_LABELS }, {
         ...axis, grid: { stroke: resolveColor('--border'), width: 1 }, space: 30, incrs: steps,
         values: (_, ticks) => ticks.map(tick => format(tick)),
         size: (_, texts) => 14 + 6.5 * Math.max(2, ...(texts ?? []).map(text => String(text).length)),

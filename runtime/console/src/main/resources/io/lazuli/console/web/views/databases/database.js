@@ -1,17 +1,16 @@
 /** One database: its problems, its copies, and how programs reach it. */
-import { DEFAULT_PROJECT, may, projectNames } from '../../access.js';
+import { may } from '../../access.js';
 import { api, path } from '../../api.js';
-import { href, navigate } from '../../links.js';
 import { poll } from '../../live.js';
 import { detached } from '../../ui/detached.js';
 import { hiddenValue } from '../../ui/hidden-value.js';
 import {
-  badge, button, card, copyField, copyFields, formatNumber, h, notice, pageHeader, patch, setChildren, stat, stats, table,
-  timeAgo, troubleBox,
+  badge, button, card, copyField, copyFields, formatNumber, h, notice, patch, setChildren, stat, stats, table, troubleBox,
 } from '../../ui/index.js';
 import { withCommands } from '../deployments/troubles.js';
-import { projectLink } from '../projects/parts.js';
-import { deleteDatabase, rollPassword, switchOver } from './dialogs.js';
+import { archiveCard } from './archive.js';
+import { rollPassword, switchOver } from './dialogs.js';
+import { databaseHeader } from './header.js';
 import { copiesText, isReadOnly, lagText, serves, sizeText, standbysOf, stateBadges } from './parts.js';
 
 const ROLES = {
@@ -52,25 +51,14 @@ export async function showDatabase(view) {
 
   const refresh = await poll(read, { signal, onError: error => error.status === 404 ? view.reload() : trouble.show(error) });
   view.root.append(
-    pageHeader({
-      title: name, badge: state, crumbs: [{ label: 'Databases', href: href(['databases']) }], subtitle: origin(database),
-      actions: [
-        button('Events', { icon: 'events', href: href(['events'], { kind: 'database', subject: name }) }),
-        allows('owner') && button('Delete database', {
-          icon: 'trash', onclick: detached(async () => await deleteDatabase(database) && navigate(href(['databases']))),
-        }),
-      ],
-    }),
+    ...databaseHeader(database, '', state),
     trouble, problems, stats(size, connections, count, failovers),
-    card({ title: 'Copies', flush: true, actions: switchButton }, copies),
+    card({ title: 'Copies', flush: true, actions: switchButton }, copies), archiveCard(database, signal),
     card({
       title: 'Connect', actions: allows('owner') && button('Roll password', { icon: 'key', onclick: change(rollPassword) }),
       subtitle: allows('owner') ? 'The audit log records who looks at the password.' : 'Only an owner sees the password.',
     }, login));
 }
-
-const origin = ({ majorVersion, createdAtMillis, project }) => [`PostgreSQL ${majorVersion}, created `, timeAgo(createdAtMillis),
-  projectNames().some(name => name !== DEFAULT_PROJECT) && [' in the project ', projectLink(project)]];
 
 const copyTable = () => table({
   label: 'Copies', key: ({ node }) => node, empty: 'No copy is known now',

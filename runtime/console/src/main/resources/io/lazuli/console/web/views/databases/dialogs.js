@@ -1,23 +1,30 @@
 /** The dialogs that change databases. Each gives whether it did. */
 import { refreshAccess } from '../../access.js';
 import { api, path } from '../../api.js';
-import { confirmDestroy, field, formDialog, h, notice, toast } from '../../ui/index.js';
+import { confirmDestroy, field, formatTime, formDialog, h, notice, toast } from '../../ui/index.js';
 import { projectField, showWarnings } from '../projects/parts.js';
-import { serves, standbysOf } from './parts.js';
+import { readArchive, serves, standbysOf } from './parts.js';
 
+const ARCHIVE_MILLIS = 10_000;
 const NAME = /^[a-z][a-z0-9_-]{0,39}$/;
-const NAME_RULE = '1 to 40 lower-case letters, digits, hyphens and underscores, with a letter first.';
+export const NAME_RULE = '1 to 40 lower-case letters, digits, hyphens and underscores, with a letter first.';
+
+export function checkedName(text) {
+  if (!NAME.test(text.trim())) throw new Error(`A name has ${NAME_RULE}`);
+  return text.trim();
+}
+
+/** With it, a second click after a lost answer is no conflict. */
+export const newRequestId = () => crypto.getRandomValues(new Uint32Array(4)).join('-');
 
 /** Gives the name of the new database. */
 export function createDatabase() {
-  // With it, a second click after a lost answer is no conflict.
-  const requestId = crypto.getRandomValues(new Uint32Array(4)).join('-');
+  const requestId = newRequestId();
   return formDialog({
     title: 'New database', submit: 'Create',
     fields: [field({ label: 'Name', name: 'name', required: true, autofocus: true, hint: NAME_RULE }), projectField('operator')],
     async onsubmit(values) {
-      const name = values.name.trim();
-      if (!NAME.test(name)) throw new Error(`A name has ${NAME_RULE}`);
+      const name = checkedName(values.name);
       const database = await api.put(path`/databases/${name}`, undefined, { query: { project: values.project, requestId } });
       await refreshAccess();
       toast(serves(database) ? `Created the database ${name}.` : `The database ${name} is being created.`);
@@ -56,10 +63,16 @@ export async function rollPassword({ name, user, passwordVersion }) {
   return true;
 }
 
-export const deleteDatabase = ({ name, id }) => confirmDestroy({
-  title: 'Delete database?', names: [name], typeName: name, text: 'Its connections are closed, and all its copies are erased.',
-  async action() {
-    await api.delete(path`/databases/${name}`, { query: { id } });
-    toast(`Deleted the database ${name}.`);
-  },
-});
+export async function deleteDatabase({ name, id }) {
+  // Without an answer the dialog promises nothing.
+  const archive = await readArchive({ name, id }, AbortSignal.timeout(ARCHIVE_MILLIS)).catch(() => undefined);
+  return confirmDestroy({
+    title: 'Delete database?', names: [name], typeName: name, text: 'Its connections are closed, and all its copies are erased.',
+    recovery: archive?.ranges.length > 0 ? `Its archive stays, and has what was committed until ${
+      formatTime(archive.ranges.at(-1).toMillis)}. Restore or purge it under “Deleted databases”.` : undefined,
+    async action() {
+      await api.delete(path`/databases/${name}`, { query: { id } });
+      toast(`Deleted the database ${name}.`);
+    },
+  });
+}

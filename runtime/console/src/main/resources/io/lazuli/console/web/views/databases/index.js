@@ -3,16 +3,26 @@ import { mayWithSome } from '../../access.js';
 import { api } from '../../api.js';
 import { navigate } from '../../links.js';
 import { poll } from '../../live.js';
-import { button, card, emptyState, formatNumber, h, pageHeader, patch, troubleBox } from '../../ui/index.js';
+import { button, card, emptyState, formatNumber, h, loadStyles, pageHeader, patch, troubleBox } from '../../ui/index.js';
 import { pagedTable } from '../../ui/paged-table.js';
 import { projectColumn } from '../projects/parts.js';
+import { deletedCard } from './archive.js';
 import { showDatabase } from './database.js';
 import { createDatabase } from './dialogs.js';
 import { copiesText, databaseHref, lagText, serves, sizeText, standbysOf, stateBadges } from './parts.js';
+import { showSql } from './sql.js';
+import { showStatements } from './statements.js';
+import { showTable, showTables } from './tables.js';
+
+await loadStyles(new URL('databases.css', import.meta.url));
 
 const POLL_MILLIS = 5000;
 
-export const routes = { '/databases': showDatabases, '/databases/:name': showDatabase };
+export const routes = {
+  '/databases': showDatabases, '/databases/:name': showDatabase, '/databases/:name/tables': showTables,
+  '/databases/:name/tables/:schema/:table': showTable, '/databases/:name/sql': showSql,
+  '/databases/:name/statements': showStatements,
+};
 
 export async function search(text, signal) {
   const { databases } = await api.get('/databases', { signal });
@@ -54,5 +64,5 @@ async function showDatabases(view) {
     list.update((await api.get('/databases', { signal })).databases);
     patch(trouble);
   }, { signal, everyMillis: POLL_MILLIS, onError: trouble.show });
-  view.root.append(trouble, card({ flush: true }, list));
+  view.root.append(trouble, card({ flush: true }, list), deletedCard(signal));
 }

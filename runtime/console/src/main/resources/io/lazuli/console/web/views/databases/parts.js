@@ -1,4 +1,5 @@
 /** What the list and the page of a database both show. */
+import { api } from '../../api.js';
 import { href } from '../../links.js';
 import { badge, formatBytes, h } from '../../ui/index.js';
 
@@ -8,6 +9,10 @@ const STATES = {
 };
 
 export const databaseHref = name => href(['databases', name]);
+
+/** Undefined if the database has none. */
+export const readArchive = async ({ name, id }, signal) =>
+  (await api.get('/database-archives', { query: { database: name, project: null }, signal })).archives.find(one => one.id === id);
 
 export const serves = ({ state }) => state === 'ready' || state === 'degraded';
 

@@ -21,8 +21,12 @@ export async function readTroubles(query, signal) {
 }
 
 /** Where to see more of it. `project` is that of its deployment, if that is known. */
-export function troubleLink({ kind, deployment, account, name }, project) {
+export function troubleLink({ kind, deployment, account, name, role }, project) {
   if (kind === 'database') return { label: 'Open database', href: href(['databases', name]) };
+  if (kind === 'report') {
+    return may('operator', `database/${name}`) ? { label: 'Open report', href: href(['reports', name, role]) }
+      : { label: 'Open database', href: href(['databases', name]) };
+  }
   const opensAccount = !deployment || may('reader', `account/${account}`, project);
   if (name && opensAccount) {
     return kind === 'workflows' ? { label: 'Open hub', href: href(['workflows', account, name]) }

@@ -65,7 +65,7 @@ export function issuesOf({ status, deployments, instances, reasons, work }) {
   ];
 }
 
-const troubleHeadline = ({ kind, deployment, account, problem }) => kind === 'database' ? sentence(problem)
+const troubleHeadline = ({ kind, deployment, account, problem }) => ['database', 'report'].includes(kind) ? sentence(problem)
   : `${deployment ? `Deployment ${deployment}` : `Account ${account}`} has ${HEADLINES[kind] ?? 'work that fails'}.`;
 
 /** Groups that lack copies in the same way make one line. */

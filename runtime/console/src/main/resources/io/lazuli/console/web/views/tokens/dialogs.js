@@ -12,7 +12,9 @@ const ROLE_OPTIONS = [
   { value: 'reader', label: 'Reader: sees states, logs and bills' },
   { value: 'operator', label: 'Operator: also deploys, scales and uses data' },
   { value: 'owner', label: 'Owner: also deletes, grants, reads keys and secrets' },
+  { value: 'runner', label: 'Runner: only runs saved reports' },
 ];
+const RUNNER = { kinds: ['cloud', 'project', 'database'] };
 /** The roles that a token cannot have: the kinds of their scopes, and what they can be narrowed to within an account. */
 const OTHER_ROLES = Object.fromEntries([
   ['container', 'blob-data-reader', 'blob-data-contributor', 'blob-data-owner'], ['', 'blob-delegator'],
@@ -41,7 +43,7 @@ function grantFields(otherRoles = []) {
   };
   const child = h('div', { hidden: true });
   const fitToRole = () => {
-    const { kinds, child: kind } = OTHER_ROLES[role.control.value] ?? {};
+    const { kinds, child: kind } = role.control.value === 'runner' ? RUNNER : OTHER_ROLES[role.control.value] ?? {};
     const options = [...scope.control.options];
     for (const option of options) option.disabled = option.hidden = Boolean(kinds && !kinds.includes(option.value.split('/')[0]));
     if (scope.control.selectedOptions[0]?.disabled ?? true) scope.control.value = options.find(one => !one.disabled)?.value ?? '';
@@ -113,7 +115,7 @@ export async function addGrant(who) {
         hint: 'user/NAME, group/NAME, client/NAME, deployment/NAME, or the name of a token.',
       }),
       grantFields(Object.keys(OTHER_ROLES)),
-      h('p', { class: 'muted small' }, 'Reader, operator and owner replace each other in a scope. The other roles add up.'),
+      h('p', { class: 'muted small' }, 'Runner, reader, operator and owner replace each other in a scope. Other roles add up.'),
     ],
     onsubmit: ({ name, role, scope, child }) => api.post('/grants', {
       principal: name.includes('/') ? name.trim() : `token/${name.trim()}`, role,
