@@ -48,9 +48,10 @@ record DatabaseBinder(FabricActors actors, Optional<DatabaseBindings> bindings) 
                     : checkAdmission(state, cause, checked).thenCompose(admitted -> create(project, wanted));
             return now.thenApply(own -> {
                 DatabasePins.requireAll(named, own, project, operatesProject && (cause == Cause.DEPLOY || cause == Cause.STAGE));
-                return new Bound(checked.withDatabases(DatabasePins.newest(named, own)), Stream.concat(
+                return new Bound(checked.withDatabases(DatabasePins.newest(named, own)), Stream.of(
                         wanted.stream().map(name -> "the database '" + name + "' did not exist, so it was created empty"),
-                        DatabasePins.hiddenAddresses(checked.roles()).stream()).toList());
+                        DatabasePins.surprises(state, cause, named).stream(),
+                        DatabasePins.hiddenAddresses(checked.roles()).stream()).flatMap(sentences -> sentences).toList());
             });
         });
     }

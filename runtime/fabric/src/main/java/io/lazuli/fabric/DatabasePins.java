@@ -13,8 +13,10 @@ import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.DatabaseVariables;
 import io.lazuli.kernel.config.Spelling;
 import io.lazuli.service.databases.DatabaseBindings.Database;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -28,12 +30,13 @@ final class DatabasePins {
     /** Those that the project lacks stay as they are. */
     static List<DatabaseRef> newest(List<DatabaseRef> named, List<Database> own) {
         return named.stream().map(ref -> own.stream().filter(database -> database.name().equals(ref.name())).findAny()
-                .map(found -> new DatabaseRef(found.name(), found.id(), found.passwordVersion())).orElse(ref)).toList();
+                .map(found -> new DatabaseRef(found.name(), found.id(), found.passwordVersion(), ref.alias())).orElse(ref))
+                .toList();
     }
 
     static List<String> missing(List<DatabaseRef> named, List<Database> own) {
         return named.stream().map(DatabaseRef::name).filter(name -> own.stream().map(Database::name).noneMatch(name::equals))
-                .toList();
+                .distinct().toList();
     }
 
     /** Of the live version, of the staged one and of an update. */
@@ -98,6 +101,30 @@ final class DatabasePins {
     private static String attempt(DeploymentState state, List<Database> own) {
         return HistoryEntry.FOR_PASSWORDS + newest(state.current().databases(), own).stream()
                 .map(ref -> ref.id() + "@" + ref.passwordVersion() + ":").collect(Collectors.joining());
+    }
+
+    /**
+     * Sentences on the names that do not lead where a person may think: a binding that is carried over or that a swap would make
+     * live, and one that the next version loses.
+     */
+    static List<String> surprises(DeploymentState state, HistoryEntry.Cause cause, List<DatabaseRef> next) {
+        List<String> sentences = new ArrayList<>();
+        for (DatabaseRef ref : next) {
+            String lead = "the name '" + ref.knownAs() + "' leads to the database '" + ref.name() + "'";
+            Predicate<DatabaseRef> elsewhere = other -> other.knownAs().equals(ref.knownAs()) && !other.name().equals(ref.name());
+            Optional<DatabaseRef> live = state.current().databases().stream().filter(elsewhere).findAny();
+            Optional<DatabaseRef> staged = named(state).stream().filter(elsewhere).findAny();
+            if (cause == HistoryEntry.Cause.STAGE && live.isPresent()) {
+                sentences.add(lead + " in the staged version; a swap takes production from '" + live.get().name() + "' to that");
+            } else if (cause == HistoryEntry.Cause.STAGE && staged.isPresent()) {
+                sentences.add(lead + " as in production, and no longer to '" + staged.get().name() + "'");
+            } else if (live.isPresent()) {
+                sentences.add(lead + " now, and no longer to '" + live.get().name() + "'");
+            } else if (ref.isBound() && state.phase() == DeploymentState.Phase.ACTIVE) {
+                sentences.add(lead + "; --database " + ref.alias() + "=" + ref.alias() + " takes that back");
+            }
+        }
+        return sentences;
     }
 
     /** A sentence for each setting that leads a role to another server. A {@code .env} file often has one. */

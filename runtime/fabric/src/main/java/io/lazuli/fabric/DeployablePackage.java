@@ -114,6 +114,9 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     /** The lowest at which every node can run it. */
     int formatLevel() {
+        if (databases().stream().anyMatch(DatabaseRef::isBound)) {
+            return FormatLevel.REPORTS;
+        }
         if (roles.stream().anyMatch(role -> !role.options().identity().equals(IdentityOptions.NONE))
                 || overrides.keys().values().stream().anyMatch(keys -> IdentityConf.KEYS.stream().anyMatch(keys::containsKey))) {
             return FormatLevel.IDENTITIES;
@@ -148,6 +151,9 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     /** What needs that level, for people. */
     String feature() {
+        if (formatLevel() == FormatLevel.REPORTS) {
+            return "--database, which needs format level " + FormatLevel.REPORTS;
+        }
         if (formatLevel() == FormatLevel.IDENTITIES) {
             return "the keys identity and sign-in, which need format level " + FormatLevel.IDENTITIES;
         }

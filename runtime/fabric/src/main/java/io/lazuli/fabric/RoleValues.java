@@ -8,6 +8,7 @@ import io.lazuli.fabric.api.UpdateService.Difference;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.Version;
 import io.lazuli.fabric.deployment.VersionSpec;
+import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.EntityOptions;
 import io.lazuli.host.IdentityOptions;
 import io.lazuli.host.JobOptions;
@@ -77,11 +78,11 @@ final class RoleValues {
                         "'" + key + "' was not set by hand; these were: " + new TreeSet<>(earlier.values().keySet()));
             }
         }
-        Overrides next = earlier
+        Overrides next = withoutIdleBindings(earlier
                 .filter((role, property) -> !change.reset() && !unset.contains(Overrides.slot(Overrides.key(role, property))))
                 .filter((role, property) -> role.equals(Overrides.ALL_ROLES)
                         || manifest.role(role).filter(found -> applies(property, found.kind())).isPresent())
-                .and(change.overrides());
+                .and(change.overrides()));
         long bytes = next.values().entrySet().stream()
                 .mapToLong(value -> (value.getKey() + value.getValue()).getBytes(StandardCharsets.UTF_8).length).sum();
         if (bytes > MAX_OVERRIDES_BYTES) {
@@ -89,6 +90,12 @@ final class RoleValues {
                     "the values set by hand have " + bytes + " bytes together, more than " + MAX_OVERRIDES_BYTES);
         }
         return next;
+    }
+
+    /** {@code --database shop=shop} takes an earlier binding back, and leaves no key. */
+    private static Overrides withoutIdleBindings(Overrides all) {
+        return all.filter((role, property) -> !role.equals(Overrides.ALL_ROLES)
+                || !property.equals(Overrides.KEYS + DatabaseRef.BINDING + all.values().get(Overrides.key(role, property))));
     }
 
     /** {@code --unset web.scale.max} arrives as the name of a setting. Unless there is one, it means the key. */
@@ -160,8 +167,13 @@ final class RoleValues {
         Map<String, String> values = new HashMap<>(settable(version.roles()).values());
         values.putAll(Overrides.ofSecrets(byRole(version.roles(), RoleSpec::secrets)).values());
         values.put("package", version.packageDigest());
-        RoleSpec.databasesOf(version.roles()).forEach(database -> values.merge(
-                Overrides.key(Overrides.ALL_ROLES, Overrides.DATABASES), database.name(), (some, next) -> some + ", " + next));
+        for (DatabaseRef database : RoleSpec.databasesOf(version.roles())) {
+            values.merge(Overrides.key(Overrides.ALL_ROLES, Overrides.DATABASES), database.knownAs(),
+                    (some, next) -> some + ", " + next);
+            if (database.isBound()) {
+                values.put(Overrides.key(Overrides.ALL_ROLES, DatabaseRef.BINDING + database.alias()), database.name());
+            }
+        }
         for (RoleSpec role : version.roles()) {
             values.remove(Overrides.key(role.name(), Overrides.ROUTES), "");
             if (role.scaleRule().isSet() && !version.overrides().counts().containsKey(role.name())) {

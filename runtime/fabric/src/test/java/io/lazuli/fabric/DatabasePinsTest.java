@@ -98,7 +98,7 @@ class DatabasePinsTest {
                 Overrides.NONE, LIMITS);
         for (String name : List.of("shop", "other")) {
             ask(new DeploymentRequest.StartUpdate(name, state.revision(), HistoryEntry.Cause.SET,
-                    migrating.withDatabases(List.of(new DatabaseRef(name, "id", 2))).spec(), Overrides.NONE,
+                    migrating.withDatabases(List.of(new DatabaseRef(name, "id", 2, ""))).spec(), Overrides.NONE,
                     UpdatePolicy.DEFAULT));
             assertEquals(name.equals("other"), state.migrating().isPresent());
             finish();
@@ -123,6 +123,23 @@ class DatabasePinsTest {
     @Test
     void databasesWaitForTheirFormatLevel() {
         assertEquals(FormatLevel.DATABASES, pinned(1).formatLevel());
+    }
+
+    private static DeployablePackage boundTo(String database) {
+        return pinned(1).withDatabases(List.of(new DatabaseRef(database, "other", 1, "shop")));
+    }
+
+    @Test
+    void aBindingWaitsForItsFormatLevelIsStoredAndFollowsThePasswordsOfItsOwnDatabase() {
+        assertEquals(FormatLevel.REPORTS, boundTo("copy").formatLevel());
+        ask(new DeploymentRequest.StartUpdate("bind", state.revision(), HistoryEntry.Cause.SET, boundTo("copy").spec(),
+                Overrides.NONE, UpdatePolicy.DEFAULT));
+        finish();
+        assertEquals(boundTo("copy").databases(), state.current().databases());
+        assertEquals("CURRENT", standing(shop(2)));
+        List<Database> rolled = List.of(new Database("copy", "default", "other", 2));
+        assertEquals("due", standing(rolled));
+        assertEquals("shop", DatabasePins.newest(state.current().databases(), rolled).getFirst().knownAs());
     }
 
     @Test

@@ -12,11 +12,22 @@ import java.util.stream.Collectors;
  * How code on this node reaches one SQL database. It never leaves the node.
  *
  * @param parameters those that libpq and the JDBC driver share, such as {@code sslmode}
+ * @param knownAs the name that the code has for it
  */
-public record DatabaseAccess(String name, String host, int port, String user, String password, Map<String, String> parameters) {
+public record DatabaseAccess(
+        String name, String host, int port, String user, String password, Map<String, String> parameters, String knownAs) {
 
     public DatabaseAccess {
         parameters = Map.copyOf(parameters);
+    }
+
+    /** Known by its own name. */
+    public DatabaseAccess(String name, String host, int port, String user, String password, Map<String, String> parameters) {
+        this(name, host, port, user, password, parameters, name);
+    }
+
+    public DatabaseAccess as(String other) {
+        return new DatabaseAccess(name, host, port, user, password, parameters, other);
     }
 
     public String url() {

@@ -26,8 +26,8 @@ public final class DatabaseVariables {
             first.parameters().forEach((name, value) -> variables.put("PG" + spelled(name), value));
         });
         for (DatabaseAccess database : databases) {
-            variables.put(spelled(database.name()) + "_DATABASE_URL", database.url());
-            variables.put(spelled(database.name()) + "_JDBC_URL", database.jdbcUrlWithLogin());
+            variables.put(spelled(database.knownAs()) + "_DATABASE_URL", database.url());
+            variables.put(spelled(database.knownAs()) + "_JDBC_URL", database.jdbcUrlWithLogin());
         }
         ownSettings.forEach(name -> variables.remove(replacedBy(name)));
         return variables;
@@ -35,7 +35,7 @@ public final class DatabaseVariables {
 
     /** The names that a role gets on any node. */
     public static Set<String> names(List<DatabaseRef> databases, Set<String> ownSettings) {
-        return of(databases.stream().map(named -> new DatabaseAccess(named.name(), "", 0, "", "", Map.of())).toList(),
+        return of(databases.stream().map(named -> new DatabaseAccess(named.knownAs(), "", 0, "", "", Map.of())).toList(),
                 ownSettings).keySet();
     }
 

@@ -9,7 +9,7 @@ import java.sql.SQLException;
  */
 public interface RoleDatabase {
 
-    /** As in {@code service.conf}. */
+    /** As in {@code service.conf}, also if {@code --database} has led that name to another database. */
     String name();
 
     /** Without the user and the password, so it is no secret. */

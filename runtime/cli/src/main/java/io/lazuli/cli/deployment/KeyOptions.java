@@ -17,6 +17,8 @@ public final class KeyOptions {
 
     private static final String DEFAULT_ROLE = "web";
     private static final Pattern WITH_ROLE = Pattern.compile("(?:" + Name.ROLE.pattern() + ")=.*", Pattern.DOTALL);
+    private static final Pattern BINDING = Pattern.compile(Name.DATABASE.pattern() + "=" + Name.DATABASE.pattern());
+    private static final String OF_DATABASE = Overrides.ALL_ROLES + ".database.";
     /** Not {@code scale.queue} and {@code scale.time-zone}: these are also keys of a role whose name is {@code scale}. */
     private static final Pattern OF_BLOCK =
             Pattern.compile("scale\\.(min|max|[a-z]+-per-instance|cpu-percent|timetable|shrink-after)|resources\\.(memory|cpu)");
@@ -41,6 +43,10 @@ public final class KeyOptions {
     @Option(names = "--sign-in", paramLabel = "[ROLE=]MODE",
             description = "Whether the users of a web role sign in: required, optional or off.")
     private List<String> signIn = List.of();
+
+    @Option(names = "--database", paramLabel = "NAME=DATABASE",
+            description = "Lead a name of the key databases to another database, such as shop=shop-before; may be repeated.")
+    private List<String> databases = List.of();
 
     @Option(names = "--key", paramLabel = "[ROLE.]KEY=VALUE",
             description = "Any other key of service.conf, such as start-timeout=10m (default role: web) or databases=shop; "
@@ -88,6 +94,13 @@ public final class KeyOptions {
                 throw new CliException("'" + key + "' has no value: write --key [ROLE.]KEY=VALUE");
             }
             all.add(withRole(key));
+        }
+        for (String binding : databases) {
+            if (!BINDING.matcher(binding).matches()) {
+                throw new CliException("write --database NAME=DATABASE with two names of databases, such as shop=shop-before, "
+                        + "not '" + binding + "'; --key databases=NAME gives the roles a database");
+            }
+            all.add(OF_DATABASE + binding);
         }
         Stream.of(of("health", health), of("affinity", affinity), of("sessions", sessions), of("fallback", fallback),
                 of("identity", identity), of("sign-in", signIn)).forEach(all::addAll);

@@ -30,7 +30,7 @@ public record Overrides(Map<String, String> values, boolean complete) {
     public static final String SETTINGS = "settings.";
     public static final String SECRETS = "secrets.";
     public static final String KEYS = "keys.";
-    /** The one key that is set for all roles. */
+    /** It is set for all roles, as are the keys that lead its names to other databases. */
     public static final String DATABASES = "databases";
     public static final String ALL_ROLES = "*";
     /** In a {@link SecretRef} of a change. No stored version has it. */

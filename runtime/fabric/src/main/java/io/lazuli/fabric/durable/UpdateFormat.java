@@ -116,14 +116,19 @@ final class UpdateFormat {
 
     /** Nothing for a role without databases. */
     static void writeDatabases(ObjectNode options, List<DatabaseRef> databases) {
-        databases.forEach(database -> options.withArrayProperty("databases").addObject()
-                .put("name", database.name()).put("id", database.id()).put("passwordVersion", database.passwordVersion()));
+        databases.forEach(database -> {
+            ObjectNode json = options.withArrayProperty("databases").addObject()
+                    .put("name", database.name()).put("id", database.id()).put("passwordVersion", database.passwordVersion());
+            if (database.isBound()) {
+                json.put("alias", database.alias());
+            }
+        });
     }
 
     static List<DatabaseRef> databases(JsonNode options) {
         List<DatabaseRef> databases = new ArrayList<>();
-        options.path("databases").forEach(json ->
-                databases.add(new DatabaseRef(text(json, "name"), text(json, "id"), (int) number(json, "passwordVersion"))));
+        options.path("databases").forEach(json -> databases.add(new DatabaseRef(
+                text(json, "name"), text(json, "id"), (int) number(json, "passwordVersion"), json.path("alias").asText())));
         return databases;
     }
 

@@ -11,6 +11,7 @@ import io.lazuli.api.secret.SecretApi;
 import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.UpdateService;
+import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.Route;
 import io.lazuli.host.SecretRef;
 import io.lazuli.host.packages.PackageLimits;
@@ -107,7 +108,8 @@ final class ChangeParameters {
                 throw ApiException.invalid(name + ": " + doubt);
             });
             String role = key.group(1).strip();
-            boolean ofAll = role.equals(Overrides.ALL_ROLES) && name.equals(Overrides.DATABASES);
+            boolean ofAll = role.equals(Overrides.ALL_ROLES)
+                    && (name.equals(Overrides.DATABASES) || name.startsWith(DatabaseRef.BINDING));
             keys.computeIfAbsent(ofAll ? role : Name.ROLE.checked(role), any -> new HashMap<>()).put(name, value);
         }
         return keys;

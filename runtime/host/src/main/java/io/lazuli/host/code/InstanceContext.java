@@ -244,8 +244,8 @@ final class InstanceContext implements RoleContext {
 
     void loaded(RoleClassLoader loader, InstanceLog log) {
         node = new NodeAccess(spec, loader, log);
-        databases = spec.grant().databases().stream().<RoleDatabase>map(
-                access -> new JdbcDatabase(access.name(), access.jdbcUrl(), access.user(), access.password(), loader)).toList();
+        databases = spec.grant().databases().stream().<RoleDatabase>map(access ->
+                new JdbcDatabase(access.knownAs(), access.jdbcUrl(), access.user(), access.password(), loader)).toList();
     }
 
     NodeAccess node() {

@@ -1,7 +1,6 @@
 package io.lazuli.host.instance;
 
 import io.lazuli.host.DatabaseAccess;
-import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.StartFailure;
@@ -117,10 +116,11 @@ public record Grants(Supplies supplies, Sandboxes sandboxes, NameFiles files, To
     /** They are read for each run, because a password may have been rolled. */
     private CompletionStage<List<DatabaseAccess>> databasesOf(InstanceSpec spec, Optional<List<DatabaseAccess>> earlier) {
         String project = spec.tenancy().project();
-        List<CompletableFuture<DatabaseAccess>> reads = spec.options().databases().stream().map(DatabaseRef::name)
-                .map(name -> inTime(supplies.database(project, name)).thenApply(found -> found.orElseThrow(
-                        () -> new StartFailure(StartFailure.Kind.LASTING, "project '" + project + "' has no database '" + name
-                                + "'; restore it, or make it with 'lazuli database create'")))).toList();
+        List<CompletableFuture<DatabaseAccess>> reads = spec.options().databases().stream()
+                .map(ref -> inTime(supplies.database(project, ref.name())).thenApply(found -> found.orElseThrow(
+                        () -> new StartFailure(StartFailure.Kind.LASTING, "project '" + project + "' has no database '"
+                                + ref.name() + "'; restore it, or make it with 'lazuli database create'")).as(ref.knownAs())))
+                .toList();
         return CompletableFuture.allOf(reads.toArray(CompletableFuture<?>[]::new)).handle((all, failure) -> {
             if (failure == null) {
                 return reads.stream().map(CompletableFuture::join).toList();

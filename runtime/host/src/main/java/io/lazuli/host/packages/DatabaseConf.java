@@ -2,10 +2,12 @@ package io.lazuli.host.packages;
 
 import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.DatabaseVariables;
+import io.lazuli.host.packages.InvalidPackageException.Code;
 import io.lazuli.kernel.SettingsReader;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -19,7 +21,9 @@ final class DatabaseConf {
 
     private DatabaseConf() {}
 
-    static List<RoleManifest> added(SettingsReader top, List<RoleManifest> roles) {
+    /** @param bindings the databases that stand in for some of the names */
+    static List<RoleManifest> added(SettingsReader top, Map<String, String> bindings, List<RoleManifest> roles)
+            throws InvalidPackageException {
         List<String> names = top.has(KEY) ? top.strings(KEY) : List.of();
         if (names.size() > MAX_DATABASES) {
             throw top.wrong(KEY, "can have at most " + MAX_DATABASES + " names, not " + names.size());
@@ -27,7 +31,7 @@ final class DatabaseConf {
         Map<String, String> byVariable = new HashMap<>();
         for (String name : names) {
             if (!NAME.matcher(name).matches()) {
-                throw top.wrong(KEY, "a name has 1 to 40 characters: a-z first, then also 0-9, '_' and '-'; not '" + name + "'");
+                throw top.wrong(KEY, misnamed(name));
             }
             String earlier = byVariable.put(DatabaseVariables.spelled(name), name);
             if (earlier != null) {
@@ -35,8 +39,39 @@ final class DatabaseConf {
                         : "'" + earlier + "' and '" + name + "' would get the same variables");
             }
         }
-        List<DatabaseRef> databases = names.stream().map(DatabaseRef::unpinned).toList();
+        for (Map.Entry<String, String> binding : bindings.entrySet()) {
+            check(binding.getKey(), binding.getValue(), names);
+        }
+        List<DatabaseRef> databases =
+                names.stream().map(name -> new DatabaseRef(bindings.getOrDefault(name, name), "", 0, name)).toList();
         return roles.stream().map(role -> role.withOptions(role.options().withDatabases(databases))).toList();
+    }
+
+    /** From the keys that are set by hand, by role. */
+    static Map<String, String> bindings(Map<String, Map<String, String>> keys) {
+        Map<String, String> bindings = new TreeMap<>();
+        keys.getOrDefault(RoleKeys.ALL_ROLES, Map.of()).forEach((key, database) -> {
+            if (key.startsWith(DatabaseRef.BINDING)) {
+                bindings.put(key.substring(DatabaseRef.BINDING.length()), database);
+            }
+        });
+        return bindings;
+    }
+
+    private static void check(String name, String database, List<String> names) throws InvalidPackageException {
+        String option = "--database " + name + "=" + database;
+        if (!names.contains(name)) {
+            throw new InvalidPackageException(Code.OUT_OF_RANGE, option + " does not fit: the deployment's databases are "
+                    + names + "; --key databases=NAME sets them, and --database " + name + "=" + name
+                    + " takes an earlier binding back");
+        }
+        if (!NAME.matcher(database).matches()) {
+            throw new InvalidPackageException(Code.OUT_OF_RANGE, option + ": " + misnamed(database));
+        }
+    }
+
+    private static String misnamed(String name) {
+        return "a name has 1 to 40 characters: a-z first, then also 0-9, '_' and '-'; not '" + name + "'";
     }
 
     /** Of a key that is set by hand: {@code shop,audit}, or a list as in the file. */

@@ -3,6 +3,7 @@ package io.lazuli.host.packages;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
+import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.packages.InvalidPackageException.Code;
 import io.lazuli.kernel.config.Spelling;
 import java.util.List;
@@ -42,6 +43,10 @@ public final class RoleKeys {
                 if (role.getKey().equals(ALL_ROLES) && key.getKey().equals(DatabaseConf.KEY)) {
                     result = result.withValue(
                             DatabaseConf.KEY, ConfigValueFactory.fromIterable(DatabaseConf.names(key.getValue()), "--key"));
+                    continue;
+                }
+                if (role.getKey().equals(ALL_ROLES) && key.getKey().startsWith(DatabaseRef.BINDING)) {
+                    // No service.conf can have it, so DatabaseConf takes it from the keys.
                     continue;
                 }
                 checkName(key.getKey());

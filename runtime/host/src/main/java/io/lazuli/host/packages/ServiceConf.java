@@ -98,7 +98,7 @@ final class ServiceConf {
                             .setSyntax(ConfigSyntax.CONF).setOriginDescription(PATH).setIncluder(new NoIncludes()))
                     .resolve(ConfigResolveOptions.noSystem()).root();
             refuseClashes(text);
-            PackageManifest packaged = manifest(root, defaultCode);
+            PackageManifest packaged = manifest(root, defaultCode, Map.of());
             packaged.checkRoles(
                     keys.keySet().stream().filter(role -> !role.equals(RoleKeys.ALL_ROLES)).collect(Collectors.toSet()));
             PackageManifest manifest = keys.isEmpty() ? packaged : withKeys(root, defaultCode, keys);
@@ -116,7 +116,7 @@ final class ServiceConf {
     private static PackageManifest withKeys(ConfigObject root, DefaultCode defaultCode, Map<String, Map<String, String>> keys)
             throws InvalidPackageException {
         try {
-            return manifest(RoleKeys.applied(root, keys), defaultCode);
+            return manifest(RoleKeys.applied(root, keys), defaultCode, DatabaseConf.bindings(keys));
         } catch (SettingsException e) {
             throw new InvalidPackageException(Code.OUT_OF_RANGE, "a key that is set by hand does not fit the package: "
                     + oneLine(e.getMessage()).replaceFirst("roles\\.", "") + "; --unset-key ROLE.KEY takes an earlier one back");
@@ -134,7 +134,8 @@ final class ServiceConf {
         }
     }
 
-    private static PackageManifest manifest(ConfigObject root, DefaultCode defaultCode) throws InvalidPackageException {
+    private static PackageManifest manifest(ConfigObject root, DefaultCode defaultCode, Map<String, String> bindings)
+            throws InvalidPackageException {
         refuseUnknownKeys(root, Set.of("name", "roles", JobConf.BEFORE_UPDATE, DatabaseConf.KEY), "at its top");
         ConfigValue roles = root.get("roles");
         if (roles != null && roles.valueType() != ConfigValueType.OBJECT) {
@@ -154,7 +155,7 @@ final class ServiceConf {
             manifests.add(role(entry.getKey(), defaultCode.appliedTo(entry.getValue()), defaultCode));
         }
         SettingsReader top = new SettingsReader(root.toConfig());
-        return new PackageManifest(DatabaseConf.added(top, JobConf.withMigrations(top, manifests)), name(root));
+        return new PackageManifest(DatabaseConf.added(top, bindings, JobConf.withMigrations(top, manifests)), name(root));
     }
 
     private static boolean sharesHeap(PackageManifest manifest) {

@@ -189,7 +189,8 @@ final class RoleHostLine {
         code.grant().storage().ifPresent(access -> storage(json, access));
         json.put("databases", code.grant().databases().stream().map(database -> Map.of(
                 "name", database.name(), "host", database.host(), "port", database.port(), "user", database.user(),
-                "password", database.password(), "parameters", database.parameters())).toList());
+                "password", database.password(), "parameters", database.parameters(), "knownAs", database.knownAs()))
+                .toList());
         RunIdentity identity = code.grant().identity();
         json.put("endpoints", identity.endpoints().entrySet().stream()
                 .collect(Collectors.toMap(endpoint -> endpoint.getKey().name(), Map.Entry::getValue)));
@@ -240,7 +241,7 @@ final class RoleHostLine {
 
     private static DatabaseAccess database(Config json) {
         return new DatabaseAccess(json.getString("name"), json.getString("host"), json.getInt("port"), json.getString("user"),
-                json.getString("password"), texts(json, "parameters"));
+                json.getString("password"), texts(json, "parameters"), json.getString("knownAs"));
     }
 
     private static Map<String, String> texts(Config json, String path) {

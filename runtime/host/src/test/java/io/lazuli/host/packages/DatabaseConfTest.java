@@ -41,6 +41,17 @@ class DatabaseConfTest {
     }
 
     @Test
+    void aBindingLeadsOneOfTheNamesToAnotherDatabase() throws InvalidPackageException {
+        assertEquals(List.of("a", "c"), names("databases = [a, b]", Map.of("*", Map.of("database.b", "c"))));
+        assertEquals(List.of("b"), names("", Map.of("*", Map.of("databases", "a", "database.a", "b"))));
+        Map.of("database.c", "a", "database.a", "Not", "database.", "a").forEach((key, database) -> {
+            String message = assertThrows(InvalidPackageException.class,
+                    () -> names("databases = [a, b]", Map.of("*", Map.of(key, database)))).getMessage();
+            assertTrue(message.contains(key.equals("database.a") ? "not 'Not'" : "databases are [a, b]"), message);
+        });
+    }
+
+    @Test
     void aRefusalNamesItsCause() {
         Map.of("databases = [Shop]", "not 'Shop'", "databases = [a, a]", "twice", "databases = [a-b, a_b]", "same variables",
                 "databases = [a, b, c, d, e, f, g, h, i]", "at most 8", "roles.web.databases = [a]", "at the top",

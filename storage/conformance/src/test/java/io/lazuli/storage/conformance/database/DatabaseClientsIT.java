@@ -1,6 +1,7 @@
 package io.lazuli.storage.conformance.database;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.database.engine.NeedsPostgres;
@@ -171,6 +172,53 @@ class DatabaseClientsIT {
                 + "'; psql -XAtq -c \"select id from known where mail = 'PERSON7'\""
                 + " -c 'insert into legacy.people default values returning id'"
                 + " -c \"select tableowner from pg_tables where tablename = 'people'\""));
+    }
+
+    @Test
+    void aBoundDatabaseStandsInForTheNameThatTheCodeKnows() {
+        assertRefused("has no database 'spare'", "deploy", tools, "--name=bound", "--database=shop=spare");
+        assertRefused("databases are [shop]", "deploy", tools, "--name=bound", "--database=shpo=spare");
+        assertRefused("NAME=DATABASE", "deploy", tools, "--name=bound", "--database=spare");
+        cloud.command("deploy", tools, "--name=bound", "--database=shop=spare", "--create-databases", "--count=inside=0");
+        assertEquals("role\nmigrate\n", cloud.command("database", "query", "spare", "table visits", "--csv").text());
+        assertEquals("spare spare_a/spare spare_a/spare none", cloud.command("run", "bound/shell", "--",
+                "echo $PGDATABASE $DATABASE_URL $SHOP_DATABASE_URL ${SPARE_DATABASE_URL:-none}").text()
+                .replaceAll("postgresql://|:\\[hidden]@[^/]*", "").strip());
+        assertRefused("deployments: bound;", "database", "delete", "spare", "--yes");
+        assertTrue(cloud.command("config", "bound").text().matches("(?s).*database\\.shop +spare\n"));
+        assertWarned("'spare'; --database shop=shop takes that back", "deploy", tools, "--name=bound", "--min-ready=0");
+
+        String backup = files.resolve("backup").toString();
+        cloud.command("backup", backup);
+        cloud.command("rm", "bound", "--purge");
+        cloud.command("restore", backup, "--deployment=bound");
+        assertRefused("deployments: bound;", "database", "delete", "spare", "--yes");
+
+        String token = cloud.command("token", "create", "own", "--role=operator", "--scope=deployment/bound").text().strip();
+        assertRefused("does not use the database 'shop'", "set", "bound", "--database=shop=shop", "--token", token);
+        assertWarned("'shop' now, and no longer to 'spare'", "set", "bound", "--database=shop=shop", "--min-ready=0");
+        assertFalse(cloud.command("config", "bound").text().contains("database.shop"));
+        assertRefused("does not use the database 'spare'", "set", "bound", "--database=shop=spare", "--token", token);
+        assertWarned("'spare' now, and no longer to 'shop'", "rollback", "bound", "--min-ready=0");
+        cloud.command("rm", "bound", "--purge");
+        cloud.command("database", "delete", "spare", "--yes");
+    }
+
+    @Test
+    void aStagedVersionSaysWhichDatabaseItWorksOn() throws IOException {
+        String site = Files.writeString(Files.createDirectory(files.resolve("site")).resolve("index.html"), "").getParent() + "";
+        cloud.command("deploy", site, "--key=databases=shop");
+        assertWarned("a swap takes production from 'shop' to that",
+                "deploy", site, "--staged", "--database=shop=trial", "--create-databases", "--min-ready=0");
+        assertRefused("deployments: site;", "database", "delete", "trial", "--yes");
+        assertWarned("as in production, and no longer to 'trial'", "deploy", site, "--staged", "--set=A=1", "--min-ready=0");
+        cloud.command("rm", "site", "--purge");
+        cloud.command("database", "delete", "trial", "--yes");
+    }
+
+    private static void assertWarned(String warning, String... arguments) {
+        String told = cloud.command(arguments).error();
+        assertTrue(told.contains(warning), told);
     }
 
     @Test
