@@ -89,7 +89,7 @@ final class Accounts {
                 + "alter role " + login + " login password '" + verifier + "'; alter role " + login + " set role = " + owner);
     }
 
-    private static boolean hasRole(AdminSession session, String name) throws IOException, InterruptedException {
+    static boolean hasRole(AdminSession session, String name) throws IOException, InterruptedException {
         return session.exists("select from pg_roles where rolname = ?", name);
     }
 }

@@ -115,6 +115,7 @@ final class PostgresServer implements Server {
     public void configure(Definition definition, Standbys standbys) throws IOException, InterruptedException {
         requirePrimary().enforce(standbys);
         Accounts.apply(postmaster.session(), definition);
+        Readers.apply(postmaster.session(), files.password());
     }
 
     @Override

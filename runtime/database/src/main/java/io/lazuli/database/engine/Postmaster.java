@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,12 +67,21 @@ final class Postmaster {
         config.reset(feed, control.maxConnections());
         InetAddress host = InetAddress.getByName(links.listenHost());
         config.listenHost = host.getHostAddress();
+        config.loadsStatistics = true;
         for (int races = 0; !listen(host); races++) {
-            if (races == MAX_PORT_RACES || child.tail().stream().noneMatch(line -> line.contains("Address already in use"))) {
+            if (config.loadsStatistics && hasSaid("FATAL: .*" + ServerConfig.STATISTICS)) {
+                LOG.info("the server in {} starts without {}, which it cannot load", files.directory, ServerConfig.STATISTICS);
+                config.loadsStatistics = false;
+            } else if (races < MAX_PORT_RACES && hasSaid("Address already in use")) {
+                config.port = 0;
+            } else {
                 throw takeFailure();
             }
-            config.port = 0;
         }
+    }
+
+    private boolean hasSaid(String pattern) throws InterruptedException {
+        return child.tail().stream().anyMatch(Pattern.compile(pattern).asPredicate());
     }
 
     private boolean listen(InetAddress host) throws IOException, InterruptedException {

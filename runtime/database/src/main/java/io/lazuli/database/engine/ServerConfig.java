@@ -12,6 +12,9 @@ final class ServerConfig {
     static final int ADMIN_CONNECTIONS = 12;
     static final long SCARCE_TEMP_BYTES = 16L << 20;
 
+    /** The library that counts the time of statements. */
+    static final String STATISTICS = "pg_stat_statements";
+
     private static final long SCARCE_WAL_BYTES = 128L << 20;
     /** A standby has this name in force, so that commits wait from the first moment of its promotion. */
     private static final List<String> NOBODY = List.of("no standby");
@@ -39,6 +42,7 @@ final class ServerConfig {
             timezone = 'UTC'
             log_timezone = 'UTC'
             lc_messages = 'C'
+            pg_stat_statements.track_utility = off
             default_text_search_config = 'pg_catalog.english'
             """;
 
@@ -58,6 +62,7 @@ final class ServerConfig {
     List<String> synchronous;
     boolean diskIsScarce;
     boolean admitsUsers;
+    boolean loadsStatistics;
 
     ServerConfig(EngineSettings settings, String database) {
         this.settings = settings;
@@ -73,6 +78,7 @@ final class ServerConfig {
         synchronous = NOBODY;
         diskIsScarce = false;
         admitsUsers = true;
+        loadsStatistics = false;
     }
 
     boolean follows() {
@@ -88,6 +94,7 @@ final class ServerConfig {
                 + line("max_connections", maxConnections)
                 // The agent's own connection counts against the unreserved ones.
                 + line("superuser_reserved_connections", maxConnections - settings.maxConnections() - 1)
+                + line("shared_preload_libraries", loadsStatistics ? STATISTICS : "")
                 + line("shared_buffers", settings.sharedBuffersBytes() + "B")
                 + line("max_wal_size", Math.min(settings.maxWalBytes(), diskIsScarce ? SCARCE_WAL_BYTES : Long.MAX_VALUE) + "B")
                 + line("max_slot_wal_keep_size", settings.maxSlotWalBytes() + "B")

@@ -13,13 +13,15 @@ import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Measures what users do with a server. */
+/** Measures what users do with a server, and watches over its {@link Readers}. */
 final class Usage {
 
     private static final Logger LOG = LoggerFactory.getLogger(Usage.class);
     private static final Duration SIZE_LIFETIME = Duration.ofSeconds(5);
     /** The folders of {@code template1}, {@code template0}, {@code postgres} and temporary files. */
     private static final Set<String> NOT_THE_USERS = Set.of("1", "4", "5", "pgsql_tmp");
+
+    private record Sessions(int connections, int transactions, int readers, boolean corrupt) {}
 
     private final CopyFiles files;
     /** Null while a measurement runs. */
@@ -50,12 +52,17 @@ final class Usage {
             Thread.startVirtualThread(this::refreshSize);
         }
         boolean reported = BadPages.areReported(files);
-        return session.one("""
-                select count(*), count(*) filter (where state <> 'idle'),
-                       exists (select from pg_stat_database where checksum_failures > 0)
-                from pg_stat_activity where backend_type = 'client backend' and usename <> session_user""",
-                row -> new Observation(position, streaming, flushedLsns, sizeBytes,
-                        row.getInt(1), row.getInt(2), reported || row.getBoolean(3)));
+        Sessions seen = session.one("""
+                select count(*) filter (where not (%1$s)), count(*) filter (where not (%1$s) and state <> 'idle'),
+                       count(*) filter (where %1$s), exists (select from pg_stat_database where checksum_failures > 0)
+                from pg_stat_activity
+                where backend_type = 'client backend' and usename <> session_user""".formatted(Readers.IS_READER),
+                row -> new Sessions(row.getInt(1), row.getInt(2), row.getInt(3), row.getBoolean(4)));
+        if (seen.readers() > 0) {
+            Readers.endUnwanted(session);
+        }
+        return new Observation(
+                position, streaming, flushedLsns, sizeBytes, seen.connections(), seen.transactions(), reported || seen.corrupt());
     }
 
     private void refreshSize() {

@@ -73,14 +73,17 @@ final class WriteLimiter {
         }
     }
 
-    /** A transaction or statement that began earlier knows neither the read-only default nor the limit of temporary files. */
+    /**
+     * A transaction or statement that began earlier knows neither the read-only default nor the limit of temporary files. The
+     * readers have a higher limit of their own.
+     */
     private void endEarlierWriters(Room room) throws IOException, InterruptedException {
         Duration scarceFor = Duration.ofNanos(System.nanoTime() - scarceSinceNanos);
         if (room == Room.LOW && scarceFor.compareTo(GRACE) < 0) {
             return;
         }
-        int ended = postmaster.session().endUserSessions("least(xact_start, query_start) < now() - ? * interval '1 ms' and ("
-                + "backend_xid is not null and " + NOT_DELETING
+        int ended = postmaster.session().endUserSessions("(least(xact_start, query_start) < now() - ? * interval '1 ms' or "
+                + Readers.IS_READER + ") and (backend_xid is not null and " + NOT_DELETING
                 + " or (select sum(size) from pg_ls_tmpdir() where starts_with(name, 'pgsql_tmp' || pid || '.')) > ?)",
                 scarceFor.toMillis(), ServerConfig.SCARCE_TEMP_BYTES);
         if (ended > 0) {

@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /** The server of one connection, and the route under which it was chosen. */
-record Destination(String database, String id, long epoch, ServerAddress server, boolean primary) {
+public record Destination(String database, String id, long epoch, ServerAddress server, boolean primary) {
 
     /**
      * Empty while new connections must wait.
@@ -16,7 +16,8 @@ record Destination(String database, String id, long epoch, ServerAddress server,
      * @param failed the servers that have not answered this connection
      * @param turn spreads connections over the standbys
      */
-    static Optional<Destination> choose(String database, Route route, DatabasePorts port, Set<ServerAddress> failed, int turn) {
+    public static Optional<Destination> choose(
+            String database, Route route, DatabasePorts port, Set<ServerAddress> failed, int turn) {
         List<ServerAddress> standbys = port == DatabasePorts.WRITE ? List.of()
                 : route.standbys().stream().filter(standby -> !failed.contains(standby)).toList();
         return route.primary().filter(any -> !route.draining()).map(primary -> new Destination(database, route.id(),
@@ -25,7 +26,7 @@ record Destination(String database, String id, long epoch, ServerAddress server,
     }
 
     /** Whether the server still has the part for which it was chosen. */
-    boolean isOn(Route route) {
+    public boolean isOn(Route route) {
         return route.id().equals(id) && route.epoch() == epoch && route.primary().isPresent()
                 && (primary ? route.primary().get().equals(server) : route.standbys().contains(server));
     }

@@ -1,6 +1,7 @@
 package io.lazuli.database.proxy;
 
 import io.lazuli.database.model.Definition;
+import io.lazuli.database.model.ReaderLogin;
 import io.netty.channel.Channel;
 
 /** An error with which the proxy ends a connection. Pools and drivers go by its SQLSTATE. */
@@ -25,7 +26,8 @@ record Farewell(String sqlState, String text) {
     static final Farewell NO_TLS = new Farewell(NOT_AUTHORIZED, "this port requires TLS; connect with sslmode=require");
     static final Farewell NO_USER = new Farewell(NOT_AUTHORIZED, "the client has named no user");
     static final Farewell ADMIN = new Farewell(NOT_AUTHORIZED,
-            "only the cloud logs in as " + Definition.ADMIN + "; use the login in the URL of the database");
+            "only the cloud logs in as " + Definition.ADMIN + " or " + ReaderLogin.NAME
+            + "; use the login in the URL of the database");
     static final Farewell REPLICATION =
             new Farewell(NOT_AUTHORIZED, "this port takes no replication connections; copy a database with pg_dump");
     static final Farewell PORT_FULL = new Farewell(TOO_MANY_CONNECTIONS,

@@ -1,6 +1,7 @@
 package io.lazuli.database.proxy;
 
 import io.lazuli.database.model.Definition;
+import io.lazuli.database.model.ReaderLogin;
 import io.lazuli.kernel.DatabasePorts;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -41,7 +42,7 @@ record Startup(int version, Map<String, String> parameters) {
         if (user().isEmpty()) {
             return Optional.of(Farewell.NO_USER);
         }
-        if (user().equals(Definition.ADMIN)) {
+        if (user().equals(Definition.ADMIN) || user().equals(ReaderLogin.NAME)) {
             return Optional.of(Farewell.ADMIN);
         }
         boolean replicates = !FALSE.contains(parameters.getOrDefault("replication", "off").toLowerCase(Locale.ROOT));

@@ -59,6 +59,7 @@ class AdmissionTest {
     void whatNoServerMayGetIsRefusedWithItsReason() throws Exception {
         start("database-proxy.name-timeout = 0");
         edge.connect(new Packet(VERSION, "user\0shop_a\0user\0lazuli_admin\0\0")).expect(Farewell.ADMIN);
+        edge.connect(new Packet(VERSION, "user\0lazuli_reader\0database\0shop\0\0")).expect(Farewell.ADMIN);
         edge.connect(new Packet(VERSION, "user\0a\0replication\0database\0\0")).expect(Farewell.REPLICATION);
         edge.connect(new Packet(VERSION, "\0")).expect(Farewell.NO_USER);
         edge.connect(new Packet(VERSION, "user\0other\0\0")).expect(Farewell.unknown("other"));
