@@ -9,6 +9,7 @@ import io.lazuli.certs.acme.NodeAcme;
 import io.lazuli.cluster.NodeCluster;
 import io.lazuli.cluster.NodeMembership;
 import io.lazuli.cluster.voters.NodeReplicas;
+import io.lazuli.database.archive.NodeDatabaseArchives;
 import io.lazuli.database.backup.NodeDatabaseBackups;
 import io.lazuli.database.binding.NodeDatabaseBindings;
 import io.lazuli.database.catalog.NodeDatabases;
@@ -63,6 +64,7 @@ public final class Services {
                 new NodeDatabaseServers(),
                 new NodeDatabases(),
                 new NodeDatabaseBindings(),
+                new NodeDatabaseArchives(),
                 new NodeDatabaseBackups(),
                 new NodeFabric(),
                 new NodeEntities(),

@@ -8,6 +8,7 @@ import io.lazuli.api.InQuery;
 import io.lazuli.api.Name;
 import io.lazuli.api.Named;
 import io.lazuli.api.Permission;
+import io.lazuli.api.Range;
 import io.lazuli.api.Resource;
 import io.lazuli.api.Target;
 import io.lazuli.api.View;
@@ -37,12 +38,12 @@ public final class ArchiveApi {
     public record Restore(
             @InPath @Named(Name.DATABASE) String database,
             @InQuery("The name of the original, which may be deleted") @Named(Name.DATABASE) String from,
-            @InQuery("Milliseconds since 1970; without it the result is a copy of now") Long toMillis,
+            @InQuery("Milliseconds since 1970; without it the result is a copy of now") @Range Long toMillis,
             @InQuery("1 to 64 characters that name this restore in each repetition") String requestId) {}
 
     /**
      * @param step {@code waiting, fetching, replaying, starting} or {@code done}. A failure is an error of the request
-     * @param doneBytes of the {@code totalBytes} that are fetched from the archive, both compressed
+     * @param doneBytes of the {@code totalBytes} that are fetched from the archive
      * @param toMillis the time that the new database shows; 0 while that is not known
      */
     public record Progress(String database, String step, long doneBytes, long totalBytes, long toMillis) {

@@ -2,8 +2,10 @@ package io.lazuli.database.agent;
 
 import io.lazuli.database.copy.CopyRecord;
 import io.lazuli.database.engine.Engines;
+import io.lazuli.database.engine.Seed;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.LocalCopies;
+import io.lazuli.database.model.LocalLogs;
 import io.lazuli.database.model.Room;
 import io.lazuli.database.plan.DatabaseState;
 import io.lazuli.database.plan.Order;
@@ -32,7 +34,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The copies of a storage node. They outlive a restart of its agent, so that is no reason for a failover. Any thread. */
-public final class Copies implements LocalCopies, AutoCloseable {
+public final class Copies implements LocalCopies, LocalLogs, AutoCloseable {
 
     /** Of a directory that is being erased. */
     static final String TRASH_SUFFIX = ".erased";
@@ -43,6 +45,7 @@ public final class Copies implements LocalCopies, AutoCloseable {
 
     private final NodePlace place;
     private final Path directory;
+    private final long reserveBytes;
     private final CopyWorker.Dependencies dependencies;
     private final Map<String, CopyWorker> workers = new ConcurrentHashMap<>();
     /** The primaries of a node that leaves, by their ids. */
@@ -55,6 +58,7 @@ public final class Copies implements LocalCopies, AutoCloseable {
     /** @param reserveBytes the store's, on the disk of the node's directory */
     public Copies(NodePlace place, Engines engines, long reserveBytes, Clock clock) throws IOException {
         this.place = place;
+        this.reserveBytes = reserveBytes;
         this.directory = place.directory().resolve(CopyRecord.DIRECTORY);
         this.cloudStopsUntilNanos = clock.nanos();
         DiskRoom disk = new DiskRoom(DataDisk.of(Files.isDirectory(directory) ? directory : place.directory()), reserveBytes);
@@ -68,7 +72,7 @@ public final class Copies implements LocalCopies, AutoCloseable {
             String name = entry.getFileName().toString();
             if (name.endsWith(TRASH_SUFFIX)) {
                 DurableFiles.deleteTree(entry);
-            } else {
+            } else if (!name.endsWith(Seed.SUFFIX)) {
                 start(name);
             }
         }
@@ -81,6 +85,23 @@ public final class Copies implements LocalCopies, AutoCloseable {
             return new LocalCopy(last.definition(), last.report().asCopy(order.map(Order::state).orElse(DatabaseState.UNDEFINED),
                     order.map(Order::lagBytes).orElse(-1L)), host().room());
         })).toList();
+    }
+
+    @Override
+    public List<Log> logs() {
+        return workers.entrySet().stream().flatMap(worker -> worker.getValue().published().stream().map(last -> new Log(
+                last.definition(), directory.resolve(worker.getKey()), last.report().lead().filter(Report.Lead::serving).isPresent(),
+                last.report().figures().lsn(), last.report().figures().sizeBytes()))).toList();
+    }
+
+    @Override
+    public Path directory() {
+        return directory;
+    }
+
+    @Override
+    public long spareBytes() throws IOException {
+        return dependencies.disk().spareBytes() - reserveBytes;
     }
 
     /** The node is about to stop. Completes when its primaries have moved or cannot, and fails if that takes too long. */

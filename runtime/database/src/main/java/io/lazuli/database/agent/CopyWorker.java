@@ -5,6 +5,7 @@ import io.lazuli.database.copy.CopyKeeper;
 import io.lazuli.database.copy.CopyRecord;
 import io.lazuli.database.copy.CopySite;
 import io.lazuli.database.engine.Engines;
+import io.lazuli.database.engine.Seed;
 import io.lazuli.database.model.DatabaseStatus.Role;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.Room;
@@ -230,6 +231,7 @@ final class CopyWorker implements CopySite {
     /** A copied directory must not vote as its original, whose later commits it lacks. */
     @Override
     public Optional<CopyRecord> load() throws IOException {
+        Seed.plant(directory);
         Path file = directory.resolve(VOTER_FILE);
         Optional<String> owner = CheckedLine.read(file);
         if (owner.isEmpty()) {

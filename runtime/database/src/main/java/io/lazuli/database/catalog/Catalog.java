@@ -162,7 +162,7 @@ public record Catalog(long serial, NodeOrders nodes, List<CatalogEntry> entries)
         return new DatabaseException(Reason.EXISTS, "there is a database '" + name + "' in this cloud already");
     }
 
-    private void requireRoomFor(String name) {
+    void requireRoomFor(String name) {
         if (named(name).isPresent()) {
             throw taken(name);
         }

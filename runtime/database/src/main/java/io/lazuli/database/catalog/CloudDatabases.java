@@ -84,7 +84,7 @@ record CloudDatabases(ServiceContext node, StoredCatalog catalog, NodeOrderBook 
     }
 
     /** Returns the database that has the name afterwards. */
-    private CatalogEntry add(CatalogEntry draft) {
+    CatalogEntry add(CatalogEntry draft) {
         CatalogEntry entry = catalog.change(stored -> stored.named(draft.name()).isPresent() ? stored : stored.added(draft))
                 .named(draft.name()).orElseThrow();
         if (entry.id().equals(draft.id())) {
@@ -167,7 +167,7 @@ record CloudDatabases(ServiceContext node, StoredCatalog catalog, NodeOrderBook 
                         .filter(route -> route.id().equals(entry.id()) && route.primary().isPresent()).isPresent());
     }
 
-    private CatalogEntry draft(String name, String project, Life life, ToIntFunction<EngineChoice> version,
+    CatalogEntry draft(String name, String project, Life life, ToIntFunction<EngineChoice> version,
             Optional<Logins> logins, String requestId) {
         Catalog.checkName(name);
         catalog.requireLevel();

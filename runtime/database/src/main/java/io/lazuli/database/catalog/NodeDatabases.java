@@ -5,6 +5,7 @@ import io.lazuli.api.backup.ItemKind;
 import io.lazuli.api.database.DatabaseApi;
 import io.lazuli.database.model.Databases;
 import io.lazuli.database.model.Definition.Life;
+import io.lazuli.database.model.SeededDatabases;
 import io.lazuli.database.model.Supervisors;
 import io.lazuli.database.routes.DatabaseRoutes;
 import io.lazuli.kernel.DatabasePorts;
@@ -47,6 +48,7 @@ public final class NodeDatabases implements Service {
         NodeOrderBook nodes = new NodeOrderBook(node, catalog);
         CloudDatabases databases = new CloudDatabases(node, catalog, nodes, passwords);
         node.provide(Databases.class, databases);
+        node.provide(SeededDatabases.class, new CatalogSeeds(databases));
         node.provide(DatabaseOwners.class, () -> catalog.reading().thenApply(
                 read -> read.all(Life.LIVE).stream().collect(Collectors.toMap(CatalogEntry::name, CatalogEntry::project))));
         node.provide(Hooks.Retire.class, new Retiring(nodes));

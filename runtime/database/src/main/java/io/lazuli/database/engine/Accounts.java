@@ -2,6 +2,8 @@ package io.lazuli.database.engine;
 
 import io.lazuli.database.model.Definition;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +30,23 @@ final class Accounts {
     /** For new data. A database that is made here costs no WAL, and no checkpoint before the first base backup. */
     static String firstStatements(String name) {
         return TEMPLATE + createOwner(name) + "\n" + createDatabase(name) + " strategy file_copy\n";
+    }
+
+    /** For data of another database. They take this name, and none of that database's passwords works any more. */
+    static String inheriting(String formerName, String name, String adminVerifier) {
+        List<String> statements = new ArrayList<>(List.of("alter role " + Definition.ADMIN + " password '" + adminVerifier + "'",
+                "update pg_authid set rolpassword = null where not rolsuper"));
+        if (!name.equals(formerName)) {
+            statements.add(renaming("database", formerName, name));
+            statements.add(renaming("role", Definition.owner(formerName), Definition.owner(name)));
+            statements.add(renaming("role", Definition.login(formerName, 0), Definition.login(name, 0)));
+            statements.add(renaming("role", Definition.login(formerName, 1), Definition.login(name, 1)));
+        }
+        return String.join("\n", statements) + "\n";
+    }
+
+    private static String renaming(String kind, String from, String to) {
+        return "alter " + kind + " " + AdminSession.identifier(from) + " rename to " + AdminSession.identifier(to);
     }
 
     /** Sessions belong to the logins. Without these two roles the owner could neither see nor end its own. */

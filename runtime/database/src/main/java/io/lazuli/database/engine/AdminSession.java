@@ -97,6 +97,13 @@ final class AdminSession implements AutoCloseable {
         query(CHECKPOINT_TIMEOUT, "checkpoint", row -> true);
     }
 
+    /** The end of a record up to which a primary has flushed its WAL. */
+    long flushedLsn() throws IOException, InterruptedException {
+        long lsn = one("select pg_current_wal_flush_lsn() - '0/0'", row -> row.getLong(1));
+        // A flush to a page's end may end within a record, which a crash would take back.
+        return lsn % WalReader.PAGE_BYTES == 0 ? flushWal() : lsn;
+    }
+
     /** Writes an empty record on a primary, flushes it, and returns its end. */
     long flushWal() throws IOException, InterruptedException {
         return query(SLOW, "select pg_logical_emit_message(true, 'lazuli', '') - '0/0'", row -> row.getLong(1)).getFirst();

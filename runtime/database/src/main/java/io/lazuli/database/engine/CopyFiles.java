@@ -53,7 +53,7 @@ final class CopyFiles {
         this.directory = directory;
         this.user = user;
         data = directory.resolve(DATA);
-        wal = data.resolve("pg_wal");
+        wal = walOf(directory);
         config = directory.resolve("server.conf");
         hba = directory.resolve("hba.conf");
         ident = directory.resolve("ident.conf");
@@ -61,6 +61,10 @@ final class CopyFiles {
         passfile = directory.resolve("pgpass");
         log = directory.resolve("server.log");
         unfinished = directory.resolve(UNFINISHED);
+    }
+
+    static Path walOf(Path directory) {
+        return directory.resolve(DATA).resolve("pg_wal");
     }
 
     ServerUser user() throws IOException, InterruptedException {

@@ -23,7 +23,7 @@ final class CopyProcesses {
 
     private static final Logger LOG = LoggerFactory.getLogger(CopyProcesses.class);
     private static final Path PROC = Path.of("/proc");
-    private static final Pattern PROGRAM = Pattern.compile("\\b(postgres|initdb|pg_basebackup|pg_rewind)\\b");
+    private static final Pattern PROGRAM = Pattern.compile("\\b(postgres|initdb|pg_basebackup|pg_rewind|pg_amcheck)\\b");
     private static final Duration EXIT_TIMEOUT = Duration.ofSeconds(30);
 
     private final CopyFiles files;

@@ -21,6 +21,7 @@ public final class Engines {
     private final EngineSettings settings;
     private final Installations installations;
     private final NodePlace place;
+    private final WalHolds holds = new WalHolds();
     private final ServerLinks links;
     private volatile ServerUser user;
     private volatile Obstacle obstacle;
@@ -52,10 +53,23 @@ public final class Engines {
 
     /** @param onExit runs on another thread when the postmaster ends, unless a call of the server has ended it */
     public Server server(Path copyDirectory, String databaseName, int majorVersion, Runnable onExit) {
-        CopyFiles files = new CopyFiles(copyDirectory.toAbsolutePath().normalize(), this::user);
+        return assemble(copyDirectory, databaseName, majorVersion, onExit);
+    }
+
+    /** @param directory its name ends with {@link Seed#SUFFIX} */
+    public Seed seed(Path directory, String databaseName, int majorVersion) {
+        return assemble(directory, databaseName, majorVersion, () -> { }).asSeed();
+    }
+
+    public WalHolds holds() {
+        return holds;
+    }
+
+    private PostgresServer assemble(Path directory, String databaseName, int majorVersion, Runnable onExit) {
+        CopyFiles files = new CopyFiles(directory.toAbsolutePath().normalize(), this::user);
         Programs programs = new Programs(installations, majorVersion, files, new CopyProcesses(place.id(), files));
-        return new PostgresServer(databaseName, files, programs, links,
-                new Postmaster(new ServerConfig(settings, databaseName), files, programs, links, onExit));
+        ServerConfig config = new ServerConfig(settings, databaseName, endLsn -> holds.keptBytes(files.directory, endLsn));
+        return new PostgresServer(databaseName, files, programs, links, new Postmaster(config, files, programs, links, onExit));
     }
 
     /** As {@link Server#hasData}. It needs no engine, and changes nothing. */

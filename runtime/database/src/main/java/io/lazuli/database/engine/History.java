@@ -7,13 +7,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /**
  * The ancestors of a timeline.
  *
  * @param switchPoints where each ancestor was left, oldest first. Timeline 1 and placeholders have none
  */
-record History(int timeline, List<WalPosition> switchPoints) {
+public record History(int timeline, List<WalPosition> switchPoints) {
 
     private static final Pattern LSN = Pattern.compile("(\\p{XDigit}{1,8})/(\\p{XDigit}{1,8})");
 
@@ -40,8 +41,24 @@ record History(int timeline, List<WalPosition> switchPoints) {
         return switchPoints.isEmpty() ? 0 : switchPoints.getLast().lsn();
     }
 
+    /** The content of its file. */
+    String text() {
+        return switchPoints.stream().map(point -> "%d\t%X/%X\tpromotion\n"
+                .formatted(point.timeline(), point.lsn() >>> Integer.SIZE, (int) point.lsn())).collect(Collectors.joining());
+    }
+
+    /** The history of a log that ends at this LSN. */
+    History endingAt(long lsn) {
+        return new History(positionAt(lsn).timeline(), switchPoints.stream().filter(point -> point.lsn() < lsn).toList());
+    }
+
+    /** The newest timeline that has a file for the segment of this LSN. That file repeats what its ancestors wrote there. */
+    int timelineOfFile(long lsn) {
+        return positionAt((lsn / WalReader.SEGMENT_BYTES + 1) * WalReader.SEGMENT_BYTES).timeline();
+    }
+
     /** The position of the record that ends at this LSN. */
-    WalPosition positionAt(long lsn) {
+    public WalPosition positionAt(long lsn) {
         return new WalPosition(
                 switchPoints.stream().filter(point -> lsn <= point.lsn()).findFirst().map(WalPosition::timeline).orElse(timeline),
                 lsn);

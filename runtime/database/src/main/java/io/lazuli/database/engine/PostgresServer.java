@@ -125,7 +125,9 @@ final class PostgresServer implements Server {
 
     @Override
     public Observation observe() throws IOException, InterruptedException {
-        return primary == null ? standby.observe(usage) : primary.observe();
+        Observation seen = primary == null ? standby.observe(usage) : primary.observe();
+        postmaster.keepWal(seen.position().lsn());
+        return seen;
     }
 
     @Override
@@ -156,6 +158,10 @@ final class PostgresServer implements Server {
     @Override
     public void kill() throws IOException, InterruptedException {
         postmaster.kill();
+    }
+
+    Seed asSeed() {
+        return new Seed(database, files, programs, postmaster, this);
     }
 
     private void endPrimary() throws IOException, InterruptedException {

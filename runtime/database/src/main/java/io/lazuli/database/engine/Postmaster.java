@@ -122,12 +122,25 @@ final class Postmaster {
 
     /** Runs statements in a server that nobody can reach. It writes WAL on its present timeline. */
     void runSingleUser(String statements) throws IOException, InterruptedException {
+        prepareSingleUser();
+        programs.runSingleUser(statements, "--wal_keep_size=" + EngineSettings.MAX_BYTES + "B");
+    }
+
+    /** The same after a replay of all WAL that leads to this timeline. It writes WAL on the next one, and removes the old. */
+    void recoverSingleUser(int timeline, String statements) throws IOException, InterruptedException {
+        prepareSingleUser();
+        files.write(files.data.resolve("recovery.signal"), "");
+        // Where that command fails, the server looks into pg_wal.
+        programs.runSingleUser(statements, "--restore_command=exit 1", "--recovery_target_timeline=" + timeline,
+                "--hot_standby=off", "--wal_keep_size=0", "--wal_recycle=off");
+    }
+
+    private void prepareSingleUser() throws IOException, InterruptedException {
         kill();
         files.prepare();
         Files.deleteIfExists(files.data.resolve("standby.signal"));
         config.reset(ServerConfig.Feed.NONE, 0);
         writeConfig();
-        programs.runSingleUser(statements);
     }
 
     /** Writes the configuration. If the server is open, each of its processes has been signalled when this returns. */
@@ -164,16 +177,26 @@ final class Postmaster {
     AdminSession session() throws IOException, InterruptedException {
         requireRunning();
         if (session == null || session.isClosed()) {
-            InetAddress host = InetAddress.getByName(config.listenHost);
-            String loopback = config.listenHost.contains(":") ? "::1" : "127.0.0.1";
             try {
-                session = AdminSession.open(
-                        new HostPort(host.isAnyLocalAddress() ? loopback : config.listenHost, config.port), files.password());
+                session = AdminSession.open(localAddress(), files.password());
             } catch (IOException e) {
                 throw isRunning() && STATES_OF_DAMAGE.contains(AdminSession.state(e)) ? new DamagedException(e.getMessage()) : e;
             }
         }
         return session;
+    }
+
+    HostPort localAddress() throws IOException {
+        String loopback = config.listenHost.contains(":") ? "::1" : "127.0.0.1";
+        return new HostPort(
+                InetAddress.getByName(config.listenHost).isAnyLocalAddress() ? loopback : config.listenHost, config.port);
+    }
+
+    /** Follows the hold of the archive. */
+    void keepWal(long endLsn) throws IOException, InterruptedException {
+        if (isOpen() && config.holdWal(endLsn)) {
+            reload();
+        }
     }
 
     void signal(String signal) throws IOException, InterruptedException {

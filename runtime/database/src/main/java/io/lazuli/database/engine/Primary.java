@@ -102,11 +102,7 @@ final class Primary {
                 Slots.keepOnly(session, slots);
             }
         }
-        long lsn = session.one("select pg_current_wal_flush_lsn() - '0/0'", row -> row.getLong(1));
-        if (lsn % WalReader.PAGE_BYTES == 0) {
-            // Such a flush may end within a record, which a crash would take back.
-            lsn = session.flushWal();
-        }
+        long lsn = session.flushedLsn();
         Map<String, Long> flushedLsns = session.list("select application_name, flush_lsn - '0/0' from pg_stat_replication"
                         + " where state = 'streaming' and flush_lsn is not null",
                         row -> Map.entry(row.getString(1), row.getLong(2)))

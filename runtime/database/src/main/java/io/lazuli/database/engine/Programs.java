@@ -1,6 +1,8 @@
 package io.lazuli.database.engine;
 
+import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.Server.DamagedException;
+import io.lazuli.kernel.HostPort;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,6 +18,8 @@ final class Programs {
 
     /** They report progress, except during a checkpoint, a crash recovery and their last sync. */
     private static final Duration MAX_SILENCE = Duration.ofMinutes(15);
+    /** {@code pg_amcheck} says nothing while all is sound. */
+    private static final Duration MAX_CHECK_SILENCE = Duration.ofHours(12);
     private static final int QUOTED_LINES = 4;
 
     private final Installations installations;
@@ -60,11 +64,11 @@ final class Programs {
     }
 
     /** Recovers the data, runs one statement per line in {@code template1}, and ends with a checkpoint. It syncs nothing. */
-    void runSingleUser(String statements) throws IOException, InterruptedException {
+    void runSingleUser(String statements, String... settings) throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>(List.of("--single"));
         arguments.addAll(serverArguments());
-        arguments.addAll(List.of("--exit_on_error=on", "--synchronous_commit=local", "--fsync=off",
-                "--wal_keep_size=" + EngineSettings.MAX_BYTES + "B", "template1"));
+        arguments.addAll(List.of(settings));
+        arguments.addAll(List.of("--exit_on_error=on", "--synchronous_commit=local", "--fsync=off", "template1"));
         run("postgres", arguments, statements, log::append);
     }
 
@@ -72,9 +76,19 @@ final class Programs {
         run(name, List.of(arguments), "", log::append);
     }
 
+    /** Fails unless {@code pg_amcheck} finds the database sound. The options outrank what its owner has set. */
+    void check(HostPort server, String database) throws IOException, InterruptedException {
+        ProcessBuilder builder = builder("pg_amcheck", List.of("--host=" + server.host(), "--port=" + server.port(),
+                "--username=" + Definition.ADMIN, "--no-password", "--install-missing", "--heapallindexed", database), "KILL");
+        builder.environment().put("PGOPTIONS", "-c role=none -c default_transaction_read_only=off -c statement_timeout=0"
+                + " -c lock_timeout=0 -c idle_session_timeout=0 -c search_path=pg_catalog");
+        run("pg_amcheck", builder, "", log::append, MAX_CHECK_SILENCE);
+    }
+
     void syncData() throws IOException, InterruptedException {
         if (files.hasSyncfs()) {
-            run("sync", Child.builder(List.of("sync", "-f", files.data.toString()), files.directory), "", log::append);
+            run("sync", Child.builder(List.of("sync", "-f", files.data.toString()), files.directory), "", log::append,
+                    MAX_SILENCE);
         } else {
             run("initdb", "--sync-only", "--pgdata=" + files.data);
         }
@@ -90,13 +104,13 @@ final class Programs {
 
     private List<String> run(String name, List<String> arguments, String input, Consumer<String> lines)
             throws IOException, InterruptedException {
-        return run(name, builder(name, arguments, "KILL"), input, lines);
+        return run(name, builder(name, arguments, "KILL"), input, lines, MAX_SILENCE);
     }
 
-    private static List<String> run(String name, ProcessBuilder builder, String input, Consumer<String> lines)
-            throws IOException, InterruptedException {
+    private static List<String> run(String name, ProcessBuilder builder, String input, Consumer<String> lines,
+                                    Duration maxSilence) throws IOException, InterruptedException {
         Child child = Child.start(builder, lines, () -> {});
-        child.finish(name, input, MAX_SILENCE);
+        child.finish(name, input, maxSilence);
         List<String> output = child.tail();
         if (child.exitCode() != 0) {
             throw new IOException(name + " has ended with status " + child.exitCode() + ": " + quote(output));

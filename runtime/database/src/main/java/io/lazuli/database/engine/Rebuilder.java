@@ -35,11 +35,16 @@ final class Rebuilder {
         this.standby = standby;
     }
 
-    void initialize(String database) throws IOException, InterruptedException {
+    /** For the superuser. */
+    static String newPassword() {
         byte[] password = new byte[PASSWORD_BYTES];
         new SecureRandom().nextBytes(password);
+        return HexFormat.of().formatHex(password);
+    }
+
+    void initialize(String database) throws IOException, InterruptedException {
         postmaster.kill();
-        files.reset(HexFormat.of().formatHex(password));
+        files.reset(newPassword());
         programs.run("initdb", "--pgdata=" + files.data, "--username=" + Definition.ADMIN, "--pwfile=" + files.passwordFile,
                 "--auth=scram-sha-256", "--encoding=UTF8", "--locale=C", "--data-checksums", "--no-instructions", "--no-sync");
         postmaster.runSingleUser(Accounts.firstStatements(database));

@@ -3,6 +3,7 @@ package io.lazuli.database.engine;
 import io.lazuli.database.model.Definition;
 import io.lazuli.kernel.HostPort;
 import java.util.List;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
 
 /** What a server's configuration is now, and the text of its files. */
@@ -53,6 +54,8 @@ final class ServerConfig {
 
     final EngineSettings settings;
     private final String database;
+    private final LongUnaryOperator heldWalBytes;
+    private long keptWalBytes;
 
     String listenHost = "";
     int port;
@@ -64,7 +67,9 @@ final class ServerConfig {
     boolean admitsUsers;
     boolean loadsStatistics;
 
-    ServerConfig(EngineSettings settings, String database) {
+    /** @param heldWalBytes for the archive, by the end of the server's WAL. That end is 0 while it is unknown */
+    ServerConfig(EngineSettings settings, String database, LongUnaryOperator heldWalBytes) {
+        this.heldWalBytes = heldWalBytes;
         this.settings = settings;
         this.database = database;
         reset(Feed.NONE, 0);
@@ -79,6 +84,14 @@ final class ServerConfig {
         diskIsScarce = false;
         admitsUsers = true;
         loadsStatistics = false;
+        holdWal(0);
+    }
+
+    /** Returns whether the text changes. An archive may hold as much as a standby that is away. */
+    boolean holdWal(long endLsn) {
+        long before = keptWalBytes;
+        keptWalBytes = Math.max(settings.minKeptWalBytes(), Math.min(settings.maxSlotWalBytes(), heldWalBytes.applyAsLong(endLsn)));
+        return keptWalBytes != before;
     }
 
     boolean follows() {
@@ -98,7 +111,7 @@ final class ServerConfig {
                 + line("shared_buffers", settings.sharedBuffersBytes() + "B")
                 + line("max_wal_size", Math.min(settings.maxWalBytes(), diskIsScarce ? SCARCE_WAL_BYTES : Long.MAX_VALUE) + "B")
                 + line("max_slot_wal_keep_size", settings.maxSlotWalBytes() + "B")
-                + line("wal_keep_size", settings.minKeptWalBytes() + "B")
+                + line("wal_keep_size", keptWalBytes + "B")
                 + line("primary_conninfo", feed.conninfo())
                 + line("primary_slot_name", feed.slot())
                 + line("wal_retrieve_retry_interval", follows() ? followingRetryMillis : FENCED_RETRY_MILLIS)

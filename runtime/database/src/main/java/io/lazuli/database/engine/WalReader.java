@@ -8,13 +8,15 @@ import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.LongToIntFunction;
 import java.util.zip.CRC32C;
 
 /**
- * Finds whole records in the WAL files of one timeline. It knows only the frames of pages and records, as PostgreSQL's
- * {@code xlog_internal.h} and {@code xlogrecord.h} define them.
+ * Finds whole records in WAL files. It knows only the frames of pages and records, and the time of a commit, as PostgreSQL's
+ * {@code xlog_internal.h}, {@code xlogrecord.h} and {@code xact.h} define them.
  */
 final class WalReader implements AutoCloseable {
 
@@ -34,11 +36,21 @@ final class WalReader implements AutoCloseable {
     private static final int KIND_MASK = 0xF0;
     private static final int SEGMENT_SWITCH = 0x40;
     private static final int END_OF_RECOVERY = 0x90;
+    private static final int TRANSACTION_MANAGER = 1;
+    private static final int TRANSACTION_KIND_MASK = 0x70;
+    private static final int COMMIT_PREPARED = 0x30;
+    /** The headers that can precede the data of a commit, by their ids, with their lengths. One of the last two ends them. */
+    private static final Map<Integer, Integer> COMMIT_HEADER_BYTES = Map.of(252, 4, 253, 2, 254, 4, 255, 1);
+    private static final int FIRST_DATA_ID = 254;
+    /** Enough for those headers and the time, with which the data begin. */
+    private static final int COMMIT_PREFIX_BYTES = 24;
+    /** PostgreSQL counts from the year 2000. */
+    private static final long EPOCH_MICROS = 946_684_800_000_000L;
 
-    private record Frame(long startLsn, long previousLsn, long endLsn, boolean beginsTimeline) {}
+    private record Frame(long startLsn, long previousLsn, long endLsn, boolean beginsTimeline, OptionalLong commitMicros) {}
 
     private final Path directory;
-    private final int timeline;
+    private final LongToIntFunction timelineOfFile;
     private final ByteBuffer page = ByteBuffer.allocate(PAGE_BYTES).order(ByteOrder.nativeOrder());
     private long pageLsn = -1;
     private boolean pageIsValid;
@@ -46,9 +58,14 @@ final class WalReader implements AutoCloseable {
     /** What {@link #next} has found last; null before that. */
     private Frame last;
 
+    /** Reads the files of one timeline. */
     WalReader(Path directory, int timeline) {
+        this(directory, lsn -> timeline);
+    }
+
+    WalReader(Path directory, LongToIntFunction timelineOfFile) {
         this.directory = directory;
-        this.timeline = timeline;
+        this.timelineOfFile = timelineOfFile;
     }
 
     /** The name of a segment's file, without the timeline before it. */
@@ -57,6 +74,10 @@ final class WalReader implements AutoCloseable {
     }
 
     Path file(long lsn) {
+        return file(directory, timelineOfFile.applyAsInt(lsn), lsn);
+    }
+
+    static Path file(Path directory, int timeline, long lsn) {
         return directory.resolve("%08X".formatted(timeline) + segmentName(lsn));
     }
 
@@ -69,6 +90,11 @@ final class WalReader implements AutoCloseable {
         }
         last = frame.get();
         return OptionalLong.of(last.endLsn());
+    }
+
+    /** If {@link #next} has just found a commit: its time by the clock of its server, in microseconds since 1970. */
+    OptionalLong commitMicros() {
+        return last.commitMicros();
     }
 
     /** The end of the last whole record from here on. */
@@ -126,6 +152,7 @@ final class WalReader implements AutoCloseable {
             return Optional.empty();
         }
         ByteBuffer header = ByteBuffer.allocate(RECORD_HEADER_BYTES).order(ByteOrder.nativeOrder());
+        ByteBuffer prefix = ByteBuffer.allocate(COMMIT_PREFIX_BYTES).order(ByteOrder.nativeOrder());
         CRC32C crc = new CRC32C();
         long lsn = start;
         while (remaining > 0) {
@@ -137,6 +164,7 @@ final class WalReader implements AutoCloseable {
             int bytes = Math.min(remaining, PAGE_BYTES - offset);
             int headerBytes = Math.min(bytes, header.remaining());
             header.put(page.slice(offset, headerBytes));
+            prefix.put(page.slice(offset + headerBytes, Math.min(bytes - headerBytes, prefix.remaining())));
             crc.update(page.slice(offset + headerBytes, bytes - headerBytes));
             lsn += bytes;
             remaining -= bytes;
@@ -147,7 +175,22 @@ final class WalReader implements AutoCloseable {
         }
         int kind = header.get(MANAGER_OFFSET) == 0 ? header.get(INFO_OFFSET) & KIND_MASK : -1;
         long unit = kind == SEGMENT_SWITCH ? SEGMENT_BYTES : ALIGNMENT_BYTES;
-        return Optional.of(new Frame(start, header.getLong(PREVIOUS_OFFSET), roundUp(lsn, unit), kind == END_OF_RECOVERY));
+        return Optional.of(new Frame(start, header.getLong(PREVIOUS_OFFSET), roundUp(lsn, unit), kind == END_OF_RECOVERY,
+                timeOfCommit(header, prefix.rewind())));
+    }
+
+    private static OptionalLong timeOfCommit(ByteBuffer header, ByteBuffer prefix) throws IOException {
+        int kind = header.get(INFO_OFFSET) & TRANSACTION_KIND_MASK;
+        if (header.get(MANAGER_OFFSET) != TRANSACTION_MANAGER || (kind != 0 && kind != COMMIT_PREPARED)) {
+            return OptionalLong.empty();
+        }
+        for (int id = 0; id < FIRST_DATA_ID; prefix.position(prefix.position() + COMMIT_HEADER_BYTES.get(id))) {
+            id = Byte.toUnsignedInt(prefix.get());
+            if (!COMMIT_HEADER_BYTES.containsKey(id)) {
+                throw new IOException("a commit in the WAL has a form that this version of Lazuli does not know");
+            }
+        }
+        return OptionalLong.of(prefix.getLong() + EPOCH_MICROS);
     }
 
     private static long roundUp(long lsn, long unitBytes) {

@@ -9,13 +9,17 @@ import java.util.List;
  * @param serial from one counter of the catalog. Of two definitions of an id or of a name, the greater one counts
  * @param name of the database in PostgreSQL too: {@code [a-z][a-z0-9_-]*}, at most 40 characters
  * @param verifiers the SCRAM-SHA-256 verifiers of the two logins, as PostgreSQL stores them
- * @param seedNode has the data that the database begins with, after a recovery. It is empty for a database that begins empty
+ * @param seedNode has the data that the database begins with, after a recovery or, with {@link #RESTORED} behind it, after a
+ *     restore from an archive. It is empty for a database that begins empty
  */
 public record Definition(String id, long serial, String name, String project, int majorVersion, Life life,
         List<String> verifiers, String seedNode, NodeOrders nodes) {
 
     /** The superuser, which only the cloud uses. */
     public static final String ADMIN = "lazuli_admin";
+
+    /** No id of a node ends so. */
+    public static final String RESTORED = "/restored";
 
     public enum Life {
         /** It runs, but the address does not lead to it. A restore fills it. */
@@ -34,6 +38,16 @@ public record Definition(String id, long serial, String name, String project, in
      */
     public record NodeOrders(List<String> drained, List<String> retired, List<String> fewerCopies) {
         public static final NodeOrders NONE = new NodeOrders(List.of(), List.of(), List.of());
+    }
+
+    /** The node that has the seed, or an empty text. */
+    public String seedPlace() {
+        return seedNode.replace(RESTORED, "");
+    }
+
+    /** Whether it may serve before it has a standby, because a recovered cloud may have no other node that can run one. */
+    public boolean mayOpenAlone() {
+        return !seedNode.isEmpty() && !seedNode.endsWith(RESTORED);
     }
 
     /** The role that owns the database. It cannot log in. */

@@ -67,7 +67,7 @@ final class Membership {
     /** A new database that is to have standbys admits no client before one of them votes. */
     static List<Event> open(Situation now) {
         DatabaseState state = now.state();
-        boolean safe = state.wantedCopies() == 1 || state.voters().size() > 1 || !state.definition().seedNode().isEmpty();
+        boolean safe = state.wantedCopies() == 1 || state.voters().size() > 1 || state.definition().mayOpenAlone();
         return !state.open() && safe ? List.of(new Event.Opened()) : List.of();
     }
 

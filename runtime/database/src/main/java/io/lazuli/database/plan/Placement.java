@@ -31,7 +31,7 @@ final class Placement {
             return List.of(new Event.Resized(REPLICATED_COPIES));
         }
         if (state.places().isEmpty() && !definition.seedNode().isEmpty()) {
-            return List.of(new Event.Placed(definition.seedNode()));
+            return List.of(new Event.Placed(definition.seedPlace()));
         }
         if (now.staying().size() < state.wantedCopies()) {
             Optional<String> site = bestSite(now);

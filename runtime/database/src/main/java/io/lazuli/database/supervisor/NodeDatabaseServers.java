@@ -6,6 +6,7 @@ import io.lazuli.database.board.AgentRequest;
 import io.lazuli.database.board.Board;
 import io.lazuli.database.engine.Engines;
 import io.lazuli.database.model.LocalCopies;
+import io.lazuli.database.model.LocalLogs;
 import io.lazuli.database.model.ServerLinks;
 import io.lazuli.database.model.Supervisors;
 import io.lazuli.database.model.Topology;
@@ -75,6 +76,7 @@ public final class NodeDatabaseServers implements Service {
             node.spawn(Agent.create(new Agent.Dependencies(
                     copies, engines, place.facts().faultDomain(), node.clock(), supervisors::report)), "database-agent");
             node.provide(LocalCopies.class, copies);
+            node.provide(LocalLogs.class, copies);
             // The primaries of a node that the others have removed are deposed already.
             node.onStop(StopStage.HAND_OVER, () -> node.stopsByPlan() ? copies.handOver() : copies.stop(false));
             node.onStop(StopStage.FLUSH, () -> copies.stop(true));

@@ -117,6 +117,7 @@ final class ScriptedCloud implements AutoCloseable {
         new PackageRoutes(packages, deployments).addTo(routes);
         new JobRoutes(deployments).addTo(routes);
         ScriptedDatabases.routes(script).addTo(routes);
+        ScriptedDatabases.archives(script).addTo(routes);
         ScriptedSecrets.routes(script).addTo(routes);
         ScriptedIdentities.addTo(routes, clock);
         new GatewayRoutes(gateways).addTo(routes);

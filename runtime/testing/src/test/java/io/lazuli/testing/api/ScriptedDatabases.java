@@ -1,6 +1,9 @@
 package io.lazuli.testing.api;
 
+import io.lazuli.api.database.ArchiveApi;
 import io.lazuli.api.database.DatabaseApi;
+import io.lazuli.database.archive.ArchiveOperations;
+import io.lazuli.database.archive.ArchiveRoutes;
 import io.lazuli.database.model.DatabaseException;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.Databases;
@@ -34,6 +37,16 @@ final class ScriptedDatabases {
                 "logins", new Databases.Logins(2, List.of("former", "current")),
                 "roll", new DatabaseApi.Rolled("orders", "orders_a", "orders_b", 3, List.of("Updating cart.")))),
                 host -> new DatabaseApi.Address(host, 10_032, 10_033, "required"), Runnable::run);
+    }
+
+    static ArchiveRoutes archives(Script script) {
+        List<ArchiveApi.Span> ranges = List.of(new ArchiveApi.Span(200, 300), new ArchiveApi.Span(400, 900));
+        return new ArchiveRoutes(script.fake(ArchiveOperations.class, Map.<String, Object>of(
+                "list", List.of(
+                        new ArchiveApi.Archive("orders", "shop", STATUS.id(), 15, 0, 0, ranges, 5_000, 700, "A disk is full.", ""),
+                        new ArchiveApi.Archive("past", "default", "00000000000000ac", 15, 950, 2_950, ranges, 4_000, 0, "", "")),
+                "restore", (Script.Reply) given -> new ArchiveApi.Progress(
+                        "before", given[1].equals("orders") ? ArchiveApi.Progress.DONE : "fetching", 10, 20, 500))), Runnable::run);
     }
 
     private static DatabaseOperations.Seen seen(String name, String project) {

@@ -1,0 +1,111 @@
+package io.lazuli.database.archive;
+
+import io.lazuli.api.database.ArchiveApi;
+import io.lazuli.database.model.Archives;
+import io.lazuli.database.model.DatabaseException;
+import io.lazuli.database.model.DatabaseException.Reason;
+import io.lazuli.database.model.Databases;
+import io.lazuli.kernel.Blocking;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.service.ServiceContext;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** All archives of the cloud, as any node sees them. The methods block. */
+record ArchiveShelf(ServiceContext node, ArchiveSettings settings, ArchiveStore store, Desks desks, long startedNanos)
+        implements Archives {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ArchiveShelf.class);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    /** After the whole cloud was down, each archive is behind until its database serves again. */
+    private static final Duration START_GRACE = Duration.ofMinutes(1);
+
+    /** @param live empty for a deleted database */
+    record Shelved(String id, Head head, Optional<Databases.Entry> live) {}
+
+    boolean isOn() {
+        return settings.isOn() && node.formatLevel().hasReached(FormatLevel.REPORTS);
+    }
+
+    @Override
+    public List<ArchiveApi.Archive> list() {
+        long nowMillis = node.clock().epochMillis();
+        boolean settled = node.clock().nanos() - startedNanos > Math.min(START_GRACE.toNanos(),
+                TimeUnit.MILLISECONDS.toNanos(settings.warnAfterMillis()));
+        return !isOn() ? List.of() : all(true).stream().map(each -> ArchiveReport.of(each, settings, nowMillis, settled)).toList();
+    }
+
+    /**
+     * By name; of one name the live database comes first, and then the one that has ended last.
+     *
+     * @param lenient an archive that cannot be read then counts as failing if its database lives, and else as absent
+     */
+    List<Shelved> all(boolean lenient) {
+        // The catalog is read last, so that a new database is never taken for a deleted one.
+        Set<String> ids = new HashSet<>(read(() -> store.all().keySet(), lenient, failure -> Set.of()));
+        Map<String, Databases.Entry> live = node.require(Databases.class).list().stream()
+                .collect(Collectors.toMap(entry -> entry.definition().id(), entry -> entry));
+        ids.addAll(live.keySet());
+        return ids.stream().map(id -> CompletableFuture.supplyAsync(
+                        () -> shelved(id, Optional.ofNullable(live.get(id)), lenient), Thread::startVirtualThread)).toList()
+                .stream().flatMap(asked -> Blocking.await(asked).stream())
+                .sorted(Comparator.comparing((Shelved each) -> each.head().name()).thenComparing(each -> each.live().isEmpty())
+                        .thenComparing(each -> -each.head().untilMillis())).toList();
+    }
+
+    /**
+     * Waits until the archive has all that was acknowledged by that time, and can be restored.
+     *
+     * @param exact whether a later state does not serve
+     */
+    Head await(String id, long millis, boolean exact, Duration limit) throws InterruptedException {
+        for (long deadlineNanos = System.nanoTime() + limit.toNanos(); ; Thread.sleep(POLL_INTERVAL)) {
+            Optional<Head> head = store.head(id);
+            List<ArchiveApi.Span> ranges = head.map(Head::ranges).orElse(List.of());
+            if (exact ? head.flatMap(found -> found.covering(millis)).isPresent()
+                    : !ranges.isEmpty() && ranges.getLast().toMillis() >= millis) {
+                return head.get();
+            } else if (exact && head.filter(found -> found.untilMillis() >= millis).isPresent()) {
+                throw ArchiveChoice.outside(head.get().name(), millis, ranges);
+            } else if (System.nanoTime() - deadlineNanos > 0) {
+                throw new DatabaseException(Reason.CONFLICT, "the archive has not reached " + Instant.ofEpochMilli(millis)
+                        + " within " + limit.toSeconds() + " s: " + head.map(found -> found.failure().problem())
+                        .filter(problem -> !problem.isEmpty())
+                        .orElse("its first base backup goes on, or the database does not serve") + ArchiveChoice.words(ranges));
+            }
+            desks.hurry(id);
+        }
+    }
+
+    private Optional<Shelved> shelved(String id, Optional<Databases.Entry> live, boolean lenient) {
+        Optional<Head> empty = live.map(entry -> Head.of(entry.definition(), entry.createdMillis()));
+        return read(() -> store.head(id).or(() -> empty), lenient,
+                failure -> empty.map(head -> head.failing("it cannot be read: " + failure, 0)))
+                .map(head -> new Shelved(id, head, live));
+    }
+
+    private static <T> T read(Supplier<T> reading, boolean lenient, Function<String, T> fallback) {
+        try {
+            return reading.get();
+        } catch (RuntimeException e) {
+            if (!lenient) {
+                throw e;
+            }
+            LOG.debug("archives cannot be read now", e);
+            return fallback.apply(ArchiveSite.words(e));
+        }
+    }
+}

@@ -1,0 +1,88 @@
+package io.lazuli.database.archive;
+
+import io.lazuli.database.engine.WalLog;
+import io.lazuli.database.engine.WalSource;
+import io.lazuli.database.model.Definition;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+/** One base backup, which streams into an archive on a thread of its own. Any thread. */
+final class BaseBackup {
+
+    private final ArchiveSite site;
+    private final Definition database;
+    private final String id;
+    private final Stretch before;
+    private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private int parts;
+    private long bytes;
+    private long rawBytes;
+
+    /** @param before its stretch, with all WAL up to a moment before this call */
+    BaseBackup(ArchiveSite site, Definition database, String id, Stretch before) {
+        this.site = site;
+        this.database = database;
+        this.id = id;
+        this.before = before;
+    }
+
+    static String prefix(String id) {
+        return "base/" + id + "/";
+    }
+
+    static String partName(String id, int number) {
+        return prefix(id) + "%08d".formatted(number);
+    }
+
+    /** It blocks, and keeps its failure for {@link #failure}. */
+    void run(WalSource source) {
+        try {
+            Path program = site.engines().program(database.majorVersion(), "pg_basebackup")
+                    .orElseThrow(() -> new IOException("pg_basebackup " + database.majorVersion() + " is not installed"));
+            source.backUp(program, process -> ended.whenComplete((done, failure) -> process.toHandle().destroyForcibly()),
+                    this::store);
+            ended.complete(null);
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            ended.completeExceptionally(e);
+        }
+    }
+
+    void cancel() {
+        ended.completeExceptionally(new CancellationException("it was given up"));
+    }
+
+    String id() {
+        return id;
+    }
+
+    boolean hasEnded() {
+        return ended.isDone();
+    }
+
+    Optional<String> failure() {
+        return ended.isCompletedExceptionally()
+                ? Optional.of(ended.handle((done, failure) -> ArchiveSite.words(new CompletionException(failure))).join())
+                : Optional.empty();
+    }
+
+    /** Of one that has succeeded before the mark was taken. */
+    Stretch.Base endingAt(Mark mark) {
+        long fromLsn = Math.ceilDiv(before.endLsn(), WalLog.SEGMENT_BYTES) * WalLog.SEGMENT_BYTES;
+        return new Stretch.Base(id, fromLsn, mark.lsn(), mark.afterMillis(), parts, bytes, rawBytes, before.walBytes());
+    }
+
+    private void store(InputStream tar) throws IOException, InterruptedException {
+        byte[] part = tar.readNBytes(ArchiveStore.MAX_PART_BYTES);
+        while (part.length > 0) {
+            site.requireRoom(part.length);
+            bytes += site.store().put(database.id(), partName(id, parts++), part);
+            rawBytes += part.length;
+            part = tar.readNBytes(ArchiveStore.MAX_PART_BYTES);
+        }
+    }
+}

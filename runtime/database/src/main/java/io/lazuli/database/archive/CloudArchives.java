@@ -1,0 +1,114 @@
+package io.lazuli.database.archive;
+
+import io.lazuli.api.ApiException;
+import io.lazuli.api.Resource;
+import io.lazuli.api.database.ArchiveApi;
+import io.lazuli.database.model.DatabaseException;
+import io.lazuli.database.model.DatabaseException.Reason;
+import io.lazuli.database.model.SeededDatabases;
+import io.lazuli.database.model.Topology;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.service.projects.ProjectData;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Restores and erases archives for any node. It keeps no state: a restore is found by asking all storage nodes. */
+record CloudArchives(ArchiveShelf shelf, SeededDatabases seeded) implements ArchiveOperations, ProjectData {
+
+    private static final Logger LOG = LoggerFactory.getLogger(CloudArchives.class);
+    /** Each repetition of a request is an entry of the audit log. */
+    private static final Duration ANSWER_WAIT = Duration.ofSeconds(3);
+    private static final Duration POLL_INTERVAL = Duration.ofMillis(200);
+    private static final Duration LAST_COMMITS_TIMEOUT = Duration.ofSeconds(8);
+
+    @Override
+    public List<ArchiveApi.Archive> list() {
+        return shelf.list();
+    }
+
+    @Override
+    public ArchiveApi.Progress restore(SeededDatabases.Wish wish, String from, OptionalLong toMillis) {
+        if (!shelf.settings().isOn()) {
+            throw new DatabaseException(Reason.CONFLICT, "this cloud keeps no archives: lazuli.database.archive.retention is 0");
+        } else if (!shelf.isOn()) {
+            throw ApiException.nodesTooOld("archives of databases", FormatLevel.REPORTS);
+        }
+        String key = wish.project() + "/" + wish.name() + "/" + wish.requestId();
+        for (long deadlineNanos = System.nanoTime() + ANSWER_WAIT.toNanos(); ; LockSupport.parkNanos(POLL_INTERVAL.toNanos())) {
+            List<RestoreDesk.Seen> desks = shelf.desks().look(key);
+            Optional<RestoreDesk.State> found = desks.stream().flatMap(desk -> desk.state().stream())
+                    .min(Comparator.comparing(state -> state.refusal().isPresent()));
+            Optional<Boolean> serves = seeded.await(wish, Duration.ofNanos(Math.max(0, deadlineNanos - System.nanoTime())));
+            if (serves.isPresent()) {
+                long totalBytes = found.map(RestoreDesk.State::totalBytes).orElse(0L);
+                return new ArchiveApi.Progress(wish.name(), serves.get() ? ArchiveApi.Progress.DONE : "starting", totalBytes,
+                        totalBytes, found.map(RestoreDesk.State::toMillis).orElse(toMillis.orElse(0)));
+            }
+            RestoreDesk.State state = found.orElseGet(() -> begin(key, wish, from, toMillis, desks));
+            if (state.refusal().isPresent()) {
+                throw new DatabaseException(state.refusal().get(), state.message());
+            } else if (System.nanoTime() - deadlineNanos >= 0) {
+                return new ArchiveApi.Progress(wish.name(), state.step(), state.doneBytes(), state.totalBytes(), state.toMillis());
+            }
+        }
+    }
+
+    @Override
+    public void purge(String name, String project) {
+        eraseDeleted(head -> head.name().equals(name) && head.project().equals(project));
+    }
+
+    /** A database is about to be deleted, so its archive gets its last commits. A project takes its archives with it. */
+    @Override
+    public CompletionStage<?> forget(Resource resource) {
+        return CompletableFuture.runAsync(() -> {
+            if (resource.kind() == Resource.Kind.PROJECT) {
+                eraseDeleted(head -> head.project().equals(resource.name()));
+            } else if (resource.equals(Resource.database(resource.name())) && shelf.isOn()) {
+                awaitLastCommits(resource.name());
+            }
+        }, Thread::startVirtualThread);
+    }
+
+    private RestoreDesk.State begin(
+            String key, SeededDatabases.Wish wish, String from, OptionalLong toMillis, List<RestoreDesk.Seen> desks) {
+        long nowMillis = shelf.node().clock().epochMillis();
+        ArchiveShelf.Shelved source = ArchiveChoice.of(from, shelf.all(false).stream()
+                .filter(each -> each.head().name().equals(from) && each.head().project().equals(wish.project())).toList(),
+                toMillis, nowMillis);
+        RestoreDesk.Task task = new RestoreDesk.Task(source.id(), toMillis.orElse(source.live().isPresent() ? nowMillis : 0),
+                toMillis.isPresent(), Optional.of(wish));
+        return shelf.desks().begin(key, task, desks, seeded.check(wish, source.head().majorVersion()));
+    }
+
+    private void eraseDeleted(Predicate<Head> which) {
+        if (shelf.node().formatLevel().hasReached(FormatLevel.REPORTS)) {
+            shelf.all(false).stream().filter(each -> each.live().isEmpty() && which.test(each.head())).forEach(each -> {
+                shelf.store().erase(each.id());
+                LOG.info("the archive of the deleted database '{}' ({}) is erased", each.head().name(), each.id());
+            });
+        }
+    }
+
+    /** An archive that fails must not keep a database from being deleted: that may be what makes room. */
+    private void awaitLastCommits(String name) {
+        Optional<Topology.Route> route = Optional.ofNullable(shelf.node().require(Topology.class).routes().get(name))
+                .filter(found -> found.primary().isPresent());
+        try {
+            if (route.isPresent()) {
+                shelf.await(route.get().id(), shelf.node().clock().epochMillis(), false, LAST_COMMITS_TIMEOUT);
+            }
+        } catch (InterruptedException | RuntimeException e) {
+            LOG.warn("the archive of database '{}' lacks its last commits: {}", name, ArchiveSite.words(e));
+        }
+    }
+}

@@ -1,0 +1,97 @@
+package io.lazuli.database.archive;
+
+import io.lazuli.database.engine.Seed;
+import io.lazuli.database.model.DatabaseException.Reason;
+import io.lazuli.database.model.Databases;
+import io.lazuli.kernel.files.DurableFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The restores of one storage node. They go on if nobody asks for them, and end with the node. Any thread. */
+final class Restorations {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Restorations.class);
+    private static final int MAX_RUNNING = 3;
+    private static final int MAX_REMEMBERED = 256;
+    /** For the result to be fetched, and for a late write of the catalog to arrive. */
+    private static final Duration MEMORY = Duration.ofMinutes(2);
+
+    private final ArchiveSite site;
+    private final ArchiveShelf shelf;
+    private final Map<String, Restoration> byKey = new HashMap<>();
+
+    Restorations(ArchiveSite site, ArchiveShelf shelf) {
+        this.site = site;
+        this.shelf = shelf;
+    }
+
+    /** It is empty if there is no such restore, and none can begin now. One that has failed for a moment begins again. */
+    synchronized Optional<RestoreDesk.State> look(String key, Optional<RestoreDesk.Task> task) {
+        Optional<RestoreDesk.State> state = Optional.ofNullable(byKey.get(key)).map(Restoration::state);
+        if (state.flatMap(RestoreDesk.State::refusal).equals(Optional.of(Reason.BUSY))) {
+            byKey.put(ArchiveSite.newId(), byKey.remove(key));
+        } else if (state.isEmpty() && task.isPresent() && takesMore()) {
+            Restoration restoration = new Restoration(site, shelf, task.get());
+            site.threads().execute(restoration);
+            byKey.put(key, restoration);
+            return Optional.of(restoration.state());
+        }
+        return state;
+    }
+
+    /** At least 1 while it takes more, so that a restore can tell how much room it lacks. */
+    long spareBytes() {
+        try {
+            return takesMore() ? Math.max(1, site.logs().spareBytes()) : 0;
+        } catch (IOException e) {
+            LOG.warn("the free room for restores cannot be told: {}", e.toString());
+            return 0;
+        }
+    }
+
+    /** Erases the seeds of which no database has come. It blocks. */
+    void sweep() {
+        try {
+            Path directory = site.logs().directory();
+            List<Path> seeds = !Files.isDirectory(directory) ? List.of()
+                    : DurableFiles.list(directory).stream().filter(entry -> entry.toString().endsWith(Seed.SUFFIX)).toList();
+            Set<String> needed = rememberedIds();
+            if (!seeds.isEmpty()) {
+                site.node().require(Databases.class).list().forEach(entry -> needed.add(entry.definition().id()));
+            }
+            for (Path seed : seeds) {
+                if (!needed.contains(seed.getFileName().toString().replace(Seed.SUFFIX, ""))) {
+                    LOG.info("{} is left of a restore that has not finished, and is erased", seed);
+                    site.engines().seed(seed, "", 0).erase();
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private synchronized Set<String> rememberedIds() {
+        long nowNanos = site.node().clock().nanos();
+        byKey.values().removeIf(each -> each.endedNanos().stream().anyMatch(ended -> nowNanos - ended > MEMORY.toNanos()));
+        return byKey.values().stream().map(Restoration::id).collect(Collectors.toCollection(HashSet::new));
+    }
+
+    private synchronized boolean takesMore() {
+        return !site.threads().isShutdown() && byKey.size() < MAX_REMEMBERED
+                && byKey.values().stream().filter(each -> each.endedNanos().isEmpty()).count() < MAX_RUNNING;
+    }
+}

@@ -1,0 +1,21 @@
+package io.lazuli.database.model;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** Databases that begin with the data of a seed. The methods block, and throw {@link DatabaseException}. */
+public interface SeededDatabases {
+
+    /** What a person has asked for. Each repetition of the request has the same id. */
+    record Wish(String name, String project, String requestId) {}
+
+    /** The nodes that can hold the seed. It fails as {@link #add} would, and changes nothing. */
+    List<String> check(Wish wish, int majorVersion);
+
+    /** Stores a live database with new passwords. It admits clients once its commits are as safe as those of any new one. */
+    void add(Wish wish, int majorVersion, String id, String seedNode);
+
+    /** Whether the database of this wish has begun to serve within the limit. It is empty if there is none. */
+    Optional<Boolean> await(Wish wish, Duration limit);
+}
