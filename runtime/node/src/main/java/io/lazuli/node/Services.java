@@ -9,6 +9,7 @@ import io.lazuli.certs.acme.NodeAcme;
 import io.lazuli.cluster.NodeCluster;
 import io.lazuli.cluster.NodeMembership;
 import io.lazuli.cluster.voters.NodeReplicas;
+import io.lazuli.database.archive.NodeArchiveBackups;
 import io.lazuli.database.archive.NodeDatabaseArchives;
 import io.lazuli.database.backup.NodeDatabaseBackups;
 import io.lazuli.database.binding.NodeDatabaseBindings;
@@ -65,6 +66,7 @@ public final class Services {
                 new NodeDatabases(),
                 new NodeDatabaseBindings(),
                 new NodeDatabaseArchives(),
+                new NodeArchiveBackups(),
                 new NodeDatabaseBackups(),
                 new NodeFabric(),
                 new NodeEntities(),

@@ -16,7 +16,6 @@ import io.lazuli.service.periodic.Periodic;
 import io.lazuli.service.usage.Meter;
 import io.lazuli.service.usage.UsageSink;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 /** Meters the databases, and tells metrics, troubles, events and the doctor how they are. It changes none of them. */
@@ -32,8 +31,8 @@ public final class NodeDatabaseWatch implements Service {
 
     @Override
     public void start(ServiceContext node) {
-        RecentArchives archives = new RecentArchives(
-                node.all(Archives.class).stream().findAny().orElse(List::of), node.machineClock()::nanos, RecentArchives.PATIENCE);
+        RecentArchives archives =
+                new RecentArchives(node.require(Archives.class), node.machineClock()::nanos, RecentArchives.PATIENCE);
         DatabaseSurvey survey = new DatabaseSurvey(node.require(Databases.class), node.require(Supervisors.class), archives);
         node.provide(Hooks.DatabaseStates.class, () -> CompletableFuture.supplyAsync(survey::states, Thread::startVirtualThread));
         node.provide(Hooks.DiagnosisTopic.class, new Hooks.DiagnosisTopic(DatabaseFacts.TOPIC, survey::facts));
