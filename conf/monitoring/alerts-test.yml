@@ -553,6 +553,30 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: 'lazuli_database_archive_failing{job="lazuli", instance="a", database="shop"}'
+        values: 0+0x9 1+0x60
+    alert_rule_test:
+      - {alertname: LazuliDatabaseArchiveFails, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliDatabaseArchiveFails
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, database: "shop"}
+            exp_annotations: {summary: "The archive of the database shop fails. See 'lazuli status'."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_database_archive_test_failed{job="lazuli", instance="a", database="shop"}'
+        values: 0+0x9 1+0x60
+    alert_rule_test:
+      - {alertname: LazuliDatabaseTestRestoreFailed, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliDatabaseTestRestoreFailed
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, database: "shop"}
+            exp_annotations: {summary: "The database shop has failed its test restore. See 'lazuli status'."}
+
+  - interval: 1m
+    input_series:
       - series: 'lazuli_database_password_outdated{job="lazuli", instance="a", deployment="shop"}'
         values: _x10 1+0x60
     alert_rule_test:

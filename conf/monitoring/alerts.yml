@@ -282,6 +282,19 @@ groups:
         annotations:
           summary: "The database {{ $labels.database }} has failed over. See 'lazuli events'."
 
+      - alert: LazuliDatabaseArchiveFails
+        expr: max by (job, database) (lazuli_database_archive_failing) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The archive of the database {{ $labels.database }} fails. See 'lazuli status'."
+
+      - alert: LazuliDatabaseTestRestoreFailed
+        expr: max by (job, database) (lazuli_database_archive_test_failed) == 1
+        labels: {severity: warning}
+        annotations:
+          summary: "The database {{ $labels.database }} has failed its test restore. See 'lazuli status'."
+
       - alert: LazuliDatabasePasswordOutdated
         expr: max by (job, deployment) (lazuli_database_password_outdated) > 0
         for: 30m
