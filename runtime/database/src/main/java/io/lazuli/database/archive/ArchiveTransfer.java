@@ -14,6 +14,7 @@ import io.lazuli.api.backup.Item;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.api.backup.Page;
 import io.lazuli.api.backup.RestoreOptions;
+import io.lazuli.api.database.ArchiveApi;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.ServiceContext;
@@ -48,15 +49,11 @@ record ArchiveTransfer(ServiceContext node, ContainerItems containers, ArchiveSt
 
     @Override
     public boolean isWhole(FrozenRows rows, String account) {
+        ArchiveApi.Span freezing = new ArchiveApi.Span(rows.epochMillis(), node.clock().epochMillis());
         return containers.isWhole(rows, ACCOUNT) && containersIn(rows).stream()
                 .filter(container -> !containers.isOfOneMoment(rows, container))
-                .flatMap(container -> frozen(rows, container).stream()).allMatch(one -> fitsAllCheckpoints(one, rows));
-    }
-
-    /** Blobs are written before a head names them, and are deleted after it has dropped them. */
-    private boolean fitsAllCheckpoints(Frozen frozen, FrozenRows rows) {
-        boolean changedMeanwhile = rows.epochMillis() <= frozen.headMillis() && frozen.headMillis() <= node.clock().epochMillis();
-        return !changedMeanwhile && store.head(frozen.archive().id()).filter(frozen.archive()::isKeptBy).isPresent();
+                .flatMap(container -> frozen(rows, container).stream())
+                .allMatch(one -> one.archive().hadAllBlobsDuring(freezing, one.headMillis(), store.head(one.archive().id())));
     }
 
     @Override

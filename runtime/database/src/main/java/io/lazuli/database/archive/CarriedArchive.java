@@ -4,9 +4,11 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.api.backup.Item;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.api.backup.TransferJson;
+import io.lazuli.api.database.ArchiveApi;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -44,9 +46,15 @@ record CarriedArchive(String database, String id, Head head) {
                         .anyMatch(wider -> wider.fromMillis() <= range.fromMillis() && range.toMillis() <= wider.toMillis()));
     }
 
-    /** Whether a later state of the archive has dropped none of its blobs. */
-    boolean isKeptBy(Head later) {
-        return basesOf(later).containsAll(basesOf(head));
+    /**
+     * Blobs are written before a head names them, and are deleted after it has dropped them.
+     *
+     * @param headMillis when its head was written. A date after the span comes from a wrong clock, and tells nothing
+     * @param later the head after that span
+     */
+    boolean hadAllBlobsDuring(ArchiveApi.Span span, long headMillis, Optional<Head> later) {
+        return (headMillis < span.fromMillis() || headMillis > span.toMillis())
+                && later.filter(present -> basesOf(present).containsAll(basesOf(head))).isPresent();
     }
 
     private static List<Stretch.Base> basesOf(Head head) {

@@ -86,14 +86,14 @@ class ArchiveBackupTest {
         long newBytes = archiveBytes(second) - archiveBytes(first);
         assertTrue(archiveBytes(first) > 5 * OTHER_BYTES && newBytes > 2 * OTHER_BYTES, first + " " + second);
         for (String sent : List.of("readBytes", "writtenBytes")) {
-            assertEquals(newBytes, second.required(sent).asLong(), OTHER_BYTES, sent);
+            assertEquals(newBytes, second.findPath(sent).asLong(), OTHER_BYTES, sent);
         }
         cloud.command("backup", "verify", backups.toString());
     }
 
     @Test
     @Order(2)
-    void anArchiveHasNoPasswordInClear() throws IOException {
+    void anArchiveHasNoPasswordInClear() throws IOException, InterruptedException {
         List<String> passwords = List.of(
                 Files.readString(cloud.data().resolve(Path.of(NODE, CopyRecord.DIRECTORY, id, "password"))).strip(),
                 cloud.command("database", "password", "shop", "--project", "red", "--json").json().required("password").asText());
@@ -171,7 +171,7 @@ class ArchiveBackupTest {
     }
 
     private static long archiveBytes(JsonNode backup) {
-        return backup.requiredAt("/generation/totals/ARCHIVE/bytes").asLong();
+        return backup.findPath("totals").requiredAt("/ARCHIVE/bytes").asLong();
     }
 
     private static String restore(String... options) {
