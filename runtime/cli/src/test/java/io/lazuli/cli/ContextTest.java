@@ -91,7 +91,7 @@ class ContextTest {
                 "account lifecycle --set", "account lifecycle --clear", "queue delete", "queue get --delete", "blob rm",
                 "workflow start --replace", "workflow cancel", "workflow terminate", "workflow suspend", "workflow purge",
                 "workflow hub create --retention", "workflow hub delete",
-                "database password --roll", "database promote", "database delete",
+                "database import", "database password --roll", "database promote", "database delete",
                 "project set --sandbox", "project set --no-sandbox", "project move", "project rm", "token revoke", "grant rm",
                 "user disable", "user reset", "user sign-out", "user rm", "group remove", "group rm",
                 "client disable", "client roll-secret", "client rm", "provider rm",

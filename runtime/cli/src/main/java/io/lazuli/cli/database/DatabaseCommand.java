@@ -18,7 +18,8 @@ import picocli.CommandLine.Option;
 @Command(name = "database", description = "Runs replicated PostgreSQL databases.", mixinStandardHelpOptions = true,
         synopsisSubcommandLabel = "COMMAND", subcommands = {
             CreateDatabase.class, DatabaseCommand.ListDatabases.class, DatabaseCommand.Show.class, DatabaseShell.class,
-            QueryCommand.class, DatabaseCommand.Password.class, PrimaryChange.Switchover.class, PrimaryChange.Promote.class,
+            QueryCommand.class, ImportCommand.class, ExportCommand.class,
+            DatabaseCommand.Password.class, PrimaryChange.Switchover.class, PrimaryChange.Promote.class,
             FromArchive.Restore.class, FromArchive.Copy.class, DeleteDatabase.class})
 public final class DatabaseCommand {
 

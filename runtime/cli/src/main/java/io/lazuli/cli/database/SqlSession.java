@@ -27,7 +27,7 @@ record SqlSession(BaseConnection connection, RowFormat format, Console console) 
 
     /** @throws CliException with what has failed, and what has become of the statements before it */
     void run(List<SqlStatement> statements) {
-        EndHook hook = new EndHook(this::cancel);
+        EndHook hook = new EndHook(() -> cancel(connection, console));
         int done = 0;
         int settled = 0;
         try {
@@ -132,7 +132,7 @@ record SqlSession(BaseConnection connection, RowFormat format, Console console) 
         return connection.getTransactionState() != TransactionState.IDLE;
     }
 
-    private void cancel() {
+    static void cancel(BaseConnection connection, Console console) {
         try {
             connection.cancelQuery();
         } catch (SQLException e) {

@@ -1,0 +1,247 @@
+package io.lazuli.testing.databases;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.database.engine.Installations;
+import io.lazuli.database.engine.NeedsPostgres;
+import io.lazuli.testing.Output;
+import io.lazuli.testing.TestCloud;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.Charset;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code lazuli database import} and {@code export}, from the database {@code old} to the database {@code shop}. */
+@NeedsPostgres
+class DatabaseImportTest {
+
+    private static final String CONTENT = """
+            select concat_ws(' ', (select md5(string_agg(i::text, '' order by id)) from items i), (table total), twice(2),
+                (select last_value from items_id_seq),
+                (select string_agg(lo_get(oid)::text, '') from pg_largeobject_metadata))""";
+    private static final String BEGINNING = "--\n-- PostgreSQL database dump\n--\n";
+    private static final String END = "-- PostgreSQL database dump complete\n";
+
+    @AutoClose
+    private static TestCloud cloud;
+    @AutoClose
+    private static Connection old;
+    @AutoClose
+    private static Connection shop;
+    private static String oldUrl;
+    private static Path pgDump;
+
+    @TempDir
+    private Path files;
+
+    @BeforeAll
+    static void start() throws SQLException {
+        cloud = TestCloud.start(1);
+        JsonNode login = create("old");
+        oldUrl = login.path("url").asText();
+        old = DriverManager.getConnection(login.path("jdbcUrl").asText());
+        shop = DriverManager.getConnection(create("shop").path("jdbcUrl").asText());
+        Installations installed = NeedsPostgres.Condition.INSTALLED;
+        pgDump = installed.program(installed.majorVersions().getLast(), "pg_dump").orElseThrow();
+        ask(old, """
+                create extension citext;
+                create table items (id serial primary key, name citext, parent int references items);
+                insert into items (name) select md5(i::text) from generate_series(1, 500) i;
+                insert into items (name, parent) values (E'\\\\.\\n\\\\! é;''\\t', 1), ('', 1), (null, 1);
+                create materialized view total as select count(*) from items;
+                create policy mine on items to old_owner using (true);
+                alter table items enable row level security;
+                grant select on items to old_b;
+                select lo_from_bytea(0, 'large');
+                alter database old set work_mem = '5MB';
+                create function twice(n int) returns int begin atomic select n * 2; end""");
+    }
+
+    @BeforeEach
+    void empty() throws SQLException {
+        ask(shop, "drop owned by shop_owner; alter database shop reset all");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-Fp --clean", "-Fp -Z1 --create --clean --if-exists --inserts", "-Fc", "-Ft", "-Fd",
+        "-Fp --encoding=LATIN1 --use-set-session-authorization --column-inserts --rows-per-insert=7"})
+    void eachFormatBringsTheSameContent(String options) throws Exception {
+        JsonNode imported = lazuli("import", "shop", dump(options).toString(), "--json").json();
+        assertEquals(503, imported.path("rows").asInt());
+        assertTrue(imported.path("notes").toString().contains("old_b"), imported::toString);
+        assertEquals(ask(old, CONTENT), ask(shop, CONTENT));
+        assertEquals("{shop_owner} shop_owner", ask(shop, "select roles::text || ' ' || tableowner from pg_policies"
+                + " natural join pg_tables"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-Fp", "-Fp -Z1", "-Fc", "-Ft", "-Fd"})
+    void aDumpThatIsCutOffLeavesNothing(String options) throws Exception {
+        Path dump = dump(options);
+        try (Stream<Path> all = Files.walk(dump)) {
+            Path cut = all.filter(file -> Files.isRegularFile(file) && file.toFile().length() > 9_000)
+                    .filter(file -> !file.endsWith("toc.dat")).findFirst().orElseThrow();
+            Files.write(cut, Arrays.copyOf(Files.readAllBytes(cut), (int) Files.size(cut) * 2 / 3));
+        }
+        assertNothingImported("cut off", dump);
+    }
+
+    @Test
+    void whatOnlyAnotherServerCanApplyIsLeftOutAndNamed() throws Exception {
+        Output output = lazuli("import", "shop", script("""
+                SET future_timeout = 0;
+                CREATE DATABASE app WITH TEMPLATE = template0 LOCALE = 'de_DE.UTF-8';
+                \\connect app
+                ALTER ROLE shop_a PASSWORD 'secret';
+                CREATE SCHEMA public;
+                COMMENT ON EXTENSION plpgsql IS 'a';
+                CREATE EXTENSION IF NOT EXISTS not_installed;
+                SET default_tablespace = fast;
+                CREATE TABLE public.t (n int PRIMARY KEY REFERENCES public.t);
+                ALTER TABLE public.t OWNER TO postgres;
+                ALTER TABLE public.t DISABLE TRIGGER ALL;
+                SET standard_conforming_strings = off;
+                INSERT INTO public.t VALUES (length('\\';'));
+                GRANT SELECT ON TABLE public.t TO PUBLIC;
+                ALTER DEFAULT PRIVILEGES FOR ROLE postgres GRANT ALL ON TABLES TO web;
+                """).toString());
+        for (String told : List.of("future_timeout", "de_DE", "ALTER ROLE", "plpgsql", "not_installed", "fast", "OWNER", "web")) {
+            assertTrue(output.error().contains(told), told + " in " + output);
+        }
+        assertFalse(output.error().contains("secret"));
+        assertEquals("2", ask(shop, "select n from t where has_table_privilege('public', 't', 'select')"));
+    }
+
+    @Test
+    void aFailureNamesItsLineAndUndoesAlsoWhatTheScriptHasCommitted() throws Exception {
+        String start = "BEGIN; CREATE TABLE t (n int); COMMIT;\n";
+        assertNothingImported("line 7 (COPY t", script(start + "COPY t FROM stdin;\n1\nx\n\\.\n"));
+        assertNothingImported("line 6 (INSERT", script(start + "INSERT INTO t VALUES (1);\nINSERT INTO t VALUES (1 / 0);\n"));
+        assertNothingImported("line 5 (\\! touch", script(start + "\\! touch " + files.resolve("ran") + "\n"));
+        assertFalse(Files.exists(files.resolve("ran")));
+        assertRefused("look what shop has got", "import", "shop", script(start + "SELEC;").toString(), "--no-transaction");
+        assertEquals("0", ask(shop, "select count(*) from t"));
+    }
+
+    @Test
+    void aSpreadsheetsFileBecomesANewTable() throws Exception {
+        Path file = Files.writeString(files.resolve("Orders 2026.csv"),
+                "Nr.;PLZ;Größe (m);Notiz;Tag\r\n"
+                        + "1;01067;1.234,50;\"a\r\n\\.\t€\";31.12.2026\r\n2;80331;;\"\";\r\n3;;2\r\n\r\n",
+                Charset.forName("windows-1252"));
+        Output output = lazuli("import", "shop", file.toString());
+        assertEquals("""
+                Imported 3 rows into the new table orders_2026:
+                  nr bigint
+                  plz text
+                  größe_m numeric
+                  notiz text
+                  tag date
+                """, output.text());
+        assertTrue(output.error().contains("Windows-1252") && output.error().contains("line 5"), output::toString);
+        assertEquals("(1,01067,1234.50,\"a\r\n\\\\.\t€\",2026-12-31)(2,80331,,\"\",)(3,,2,,)Nr.", ask(shop,
+                "select string_agg(o::text, '' order by nr) || col_description('orders_2026'::regclass, 1) from orders_2026 o"));
+        assertRefused("exists already", "import", "shop", file.toString());
+        assertRefused("in row 1, column notiz", "import", "shop", file.toString(), "--table", "b", "--type", "Notiz=int");
+        Path packed = files.resolve("packed");
+        try (OutputStream out = new GZIPOutputStream(Files.newOutputStream(packed))) {
+            Files.copy(file, out);
+        }
+        assertEquals("public.b", lazuli("import", "shop", packed.toString(), "--table", "public.B", "--json").json()
+                .path("table").asText());
+    }
+
+    @Test
+    void anExportIsPrivateReplacesNothingUnaskedAndCanBeImported() throws Exception {
+        Path file = files.resolve("old.dump");
+        lazuli("export", "old", file.toString());
+        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+        assertRefused("--force", "export", "old", file.toString());
+        lazuli("import", "shop", file.toString());
+        assertEquals("work_mem\n5MB\n", lazuli("query", "shop", "show work_mem", "--csv").text());
+        Path script = Files.writeString(files.resolve("shop.sql"), "former");
+        lazuli("export", "shop", script.toString(), "--force");
+        assertTrue(Files.readString(script).startsWith(BEGINNING));
+        empty();
+        lazuli("import", "shop", script.toString());
+        assertEquals(ask(old, CONTENT), ask(shop, CONTENT));
+    }
+
+    @Test
+    void rowsThatAPolicyHidesFailTheExportAndLeaveTheFormerFile() throws Exception {
+        ask(shop, "create table hidden as select 1; alter table hidden enable row level security, force row level security");
+        Path file = Files.writeString(files.resolve("shop.dump"), "former");
+        assertRefused("the table \"hidden\" forces row-level security", "export", "shop", file.toString(), "--force");
+        assertEquals("former", Files.readString(file));
+        assertEquals(List.of("shop.dump"), List.of(files.toFile().list()));
+    }
+
+    private static JsonNode create(String name) {
+        cloud.command("database", "create", name);
+        return cloud.command("database", "password", name, "--json").json();
+    }
+
+    /** Its name does not tell its format. */
+    private Path dump(String options) throws IOException, InterruptedException {
+        Path file = files.resolve("saved");
+        ProcessBuilder program = new ProcessBuilder(pgDump.toString(), "--dbname=" + oldUrl, "--file=" + file).inheritIO();
+        program.command().addAll(List.of(options.split(" ")));
+        assertEquals(0, program.start().waitFor());
+        return file;
+    }
+
+    private Path script(String statements) throws IOException {
+        return Files.writeString(files.resolve("script"), BEGINNING + statements + END);
+    }
+
+    /** Returns the first value of the first result, if there is one. */
+    private static String ask(Connection database, String sql) throws SQLException {
+        try (Statement statement = database.createStatement()) {
+            ResultSet rows = statement.execute(sql) ? statement.getResultSet() : null;
+            return rows != null && rows.next() ? rows.getString(1) : "";
+        }
+    }
+
+    private static Output run(String... arguments) {
+        return cloud.run(Map.of("PATH", pgDump.getParent().toString()),
+                Stream.concat(Stream.of("database"), Stream.of(arguments)).toArray(String[]::new));
+    }
+
+    private static Output lazuli(String... arguments) {
+        Output output = run(arguments);
+        assertEquals(0, output.status(), output::toString);
+        return output;
+    }
+
+    private static void assertRefused(String reason, String... arguments) {
+        Output refused = run(arguments);
+        assertTrue(refused.status() == 1 && refused.error().contains(reason), refused::toString);
+    }
+
+    private static void assertNothingImported(String reason, Path file) throws SQLException {
+        assertRefused(reason, "import", "shop", file.toString());
+        assertEquals("0", ask(shop, "select count(*) from pg_class where relowner = 'shop_owner'::regrole"));
+    }
+}
