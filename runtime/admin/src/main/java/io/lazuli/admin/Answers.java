@@ -86,7 +86,6 @@ record Answers(RouteTable routes, Recorder recorder) {
             }
         });
         response.putHeader(HttpHeaders.CONTENT_TYPE, file.mediaType()).putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
-                .putHeader("X-Content-Type-Options", "nosniff")
                 .putHeader(HttpHeaders.CONTENT_DISPOSITION,
                         "attachment; filename=\"" + file.name().replaceAll("[^A-Za-z0-9._-]", "_") + "\"")
                 .sendFile(file.content(), 0, file.sizeBytes()).onSuccess(ended::tryComplete).onFailure(ended::tryFail);

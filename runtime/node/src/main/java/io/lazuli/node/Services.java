@@ -15,6 +15,7 @@ import io.lazuli.database.backup.NodeDatabaseBackups;
 import io.lazuli.database.binding.NodeDatabaseBindings;
 import io.lazuli.database.catalog.NodeDatabases;
 import io.lazuli.database.proxy.NodeDatabasePorts;
+import io.lazuli.database.query.NodeDatabaseQueries;
 import io.lazuli.database.supervisor.NodeDatabaseServers;
 import io.lazuli.database.tunnel.NodeDatabaseTunnel;
 import io.lazuli.database.watch.NodeDatabaseWatch;
@@ -68,6 +69,7 @@ public final class Services {
                 new NodeDatabaseArchives(),
                 new NodeArchiveBackups(),
                 new NodeDatabaseBackups(),
+                new NodeDatabaseQueries(),
                 new NodeFabric(),
                 new NodeEntities(),
                 new NodeUsage(),

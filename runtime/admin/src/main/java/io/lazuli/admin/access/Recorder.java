@@ -6,6 +6,7 @@ import io.lazuli.api.Endpoint;
 import io.lazuli.api.Resource;
 import io.lazuli.api.access.AccessApi;
 import io.lazuli.api.backup.TransferApi;
+import io.lazuli.api.database.QueryApi;
 import io.lazuli.api.entity.EntityApi;
 import io.lazuli.api.storage.QueueApi;
 import io.lazuli.api.workflow.WorkflowApi;
@@ -24,6 +25,9 @@ public final class Recorder {
     /** The requests that use data at a high rate. The log folds equal ones, and their answers do not wait for it. */
     private static final Set<Class<?>> OF_DATA = Set.of(QueueApi.PUT.request(), QueueApi.RECEIVE.request(),
             EntityApi.ASK.request(), WorkflowApi.START.request(), WorkflowApi.SIGNAL.request(), TransferApi.CALL.request());
+    /** These reads of data are recorded in the same way. */
+    private static final Set<Endpoint<?, ?>> OF_DATABASES = Set.of(
+            QueryApi.TABLES, QueryApi.COLUMNS, QueryApi.ROWS, QueryApi.STATEMENTS, QueryApi.RUN, QueryApi.DOWNLOAD);
     /** A query that a client has escaped into the path by mistake. */
     private static final Pattern ESCAPED_QUERY = Pattern.compile("(?i)(%3F|[&;]sig(=|%3D)).*");
 
@@ -37,7 +41,7 @@ public final class Recorder {
 
     /** How an admitted request is recorded, unless its handler says otherwise. */
     public static Optional<AuditEntry.Kind> kindOf(Endpoint<?, ?> endpoint) {
-        if (endpoint.changes() && OF_DATA.contains(endpoint.request())) {
+        if (OF_DATABASES.contains(endpoint) || (endpoint.changes() && OF_DATA.contains(endpoint.request()))) {
             return Optional.of(AuditEntry.Kind.DATA);
         }
         if (endpoint.discloses() && !endpoint.equals(AccessApi.CREATE_TOKEN)) {

@@ -1,44 +1,26 @@
 package io.lazuli.cli.database;
 
+import io.lazuli.api.database.SqlTokens;
 import io.lazuli.cli.terminal.CliException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 
 /** Cuts a script into its statements. The JDBC driver cannot do that behind a function with {@code BEGIN ATOMIC}. */
 final class SqlScript {
 
-    private static final Pattern GAP = Pattern.compile("(?:\\s++|--[^\\r\\n]*+)*+");
-    private static final Pattern COMMENT_MARK = Pattern.compile("/\\*|\\*/");
-
-    /** A quote without an end takes the rest, which the server then refuses. */
-    private static final Pattern TOKEN = Pattern.compile("""
-              [eE]' (?: [^'\\\\]++ | \\\\. | '' )*+ '?
-            | ' [^']*+ '?
-            | " [^"]*+ "?
-            | ( \\$ (?!\\d) [\\w\\P{ASCII}]*+ \\$ ) .*? (?: \\1 | \\z )
-            | [\\w\\P{ASCII}] [\\w$\\P{ASCII}]*+
-            | .
-            """, Pattern.COMMENTS | Pattern.DOTALL);
-
-    private final String text;
-    private int at;
+    private final SqlTokens tokens;
 
     private SqlScript(String text) {
-        this.text = text;
+        tokens = new SqlTokens(text, CliException::new);
     }
 
     /** @throws CliException if it has no statement, or needs psql */
     static List<SqlStatement> split(String text) {
-        if (text.indexOf(0) >= 0) {
-            throw new CliException("SQL cannot have the character NUL");
-        }
         SqlScript script = new SqlScript(text);
         List<SqlStatement> statements = new ArrayList<>();
-        while (script.hasToken()) {
-            int start = script.at;
+        while (script.tokens.hasNext()) {
+            int start = script.tokens.position();
             String verb = script.token();
             if (verb.equals("COPY") || verb.equals("\\")) {
                 throw new CliException("nothing was run: COPY and commands with a backslash need 'lazuli database shell'");
@@ -58,10 +40,10 @@ final class SqlScript {
         int depth = verb.equals("(") ? 1 : 0;
         boolean inBody = false;
         String previous = verb;
-        while (hasToken()) {
+        while (tokens.hasNext()) {
             String token = token();
             if (token.equals(";") && depth <= 0 && !inBody) {
-                return at - 1;
+                return tokens.position() - 1;
             }
             switch (token) {
                 case "(" -> depth++;
@@ -72,35 +54,10 @@ final class SqlScript {
             }
             previous = token;
         }
-        return at;
-    }
-
-    /** Skips white space and comments. */
-    private boolean hasToken() {
-        take(GAP);
-        while (text.startsWith("/*", at)) {
-            Matcher mark = COMMENT_MARK.matcher(text).region(at, text.length());
-            int depth = 0;
-            do {
-                if (!mark.find()) {
-                    throw new CliException("nothing was run: a comment that begins with /* has no end");
-                }
-                depth += mark.group().equals("/*") ? 1 : -1;
-            } while (depth > 0);
-            at = mark.end();
-            take(GAP);
-        }
-        return at < text.length();
+        return tokens.position();
     }
 
     private String token() {
-        return take(TOKEN).toUpperCase(Locale.ROOT);
-    }
-
-    private String take(Pattern pattern) {
-        Matcher matcher = pattern.matcher(text).region(at, text.length());
-        String taken = matcher.lookingAt() ? matcher.group() : "";
-        at += taken.length();
-        return taken;
+        return tokens.next().toUpperCase(Locale.ROOT);
     }
 }

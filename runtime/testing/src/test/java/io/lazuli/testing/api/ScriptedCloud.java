@@ -118,6 +118,7 @@ final class ScriptedCloud implements AutoCloseable {
         new JobRoutes(deployments).addTo(routes);
         ScriptedDatabases.routes(script).addTo(routes);
         ScriptedDatabases.archives(script).addTo(routes);
+        ScriptedQueries.routes(script).addTo(routes);
         ScriptedSecrets.routes(script).addTo(routes);
         ScriptedIdentities.addTo(routes, clock);
         new GatewayRoutes(gateways).addTo(routes);

@@ -1,0 +1,46 @@
+package io.lazuli.database.query;
+
+import io.lazuli.database.model.Databases;
+import io.lazuli.database.model.ServerLinks;
+import io.lazuli.database.model.Supervisors;
+import io.lazuli.database.model.Topology;
+import io.lazuli.kernel.DataDisk;
+import io.lazuli.service.Descriptor;
+import io.lazuli.service.NodeStartException;
+import io.lazuli.service.Service;
+import io.lazuli.service.ServiceContext;
+import io.lazuli.storage.store.StoreSettings;
+import io.lazuli.storage.store.disk.StoreRoom;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** Provides {@link Queries}, and serves the routes that show the data of databases. */
+public final class NodeDatabaseQueries implements Service {
+
+    @Override
+    public Descriptor describe() {
+        return Descriptor.named("database-queries");
+    }
+
+    @Override
+    public void start(ServiceContext node) {
+        QuerySettings settings = QuerySettings.read(node.config());
+        Servers servers = new Servers(
+                node.require(Databases.class), node.require(Supervisors.class), node.require(ServerLinks.class), node::formatLevel);
+        Places places = new Places(settings.maxRunning(), settings.maxWait(), "queries");
+        Queries queries = new CloudQueries(
+                settings, servers, new Runner(servers, node.require(Topology.class)), places, spool(node), node.machineClock());
+        node.provide(Queries.class, queries);
+        node.routes(new QueryRoutes(queries, new SlowStatements(servers, places), Thread::startVirtualThread)::addTo);
+    }
+
+    private static CloudQueries.Spool spool(ServiceContext node) {
+        Path directory = node.place().directory();
+        try {
+            return new CloudQueries.Spool(
+                    directory, DataDisk.of(directory), StoreRoom.of(directory, StoreSettings.of(node.config())).reserveBytes());
+        } catch (IOException e) {
+            throw new NodeStartException("cannot use " + directory + " for the results of queries: " + e);
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.lazuli.database.query;
+
+import io.lazuli.api.ApiJson;
+import io.lazuli.api.Download;
+import io.lazuli.api.database.QueryApi.Column;
+import io.lazuli.api.database.QueryApi.Format;
+import java.io.BufferedOutputStream;
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.channels.Channels;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+/**
+ * Keeps a result on disk until it is sent. So a slow client holds no session, and a failure is still an error and no short file.
+ * The file has no name, so a crash leaves nothing.
+ */
+final class ResultFile implements RowSink, Closeable {
+
+    private final Format format;
+    private final FileChannel file;
+    private final Runnable whenClosed;
+    private final AtomicBoolean closed = new AtomicBoolean();
+    private OutputStream out;
+    private Sheet sheet;
+
+    ResultFile(Path directory, Format format, Runnable whenClosed) throws IOException {
+        this.format = format;
+        this.whenClosed = whenClosed;
+        file = FileChannel.open(Files.createTempFile(directory, "result-", ""),
+                StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE);
+    }
+
+    @Override
+    public void begin(List<Column> columns) {
+        try {
+            out = new BufferedOutputStream(Channels.newOutputStream(file.truncate(0)));
+            sheet = switch (format) {
+                case CSV -> new CsvSheet(columns, out);
+                case XLSX -> new XlsxSheet(columns, out);
+            };
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    @Override
+    public void add(List<String> row) {
+        try {
+            sheet.add(row);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** @param cutOff empty if the result is complete */
+    Download finish(String name, String cutOff) throws IOException {
+        String lacks = sheet.finish(cutOff);
+        out.flush();
+        return new Download(name + "." + ApiJson.word(format), switch (format) {
+            case CSV -> "text/csv; charset=utf-8";
+            case XLSX -> "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
+        }, file, file.size(), lacks, this);
+    }
+
+    @Override
+    public void close() throws IOException {
+        if (!closed.getAndSet(true)) {
+            whenClosed.run();
+            file.close();
+        }
+    }
+}
