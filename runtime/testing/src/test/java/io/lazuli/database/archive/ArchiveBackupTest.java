@@ -128,6 +128,8 @@ class ArchiveBackupTest {
         assertEquals(List.of(true, false), archives().stream().map(archive -> archive.id().equals(id)).toList());
         assertEquals(shortened.stretches(), store().head(id).orElseThrow().stretches());
 
+        restore("--archive", "shop", "--as", "twin");
+        assertEquals(List.of("shop", "shop", "twin"), archives().stream().map(ArchiveApi.Archive::database).toList());
         String refusal = cloud.run("restore", backups.toString(), "--archive", "shop", "--as", "a/b").error();
         assertTrue(refusal.contains("the name of a database must have"), refusal);
     }
@@ -137,14 +139,15 @@ class ArchiveBackupTest {
     void anEmptyCloudGoesBackToATimeBetweenTwoBackups() {
         cloud.close();
         startCloud();
-        restore("--archive", "shop", "--as", "former");
-        ArchiveApi.Archive restored = archives().getFirst();
-        assertEquals(List.of("former", "red"), List.of(restored.database(), restored.project()));
+        restore();
+        ArchiveApi.Archive restored = archives().getLast();
+        assertEquals(List.of("shop", "red"), List.of(restored.database(), restored.project()));
         assertTrue(restored.keptUntilMillis() > restored.deletedAtMillis() && restored.failure().isEmpty(), restored.toString());
 
-        cloud.command("database", "restore", "former", "--to", Instant.ofEpochMilli(withOneRowMillis).toString(),
+        cloud.command("database", "restore", "shop", "--to", Instant.ofEpochMilli(withOneRowMillis).toString(),
                 "--as", "before", "--project", "red");
         assertEquals(List.of("number", "1"), sql("before", "table numbers").lines().toList());
+        assertEquals(List.of("number", "1", "2"), sql("shop", "table numbers").lines().toList());
     }
 
     /** Archives move on only when a test asks for that. */
