@@ -349,7 +349,8 @@ final class RestoreRun {
     }
 
     private boolean isRenamed(Item item) {
-        return newName.isPresent() && (request.onlyDatabase().isPresent() ? item.kind().isOfDatabase() : item.kind().hasAccount());
+        return newName.isPresent()
+                && (request.onlyDatabase().isPresent() ? item.kind().isOfDatabase() : item.kind().hasAccount());
     }
 
     private synchronized void noteKept(Item account) {

@@ -38,7 +38,8 @@ public final class NodeDatabaseWatch implements Service {
         node.provide(Hooks.DiagnosisTopic.class, new Hooks.DiagnosisTopic(DatabaseFacts.TOPIC, survey::facts));
         if (node.place().hasRole(MemberFacts.STORAGE)) {
             LocalCopies local = node.require(LocalCopies.class);
-            CopyMeter meter = new CopyMeter(node.require(UsageSink.class), id -> bytesOf(archives, id), node.machineClock().nanos());
+            CopyMeter meter =
+                    new CopyMeter(node.require(UsageSink.class), id -> bytesOf(archives, id), node.machineClock().nanos());
             node.repeat(new Periodic.OnEveryNode(
                     "database-meter", METER_INTERVAL, () -> meter.count(local.copies(), node.machineClock().nanos())));
             node.metrics("database-copies", samples -> DatabaseSamples.addLocal(samples, local.copies()));

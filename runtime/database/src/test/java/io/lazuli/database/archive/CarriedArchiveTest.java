@@ -19,8 +19,9 @@ class CarriedArchiveTest {
     @Test
     void onlyTheSameTimesUnderTheSameNameGetTheSameNewId() {
         assertEquals(SHOP.restoredId(), CarriedArchive.of(SHOP.toItem("")).restoredId());
-        assertEquals(4, Stream.of(SHOP, new CarriedArchive("twin", "1f", SHOP.head()), new CarriedArchive("shop", "2e", SHOP.head()),
-                new CarriedArchive("shop", "1f", head(600, 100, 300))).map(CarriedArchive::restoredId).distinct().count());
+        assertEquals(4, Stream.of(SHOP, new CarriedArchive("twin", "1f", SHOP.head()),
+                        new CarriedArchive("shop", "2e", SHOP.head()), new CarriedArchive("shop", "1f", head(600, 100, 300)))
+                .map(CarriedArchive::restoredId).distinct().count());
     }
 
     @Test
