@@ -280,9 +280,9 @@ class ArchitectureTest {
 
     @Test
     void foreignUtilitiesStayOut() {
-        check(noClasses().that().resideOutsideOfPackage("io.lazuli.packing..")
+        check(noClasses().that().resideOutsideOfPackages("io.lazuli.packing..", "io.lazuli.database.engine..")
                 .should().dependOnClassesThat().resideInAnyPackage("com.google.common..", "org.apache.commons..", "org.springframework.."));
-        check(noClasses().that().resideInAPackage("io.lazuli.packing..").should().dependOnClassesThat(
+        check(noClasses().that().resideInAnyPackage("io.lazuli.packing..", "io.lazuli.database.engine..").should().dependOnClassesThat(
                 resideInAnyPackage("com.google.common..", "org.apache.commons..", "org.springframework..")
                         .and(not(resideInAPackage("org.apache.commons.compress..")))));
     }

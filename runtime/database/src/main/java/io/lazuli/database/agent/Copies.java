@@ -90,7 +90,8 @@ public final class Copies implements LocalCopies, LocalLogs, AutoCloseable {
     @Override
     public List<Log> logs() {
         return workers.entrySet().stream().flatMap(worker -> worker.getValue().published().stream().map(last -> new Log(
-                last.definition(), directory.resolve(worker.getKey()), last.report().lead().filter(Report.Lead::serving).isPresent(),
+                last.definition(), directory.resolve(worker.getKey()),
+                last.report().lead().filter(Report.Lead::serving).isPresent(),
                 last.report().figures().lsn(), last.report().figures().sizeBytes()))).toList();
     }
 

@@ -30,8 +30,10 @@ final class ArchiveChoice {
         List<ArchiveApi.Span> ranges = named.stream().flatMap(each -> each.head().ranges().stream())
                 .sorted(Comparator.comparingLong(ArchiveApi.Span::toMillis)).toList();
         if (toMillis.isEmpty()) {
-            return named.stream().filter(each -> each.live().isPresent() || !each.head().ranges().isEmpty()).findFirst().orElseThrow(
-                    () -> new DatabaseException(Reason.CONFLICT, "database '" + name + "' was deleted before its first base backup"));
+            return named.stream().limit(1).filter(each -> each.live().isPresent() || !each.head().ranges().isEmpty()).findFirst()
+                    .orElseThrow(
+                    () -> new DatabaseException(Reason.CONFLICT,
+                            "database '" + name + "' was deleted before its first base backup"));
         }
         long millis = toMillis.getAsLong();
         if (millis > nowMillis) {

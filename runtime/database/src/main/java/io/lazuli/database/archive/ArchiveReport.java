@@ -12,7 +12,8 @@ final class ArchiveReport {
         Head head = archive.head();
         long goneMillis = archive.live().isPresent() ? 0 : head.gone(nowMillis).goneMillis();
         return new ArchiveApi.Archive(head.name(), head.project(), archive.id(), head.majorVersion(), goneMillis,
-                goneMillis == 0 ? 0 : goneMillis + settings.retentionMillis(), head.ranges(), head.sizeBytes(), head.test().atMillis(),
+                goneMillis == 0 ? 0
+                : goneMillis + settings.retentionMillis(), head.ranges(), head.sizeBytes(), head.test().atMillis(),
                 archive.live().isPresent() && settled ? failure(head, settings, nowMillis) : "",
                 archive.live().isPresent() ? head.test().problem() : "");
     }

@@ -19,12 +19,15 @@ public record ArchiveRoutes(ArchiveOperations archives, Executor waiting) {
     private static final int MAX_REQUEST_ID_CHARS = 64;
 
     public void addTo(Routes routes) {
-        routes.serve(ArchiveApi.LIST, (search, call) -> CompletableFuture.supplyAsync(() -> new ArchiveApi.Archives(archives.list()
-                .stream().filter(each -> search.database().isEmpty() || each.database().equals(search.database())).toList()), waiting));
+        routes.serve(ArchiveApi.LIST,
+                (search, call) -> CompletableFuture.supplyAsync(() -> new ArchiveApi.Archives(archives.list()
+                .stream().filter(each -> search.database().isEmpty() || each.database().equals(search.database())).toList()),
+                waiting));
         routes.answer(ArchiveApi.RESTORE, (request, call) -> {
             if (request.from() == null || request.requestId() == null || request.requestId().isEmpty()
                     || request.requestId().length() > MAX_REQUEST_ID_CHARS) {
-                throw ApiException.invalid("a restore needs 'from', and a 'requestId' of 1 to " + MAX_REQUEST_ID_CHARS + " characters");
+                throw ApiException.invalid("a restore needs 'from', and a 'requestId' of 1 to " + MAX_REQUEST_ID_CHARS
+                        + " characters");
             }
             SeededDatabases.Wish wish = new SeededDatabases.Wish(request.database(), project(call), request.requestId());
             OptionalLong toMillis = request.toMillis() == null ? OptionalLong.empty() : OptionalLong.of(request.toMillis());

@@ -9,7 +9,6 @@ import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.ServiceContext;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -45,7 +44,8 @@ record ArchiveShelf(ServiceContext node, ArchiveSettings settings, ArchiveStore 
         long nowMillis = node.clock().epochMillis();
         boolean settled = node.clock().nanos() - startedNanos > Math.min(START_GRACE.toNanos(),
                 TimeUnit.MILLISECONDS.toNanos(settings.warnAfterMillis()));
-        return !isOn() ? List.of() : all(true).stream().map(each -> ArchiveReport.of(each, settings, nowMillis, settled)).toList();
+        return !isOn() ? List.of()
+                : all(true).stream().map(each -> ArchiveReport.of(each, settings, nowMillis, settled)).toList();
     }
 
     /**
@@ -67,12 +67,22 @@ record ArchiveShelf(ServiceContext node, ArchiveSettings settings, ArchiveStore 
     }
 
     /**
-     * Waits until the archive has all that was acknowledged by that time, and can be restored.
+     * Waits until the archive can be restored to the aim.
      *
-     * @param exact whether a later state does not serve
+     * @param timeMillis counts only for {@link RestoreDesk.Aim#TIME}
      */
-    Head await(String id, long millis, boolean exact, Duration limit) throws InterruptedException {
+    Head await(String id, RestoreDesk.Aim aim, long timeMillis, Duration limit) throws InterruptedException {
+        boolean exact = aim == RestoreDesk.Aim.TIME;
+        long wantedMillis = switch (aim) {
+            case TIME -> timeMillis;
+            case NOW -> Long.MAX_VALUE;
+            case LAST -> 0;
+        };
         for (long deadlineNanos = System.nanoTime() + limit.toNanos(); ; Thread.sleep(POLL_INTERVAL)) {
+            // The clocks of nodes differ, so only the archiver's tells what now is.
+            long archiverMillis = desks.hurry(id).orElse(Long.MAX_VALUE);
+            long millis = wantedMillis == Long.MAX_VALUE ? archiverMillis : wantedMillis;
+            wantedMillis = millis;
             Optional<Head> head = store.head(id);
             List<ArchiveApi.Span> ranges = head.map(Head::ranges).orElse(List.of());
             if (exact ? head.flatMap(found -> found.covering(millis)).isPresent()
@@ -81,12 +91,11 @@ record ArchiveShelf(ServiceContext node, ArchiveSettings settings, ArchiveStore 
             } else if (exact && head.filter(found -> found.untilMillis() >= millis).isPresent()) {
                 throw ArchiveChoice.outside(head.get().name(), millis, ranges);
             } else if (System.nanoTime() - deadlineNanos > 0) {
-                throw new DatabaseException(Reason.CONFLICT, "the archive has not reached " + Instant.ofEpochMilli(millis)
-                        + " within " + limit.toSeconds() + " s: " + head.map(found -> found.failure().problem())
+                throw new DatabaseException(Reason.CONFLICT, "the archive has not caught up within " + limit.toSeconds() + " s: "
+                        + head.map(found -> found.failure().problem())
                         .filter(problem -> !problem.isEmpty())
                         .orElse("its first base backup goes on, or the database does not serve") + ArchiveChoice.words(ranges));
             }
-            desks.hurry(id);
         }
     }
 

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.concurrent.ExecutorService;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * What the archivers and restores of one storage node work with.
@@ -16,6 +18,7 @@ import java.util.concurrent.ExecutorService;
  */
 record ArchiveSite(ServiceContext node, ArchiveSettings settings, ArchiveStore store, LocalLogs logs, ExecutorService threads) {
 
+    private static final Logger LOG = LoggerFactory.getLogger(ArchiveSite.class);
     private static final SecureRandom RANDOM = new SecureRandom();
 
     /** 16 hexadecimal digits. */
@@ -41,11 +44,13 @@ record ArchiveSite(ServiceContext node, ArchiveSettings settings, ArchiveStore s
         return node.require(Engines.class);
     }
 
-    void requireRoom(long bytes) throws IOException {
-        long missingBytes = bytes - logs.spareBytes();
-        if (missingBytes > 0) {
-            throw new IOException("the disk of " + name() + " lacks room; it needs at least " + Math.ceilDiv(missingBytes, 1 << 20)
-                    + " MiB more");
+    /** As {@link LocalLogs#spareBytes}. It is 0 if that cannot be told. */
+    long spareBytes() {
+        try {
+            return logs.spareBytes();
+        } catch (IOException e) {
+            LOG.debug("the free room for archives cannot be told", e);
+            return 0;
         }
     }
 }

@@ -98,7 +98,8 @@ public record ArchiveStore(BlobService blobs) {
     /** Changes the head atomically, and returns the new one. The change is made again after a conflict. */
     Head change(String id, UnaryOperator<Head> change) {
         for (int conflicts = 0; conflicts < MAX_CONFLICTS; conflicts++) {
-            Read stored = read(id, HEAD).orElseThrow(() -> new DatabaseException(Reason.NOT_FOUND, "the archive has been erased"));
+            Read stored = read(id, HEAD)
+                    .orElseThrow(() -> new DatabaseException(Reason.NOT_FOUND, "the archive has been erased"));
             Head before = Head.of(stored.bytes());
             Head after = change.apply(before);
             BlobConditions unchanged = new BlobConditions(List.of(stored.etag()), null, null, null, null, null);

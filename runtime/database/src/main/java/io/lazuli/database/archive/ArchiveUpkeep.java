@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
 final class ArchiveUpkeep implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ArchiveUpkeep.class);
-    /** The restore of a backup writes the head of an archive last. */
-    private static final Duration MAX_HEADLESS_AGE = Duration.ofDays(1);
+    /** For an archive whose head is still to come, and for all when they are switched off, perhaps on this node alone. */
+    private static final Duration GRACE = Duration.ofDays(1);
     private static final Duration FAILED_TEST_INTERVAL = Duration.ofHours(6);
 
     private final ArchiveShelf shelf;
@@ -62,14 +62,18 @@ final class ArchiveUpkeep implements Runnable {
     /** Data are dropped only by a date that is known to be true. */
     private Optional<Head> tend(String id, long createdMillis, boolean live) {
         Clock clock = shelf.node().clock();
-        long cutoffMillis = clock.settledMillis() - shelf.settings().retentionMillis();
+        boolean isOn = shelf.settings().isOn();
+        long cutoffMillis = clock.settledMillis() - (isOn ? shelf.settings().retentionMillis() : GRACE.toMillis());
         long nowMillis = clock.epochMillis();
         Optional<Head> found = store.head(id);
-        boolean expired = found.map(head -> head.goneMillis() != 0 && head.goneMillis() < cutoffMillis)
-                .orElse(!live && clock.settledMillis() - createdMillis > MAX_HEADLESS_AGE.toMillis());
-        if (expired || !shelf.settings().isOn()) {
+        boolean expired = found.map(head -> isOn ? head.goneMillis() != 0 && head.goneMillis() < cutoffMillis
+                        : Math.max(head.untilMillis(), head.goneMillis()) < cutoffMillis)
+                .orElse(!live && clock.settledMillis() - createdMillis > GRACE.toMillis());
+        if (expired) {
             store.erase(id);
             LOG.info("the archive of database '{}' has expired, and is erased", found.map(Head::name).orElse(id));
+        }
+        if (expired || !isOn) {
             return Optional.empty();
         }
         UnaryOperator<Head> aging = head -> live ? head.pruned(cutoffMillis) : head.gone(nowMillis);
@@ -105,7 +109,7 @@ final class ArchiveUpkeep implements Runnable {
                         shelf.node().clock().epochMillis(), "no storage node has PostgreSQL " + head.majorVersion());
                 store.change(id, stored -> stored.tested(failed));
             } else {
-                shelf.desks().begin(key, new RestoreDesk.Task(id, 0, false, Optional.empty()), desks, nodes);
+                shelf.desks().begin(key, new RestoreDesk.Task(id, RestoreDesk.Aim.LAST, 0, Optional.empty()), desks, nodes);
             }
         }
     }

@@ -13,6 +13,8 @@ public final class ArchiveWireCatalog implements WireCatalog {
                 .message(2402, RestoreDesk.Task.class)
                 .message(2403, RestoreDesk.Seen.class)
                 .message(2404, RestoreDesk.State.class)
-                .message(2405, SeededDatabases.Wish.class);
+                .message(2405, SeededDatabases.Wish.class)
+                .message(2406, RestoreDesk.Hurried.class)
+                .message(2407, RestoreDesk.Aim.class);
     }
 }

@@ -11,12 +11,15 @@ import io.lazuli.database.model.ServerLinks;
 import io.lazuli.database.model.Supervisors;
 import io.lazuli.database.model.Upstream;
 import io.lazuli.kernel.Blocking;
+import io.lazuli.kernel.CloudClock;
 import io.lazuli.kernel.pacing.Backoff;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,13 +34,14 @@ final class Archiver {
     /** The head moves on after so much WAL, so that a long backlog is not sent again after a failure. */
     private static final long BATCH_BYTES = 64L << 20;
     private static final long RETRY_MILLIS = 2_000;
-    /** The clocks of two nodes differ by less. A date that goes further back begins a new stretch. */
-    private static final long MAX_CLOCK_LAG_MILLIS = 10_000;
+    /** The clocks of two nodes differ by less. A greater jump begins a new stretch, so a wrong date spoils no other time. */
+    private static final long MAX_CLOCK_ERROR_MILLIS = 2 * CloudClock.NEAR_MILLIS;
     private static final Backoff BASE_BACKOFF = Backoff.exponential(2_000, Duration.ofMinutes(30).toMillis());
     /** A base backup begins only if this part of the database's size is free. */
     private static final int EXPECTED_COMPRESSION = 2;
 
     private final ArchiveSite site;
+    private final ArchiveRoom room;
     private final String id;
     private final Semaphore baseSlots;
     private volatile Optional<BaseBackup> base = Optional.empty();
@@ -47,12 +51,14 @@ final class Archiver {
     private volatile boolean closed;
     private volatile String problem = "";
     private String baseProblem = "";
+    private OptionalLong lastDateOffsetMillis = OptionalLong.empty();
     private int baseFailures;
     private long baseRetryNanos;
 
     /** @param baseSlots limit the base backups of the node */
-    Archiver(ArchiveSite site, String id, Semaphore baseSlots) {
+    Archiver(ArchiveSite site, ArchiveRoom room, String id, Semaphore baseSlots) {
         this.site = site;
+        this.room = room;
         this.id = id;
         this.baseSlots = baseSlots;
     }
@@ -108,20 +114,22 @@ final class Archiver {
 
     private void archive(LocalLogs.Log log, WalSource source) throws IOException, InterruptedException {
         int timeline = source.primary().timeline();
+        base.ifPresent(BaseBackup::failIfStalled);
         Optional<BaseBackup> ended = base.filter(BaseBackup::hasEnded);
-        Mark mark = Mark.take(site.node(), log.definition(), source);
+        Mark taken = Mark.take(site.node(), log.definition(), source);
+        long dateOffsetMillis = site.nowMillis() - TimeUnit.NANOSECONDS.toMillis(site.node().clock().nanos());
         Head head = claim(log.definition(), timeline);
-        site.requireRoom(0);
-        long lagMillis = head.untilMillis() - mark.beforeMillis();
-        if (lagMillis > 0 && lagMillis <= MAX_CLOCK_LAG_MILLIS) {
-            urgent = true;
-            return;
-        }
+        room.require(0);
+        boolean dateHasJumped = head.untilMillis() - taken.beforeMillis() > MAX_CLOCK_ERROR_MILLIS
+                || Math.abs(dateOffsetMillis - lastDateOffsetMillis.orElse(dateOffsetMillis)) > MAX_CLOCK_ERROR_MILLIS;
+        Mark mark = dateHasJumped ? taken : taken.notBefore(head.untilMillis());
+        boolean mayBeginBase = base.isEmpty() && (baseFailures == 0 || site.node().clock().nanos() - baseRetryNanos >= 0);
         WalLog wal = WalLog.ofPrimary(log.directory(), timeline);
-        Optional<Stretch> last = head.last();
+        // No restore needs the WAL before a stretch's first base.
+        Optional<Stretch> last = head.last().filter(stretch -> !stretch.bases().isEmpty() || !mayBeginBase);
         try {
-            if (last.isEmpty() || lagMillis > 0 || !last.get().leadsTo(wal.history(), mark.lsn())) {
-                head = begin(head, wal, mark, lagMillis > 0 ? "the date has gone back" : "its last commits were given up");
+            if (last.isEmpty() || dateHasJumped || !last.get().leadsTo(wal.history(), mark.lsn())) {
+                head = begin(head, wal, mark, dateHasJumped ? "the date has jumped" : "its last commits were given up");
             } else {
                 head = extend(last.get(), wal, mark);
             }
@@ -129,9 +137,9 @@ final class Archiver {
             head = begin(head, wal, mark, e.getMessage());
         }
         archivedLsn = mark.lsn();
+        lastDateOffsetMillis = OptionalLong.of(dateOffsetMillis);
         head = settleBase(head, ended, mark);
-        if (base.isEmpty() && head.stretches().getLast().needsBase(site.settings().baseIntervalMillis())
-                && (baseFailures == 0 || site.node().clock().nanos() - baseRetryNanos >= 0)) {
+        if (mayBeginBase && head.stretches().getLast().needsBase(site.settings().baseIntervalMillis())) {
             beginBase(log, source);
         }
     }
@@ -168,7 +176,7 @@ final class Archiver {
             if (records.complete()) {
                 return head;
             }
-            site.requireRoom(0);
+            room.require(0);
         }
     }
 
@@ -192,6 +200,7 @@ final class Archiver {
         if (base.filter(running -> !running.id().equals(head.pendingBase())).isPresent()) {
             base.get().cancel();
             base = Optional.empty();
+            urgent = true;
             return head;
         } else if (ended.isEmpty()) {
             return head;
@@ -211,14 +220,14 @@ final class Archiver {
 
     private void beginBase(LocalLogs.Log log, WalSource source) {
         try {
-            site.requireRoom(log.sizeBytes() / EXPECTED_COMPRESSION);
+            room.require(log.sizeBytes() / EXPECTED_COMPRESSION);
         } catch (IOException e) {
             noteBaseFailure(log.definition().name(), e.getMessage());
             return;
         }
         String baseId = ArchiveSite.newId();
         Head head = change(source.primary().timeline(), stored -> stored.expecting(baseId));
-        BaseBackup next = new BaseBackup(site, log.definition(), baseId, head.stretches().getLast());
+        BaseBackup next = new BaseBackup(site, room, log.definition(), baseId, head.stretches().getLast());
         base = Optional.of(next);
         if (closed) {
             next.cancel();

@@ -5,7 +5,6 @@ import io.lazuli.database.engine.WalLog;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.LocalLogs;
 import io.lazuli.kernel.FormatLevel;
-import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -52,17 +51,21 @@ final class Archivers implements Runnable, AutoCloseable {
     }
 
     private final ArchiveSite site;
+    private final ArchiveRoom room;
     private final Map<String, Watch> watches = new ConcurrentHashMap<>();
     private final Semaphore baseSlots = new Semaphore(MAX_BASE_BACKUPS, true);
     private final Semaphore stepSlots = new Semaphore(MAX_STEPS, true);
 
     Archivers(ArchiveSite site) {
         this.site = site;
+        this.room = new ArchiveRoom(site);
     }
 
-    /** Has the archive brought up to date soon, if this node has the primary. It does not block. */
-    void hurry(String id) {
-        Optional.ofNullable(watches.get(id)).flatMap(watch -> watch.archiver).ifPresent(Archiver::hurry);
+    /** Has the archive brought up to date soon, and tells whether this node has the primary. It does not block. */
+    boolean hurry(String id) {
+        Optional<Archiver> archiver = Optional.ofNullable(watches.get(id)).flatMap(watch -> watch.archiver);
+        archiver.ifPresent(Archiver::hurry);
+        return archiver.isPresent();
     }
 
     @Override
@@ -75,7 +78,7 @@ final class Archivers implements Runnable, AutoCloseable {
                 site.engines().holds().forget(gone.directory);
             }
         }
-        boolean hasRoom = logs.isEmpty() || hasRoom();
+        boolean hasRoom = logs.isEmpty() || site.spareBytes() >= 0;
         logs.forEach(log -> look(log, hasRoom));
     }
 
@@ -91,7 +94,7 @@ final class Archivers implements Runnable, AutoCloseable {
         boolean archived = log.definition().life() == Definition.Life.LIVE
                 && site.node().formatLevel().hasReached(FormatLevel.REPORTS);
         if (archived && log.serves()) {
-            Archiver archiver = watch.archiver.orElseGet(() -> new Archiver(site, id, baseSlots));
+            Archiver archiver = watch.archiver.orElseGet(() -> new Archiver(site, room, id, baseSlots));
             watch.archiver = Optional.of(archiver);
             if (archiver.archivedLsn() != 0) {
                 watch.archivedLsn = archiver.archivedLsn();
@@ -99,7 +102,8 @@ final class Archivers implements Runnable, AutoCloseable {
             begin(watch, () -> archiver.isDue(log), () -> archiver.step(log));
         } else {
             watch.resign();
-            begin(watch, () -> archived && log.lsn() != 0 && (watch.archivedLsn == 0 || log.lsn() - watch.archivedLsn > STALE_BYTES)
+            begin(watch, () -> archived && log.lsn() != 0
+                    && (watch.archivedLsn == 0 || log.lsn() - watch.archivedLsn > STALE_BYTES)
                     && TimeUnit.NANOSECONDS.toMillis(nowNanos - watch.beganNanos) >= MIN_READ_INTERVAL_MILLIS,
                     () -> readPosition(watch, log));
         }
@@ -128,18 +132,10 @@ final class Archivers implements Runnable, AutoCloseable {
     /** An archive that has not begun will begin after this copy's present end. */
     private void readPosition(Watch watch, LocalLogs.Log log) {
         try {
-            watch.archivedLsn = site.store().head(log.definition().id()).flatMap(Head::last).map(Stretch::endLsn).orElse(log.lsn());
+            watch.archivedLsn = site.store().head(log.definition().id()).flatMap(Head::last).map(Stretch::endLsn)
+                    .orElse(log.lsn());
         } catch (RuntimeException e) {
             LOG.debug("the archive of {} cannot be read now", log.definition(), e);
-        }
-    }
-
-    private boolean hasRoom() {
-        try {
-            return site.logs().spareBytes() >= 0;
-        } catch (IOException e) {
-            LOG.debug("the free room cannot be told", e);
-            return true;
         }
     }
 }

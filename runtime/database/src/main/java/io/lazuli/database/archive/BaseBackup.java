@@ -6,7 +6,9 @@ import io.lazuli.database.model.Definition;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -14,18 +16,24 @@ import java.util.concurrent.CompletionException;
 /** One base backup, which streams into an archive on a thread of its own. Any thread. */
 final class BaseBackup {
 
+    /** It sends nothing during its checkpoint. */
+    private static final Duration MAX_STANDSTILL = Duration.ofMinutes(30);
+
     private final ArchiveSite site;
+    private final ArchiveRoom room;
     private final Definition database;
     private final String id;
     private final Stretch before;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
+    private volatile OptionalLong movedNanos = OptionalLong.empty();
     private int parts;
     private long bytes;
     private long rawBytes;
 
     /** @param before its stretch, with all WAL up to a moment before this call */
-    BaseBackup(ArchiveSite site, Definition database, String id, Stretch before) {
+    BaseBackup(ArchiveSite site, ArchiveRoom room, Definition database, String id, Stretch before) {
         this.site = site;
+        this.room = room;
         this.database = database;
         this.id = id;
         this.before = before;
@@ -41,6 +49,7 @@ final class BaseBackup {
 
     /** It blocks, and keeps its failure for {@link #failure}. */
     void run(WalSource source) {
+        movedNanos = OptionalLong.of(System.nanoTime());
         try {
             Path program = site.engines().program(database.majorVersion(), "pg_basebackup")
                     .orElseThrow(() -> new IOException("pg_basebackup " + database.majorVersion() + " is not installed"));
@@ -54,6 +63,13 @@ final class BaseBackup {
 
     void cancel() {
         ended.completeExceptionally(new CancellationException("it was given up"));
+    }
+
+    void failIfStalled() {
+        if (movedNanos.stream().anyMatch(nanos -> System.nanoTime() - nanos > MAX_STANDSTILL.toNanos())) {
+            ended.completeExceptionally(
+                    new IOException("it has made no progress for " + MAX_STANDSTILL.toMinutes() + " minutes"));
+        }
     }
 
     String id() {
@@ -79,7 +95,8 @@ final class BaseBackup {
     private void store(InputStream tar) throws IOException, InterruptedException {
         byte[] part = tar.readNBytes(ArchiveStore.MAX_PART_BYTES);
         while (part.length > 0) {
-            site.requireRoom(part.length);
+            movedNanos = OptionalLong.of(System.nanoTime());
+            room.require(part.length);
             bytes += site.store().put(database.id(), partName(id, parts++), part);
             rawBytes += part.length;
             part = tar.readNBytes(ArchiveStore.MAX_PART_BYTES);

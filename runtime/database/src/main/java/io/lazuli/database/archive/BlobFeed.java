@@ -41,14 +41,13 @@ final class BlobFeed extends InputStream {
         }
         try {
             Optional<byte[]> bytes = ahead.isEmpty() ? Optional.empty() : Optional.of(ahead.remove().get());
-            site.requireRoom(0);
             bytes.ifPresent(blob -> progress.accept(blob.length));
             return bytes;
         } catch (ExecutionException e) {
             throw new IOException(ArchiveSite.words(e), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the node stops");
+            throw new InterruptedIOException("the restore was stopped");
         }
     }
 

@@ -57,7 +57,8 @@ record CloudArchives(ArchiveShelf shelf, SeededDatabases seeded) implements Arch
             if (state.refusal().isPresent()) {
                 throw new DatabaseException(state.refusal().get(), state.message());
             } else if (System.nanoTime() - deadlineNanos >= 0) {
-                return new ArchiveApi.Progress(wish.name(), state.step(), state.doneBytes(), state.totalBytes(), state.toMillis());
+                return new ArchiveApi.Progress(wish.name(), state.step(), state.doneBytes(), state.totalBytes(),
+                        state.toMillis());
             }
         }
     }
@@ -81,13 +82,16 @@ record CloudArchives(ArchiveShelf shelf, SeededDatabases seeded) implements Arch
 
     private RestoreDesk.State begin(
             String key, SeededDatabases.Wish wish, String from, OptionalLong toMillis, List<RestoreDesk.Seen> desks) {
+        // A grant on the new name alone admits the request if that database exists. It must learn nothing of another.
+        seeded.check(wish);
         long nowMillis = shelf.node().clock().epochMillis();
         ArchiveShelf.Shelved source = ArchiveChoice.of(from, shelf.all(false).stream()
                 .filter(each -> each.head().name().equals(from) && each.head().project().equals(wish.project())).toList(),
                 toMillis, nowMillis);
-        RestoreDesk.Task task = new RestoreDesk.Task(source.id(), toMillis.orElse(source.live().isPresent() ? nowMillis : 0),
-                toMillis.isPresent(), Optional.of(wish));
-        return shelf.desks().begin(key, task, desks, seeded.check(wish, source.head().majorVersion()));
+        RestoreDesk.Aim newest = source.live().isPresent() ? RestoreDesk.Aim.NOW : RestoreDesk.Aim.LAST;
+        RestoreDesk.Task task = new RestoreDesk.Task(
+                source.id(), toMillis.isPresent() ? RestoreDesk.Aim.TIME : newest, toMillis.orElse(0), Optional.of(wish));
+        return shelf.desks().begin(key, task, desks, seeded.nodes(source.head().majorVersion()));
     }
 
     private void eraseDeleted(Predicate<Head> which) {
@@ -105,7 +109,7 @@ record CloudArchives(ArchiveShelf shelf, SeededDatabases seeded) implements Arch
                 .filter(found -> found.primary().isPresent());
         try {
             if (route.isPresent()) {
-                shelf.await(route.get().id(), shelf.node().clock().epochMillis(), false, LAST_COMMITS_TIMEOUT);
+                shelf.await(route.get().id(), RestoreDesk.Aim.NOW, 0, LAST_COMMITS_TIMEOUT);
             }
         } catch (InterruptedException | RuntimeException e) {
             LOG.warn("the archive of database '{}' lacks its last commits: {}", name, ArchiveSite.words(e));

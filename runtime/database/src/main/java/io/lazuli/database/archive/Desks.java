@@ -8,8 +8,8 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.apache.pekko.actor.typed.ActorSystem;
-import org.apache.pekko.actor.typed.receptionist.Receptionist;
 
 /** Reaches the {@link RestoreDesk} of each storage node. The methods block. */
 record Desks(ActorSystem<?> system) {
@@ -25,7 +25,7 @@ record Desks(ActorSystem<?> system) {
 
     /** Begins the task on that one of the nodes which has the most room. */
     RestoreDesk.State begin(String key, RestoreDesk.Task task, List<RestoreDesk.Seen> seen, List<String> nodes) {
-        return seen.stream().filter(desk -> desk.spareBytes() > 0 && nodes.contains(desk.node()))
+        return seen.stream().filter(desk -> desk.takesMore() && nodes.contains(desk.node()))
                 .max(Comparator.comparingLong(RestoreDesk.Seen::spareBytes))
                 .flatMap(best -> Blocking.await(Asking.<RestoreDesk.Request, RestoreDesk.Seen>ask(
                         best.desk(), replyTo -> new RestoreDesk.Look(key, Optional.of(task), replyTo), TIMEOUT, system)
@@ -33,9 +33,10 @@ record Desks(ActorSystem<?> system) {
                 .orElseThrow(() -> new DatabaseException(Reason.BUSY, "no storage node with its PostgreSQL takes a restore now"));
     }
 
-    void hurry(String id) {
-        Blocking.await(Asking.<Receptionist.Command, Receptionist.Listing>ask(
-                system.receptionist(), replyTo -> Receptionist.find(RestoreDesk.KEY, replyTo), TIMEOUT, system))
-                .getServiceInstances(RestoreDesk.KEY).forEach(desk -> desk.tell(new RestoreDesk.Hurry(id)));
+    /** Returns the time of the node that archives the database. It is empty while none does. */
+    OptionalLong hurry(String id) {
+        return Blocking.await(Asking.<RestoreDesk.Request, RestoreDesk.Hurried>askAll(
+                RestoreDesk.KEY, replyTo -> new RestoreDesk.Hurry(id, replyTo), TIMEOUT, system))
+                .stream().flatMap(Optional::stream).mapToLong(RestoreDesk.Hurried::nowMillis).filter(millis -> millis != 0).max();
     }
 }

@@ -32,7 +32,8 @@ public record Head(String name, String innerName, String project, int majorVersi
     }
 
     static Head of(Definition database, long nowMillis) {
-        return new Head(database.name(), database.name(), database.project(), database.majorVersion(), nowMillis, 0, List.of(), "", 0,
+        return new Head(database.name(), database.name(), database.project(), database.majorVersion(), nowMillis, 0, List.of(),
+                "", 0,
                 Outcome.NONE, Outcome.NONE);
     }
 
@@ -46,7 +47,8 @@ public record Head(String name, String innerName, String project, int majorVersi
 
     /** As an archive that a backup has brought back. It is kept for a whole retention from then. */
     public Head adoptedBy(String newName, String newProject) {
-        return new Head(newName, innerName, newProject, majorVersion, beganMillis, timeline, stretches, "", 0, Outcome.NONE, test);
+        return new Head(newName, innerName, newProject, majorVersion, beganMillis, timeline, stretches, "", 0, Outcome.NONE,
+                test);
     }
 
     Optional<Stretch> last() {
@@ -78,13 +80,14 @@ public record Head(String name, String innerName, String project, int majorVersi
             throw new DatabaseException(Reason.BUSY, "a later primary has taken over the archive");
         }
         return primaryTimeline == timeline ? this
-                : new Head(name, innerName, project, majorVersion, beganMillis, primaryTimeline, stretches, "", goneMillis, failure, test);
+                : new Head(name, innerName, project, majorVersion, beganMillis, primaryTimeline, stretches, "", goneMillis,
+                        failure, test);
     }
 
-    /** Gives up the last stretch. A date that was wrong must not make it claim the future. */
+    /** Gives up the last stretch. */
     Head begun(Stretch next) {
-        return with(Stream.concat(stretches.stream().filter(old -> !old.bases().isEmpty() && !old.id().equals(next.id()))
-                .map(old -> old.endingBy(next.untilMillis())), Stream.of(next)).toList(), "");
+        return with(Stream.concat(stretches.stream().filter(old -> !old.bases().isEmpty() && !old.id().equals(next.id())),
+                Stream.of(next)).toList(), "");
     }
 
     Head withLast(UnaryOperator<Stretch> change) {
@@ -111,19 +114,24 @@ public record Head(String name, String innerName, String project, int majorVersi
     Head failing(String problem, long nowMillis) {
         Outcome next = problem.isEmpty() ? Outcome.NONE
                 : new Outcome(failure.problem().isEmpty() ? nowMillis : failure.atMillis(), problem);
-        return new Head(name, innerName, project, majorVersion, beganMillis, timeline, stretches, pendingBase, goneMillis, next, test);
+        return new Head(name, innerName, project, majorVersion, beganMillis, timeline, stretches, pendingBase, goneMillis, next,
+                test);
     }
 
     Head tested(Outcome outcome) {
-        return new Head(name, innerName, project, majorVersion, beganMillis, timeline, stretches, pendingBase, goneMillis, failure, outcome);
+        return new Head(name, innerName, project, majorVersion, beganMillis, timeline, stretches, pendingBase, goneMillis,
+                failure, outcome);
     }
 
+    /** A date that is too early must not shorten the retention. */
     Head gone(long nowMillis) {
         return goneMillis != 0 ? this
-                : new Head(name, innerName, project, majorVersion, beganMillis, timeline, stretches, "", nowMillis, failure, test);
+                : new Head(name, innerName, project, majorVersion, beganMillis, timeline, stretches, "",
+                        Math.max(nowMillis, untilMillis()), failure, test);
     }
 
     private Head with(List<Stretch> next, String nextPendingBase) {
-        return new Head(name, innerName, project, majorVersion, beganMillis, timeline, next, nextPendingBase, goneMillis, failure, test);
+        return new Head(name, innerName, project, majorVersion, beganMillis, timeline, next, nextPendingBase, goneMillis, failure,
+                test);
     }
 }

@@ -22,6 +22,11 @@ record Mark(long lsn, long beforeMillis, long afterMillis, long skewMillis) {
 
     private static final long MIN_SKEW_MILLIS = 1_000;
 
+    /** The times of a stretch never fall, though a successor's clock may be a little behind. */
+    Mark notBefore(long millis) {
+        return new Mark(lsn, Math.max(beforeMillis, millis), Math.max(afterMillis, millis + 1), skewMillis);
+    }
+
     /** It blocks, and fails if the server is not, or no longer, the primary that its supervisor knows. */
     static Mark take(ServiceContext node, Definition database, WalSource source) throws IOException, InterruptedException {
         long beforeMillis = node.clock().epochMillis();

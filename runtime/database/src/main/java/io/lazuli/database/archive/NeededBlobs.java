@@ -21,7 +21,8 @@ record NeededBlobs(Map<String, Long> walFromLsns, Set<String> basePrefixes) {
 
     boolean has(String name) {
         return name.equals(ArchiveStore.HEAD) || basePrefixes.contains(name.substring(0, name.lastIndexOf('/') + 1))
-                || WalPiece.parse(name).filter(piece -> piece.endLsn() > walFromLsns.getOrDefault(piece.stretch(), Long.MAX_VALUE))
+                || WalPiece.parse(name)
+                .filter(piece -> piece.endLsn() > walFromLsns.getOrDefault(piece.stretch(), Long.MAX_VALUE))
                         .isPresent();
     }
 }

@@ -51,11 +51,14 @@ public final class NodeDatabaseArchives implements Service {
             archivers.close();
             site.threads().awaitTermination(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         });
-        node.spawnBlocking(RestoreDesk.create(site.name(), restorations, archivers::hurry), "database-restores");
+        node.spawnBlocking(RestoreDesk.create(site, restorations, archivers), "database-restores");
         node.repeat(new Periodic.OnEveryNode("sweep-seeds", SWEEP_INTERVAL, restorations::sweep));
         if (site.settings().isOn()) {
             site.engines().holds().expectArchives();
-            node.repeat(new Periodic.OnEveryNode("database-archivers", Archivers.INTERVAL, archivers));
+            node.repeat(new Periodic.OnEveryNode("database-archivers", Archivers.INTERVAL, () -> {
+                archivers.run();
+                restorations.watchRoom();
+            }));
         }
     }
 }

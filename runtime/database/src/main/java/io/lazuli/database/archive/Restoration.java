@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongUnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -20,6 +21,7 @@ import org.slf4j.LoggerFactory;
 final class Restoration implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Restoration.class);
+    private static final int MEBIBYTE = 1 << 20;
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(2);
 
     private final ArchiveSite site;
@@ -32,6 +34,8 @@ final class Restoration implements Runnable {
     private volatile long toMillis;
     private volatile Optional<DatabaseException> failure = Optional.empty();
     private volatile OptionalLong endedNanos = OptionalLong.empty();
+    private volatile boolean outOfRoom;
+    private Optional<Thread> builder = Optional.empty();
 
     Restoration(ArchiveSite site, ArchiveShelf shelf, RestoreDesk.Task task) {
         this.site = site;
@@ -53,6 +57,11 @@ final class Restoration implements Runnable {
                 failure.map(Throwable::getMessage).orElse(""));
     }
 
+    synchronized void stopForRoom() {
+        outOfRoom |= builder.isPresent();
+        builder.ifPresent(Thread::interrupt);
+    }
+
     @Override
     public void run() {
         try {
@@ -65,17 +74,14 @@ final class Restoration implements Runnable {
     }
 
     private void restore() throws IOException, InterruptedException {
-        Head head = shelf.await(task.archive(), task.toMillis(), task.exact(), CATCH_UP_TIMEOUT);
-        toMillis = task.exact() ? task.toMillis() : head.ranges().getLast().toMillis();
+        Head head = shelf.await(task.archive(), task.aim(), task.toMillis(), CATCH_UP_TIMEOUT);
+        toMillis = task.aim() == RestoreDesk.Aim.TIME ? task.toMillis() : head.ranges().getLast().toMillis();
         Seed seed = site.engines().seed(site.logs().directory().resolve(id + Seed.SUFFIX),
                 task.wish().map(SeededDatabases.Wish::name).orElse(head.innerName()), head.majorVersion());
         boolean kept = false;
         try {
-            fill(seed, head);
-            step = "starting";
-            if (task.wish().isEmpty()) {
-                seed.check();
-            } else {
+            build(seed, head);
+            if (task.wish().isPresent()) {
                 // The catalog may take it even if the call fails. A seed that it has not taken is swept later.
                 kept = true;
                 site.node().require(SeededDatabases.class).add(task.wish().get(), head.majorVersion(), id, site.name());
@@ -93,13 +99,35 @@ final class Restoration implements Runnable {
         }
     }
 
+    /** Only this part takes room, and is stopped for it. */
+    private void build(Seed seed, Head head) throws IOException, InterruptedException {
+        setBuilder(Optional.of(Thread.currentThread()));
+        try {
+            fill(seed, head);
+            step = "starting";
+            if (task.wish().isEmpty()) {
+                seed.check();
+            }
+        } finally {
+            setBuilder(Optional.empty());
+            Thread.interrupted();
+        }
+    }
+
+    private synchronized void setBuilder(Optional<Thread> thread) {
+        builder = thread;
+    }
+
     private void fill(Seed seed, Head head) throws IOException, InterruptedException {
         Stretch stretch = head.covering(toMillis).orElseThrow();
         RestorePlan plan = RestorePlan.of(stretch, toMillis, site.store().list(task.archive(), WalPiece.prefix(stretch.id()),
                 WalPiece.firstName(stretch.id(), stretch.baseFor(toMillis).fromLsn()),
                 WalPiece.firstName(stretch.id(), stretch.endLsnFor(toMillis))).stream()
                 .flatMap(name -> WalPiece.parse(name).stream()).toList());
-        site.requireRoom(plan.diskBytes());
+        if (site.spareBytes() < plan.diskBytes()) {
+            throw new IOException("its disk lacks " + Math.ceilDiv(plan.diskBytes() - site.spareBytes(), MEBIBYTE)
+                    + " MiB of room");
+        }
         totalBytes = plan.base().rawBytes() + plan.endLsn() - plan.base().fromLsn();
         step = "fetching";
         try (BlobFeed tar = feed(plan.baseNames())) {
@@ -113,8 +141,11 @@ final class Restoration implements Runnable {
         }
         doneBytes.set(totalBytes);
         step = "replaying";
-        long serverMicros = TimeUnit.MILLISECONDS.toMicros(toMillis + plan.pieces().getLast().skewMillis());
-        seed.recover(wal, wal.endAt(serverMicros, plan.searchFromLsn(), plan.endLsn()), head.innerName());
+        LongUnaryOperator skewMillis = plan.skews();
+        long endLsn = wal.endAt(
+                lsn -> TimeUnit.MILLISECONDS.toMicros(toMillis + skewMillis.applyAsLong(lsn)), plan.searchFromLsn(),
+                plan.endLsn());
+        seed.recover(wal, endLsn, head.innerName());
     }
 
     private BlobFeed feed(List<String> names) {
@@ -122,7 +153,7 @@ final class Restoration implements Runnable {
     }
 
     private void fail(Exception cause) {
-        String words = ArchiveSite.words(cause);
+        String words = outOfRoom ? "its disk has too little room" : ArchiveSite.words(cause);
         if (site.threads().isShutdown()) {
             failure = Optional.of(new DatabaseException(Reason.BUSY, site.name() + " stops"));
             return;

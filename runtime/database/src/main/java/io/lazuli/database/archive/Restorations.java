@@ -51,13 +51,11 @@ final class Restorations {
         return state;
     }
 
-    /** At least 1 while it takes more, so that a restore can tell how much room it lacks. */
-    long spareBytes() {
-        try {
-            return takesMore() ? Math.max(1, site.logs().spareBytes()) : 0;
-        } catch (IOException e) {
-            LOG.warn("the free room for restores cannot be told: {}", e.toString());
-            return 0;
+    /** A replay can write more than its WAL, and must not take the room of the databases. */
+    synchronized void watchRoom() {
+        List<Restoration> running = byKey.values().stream().filter(each -> each.endedNanos().isEmpty()).toList();
+        if (!running.isEmpty() && site.spareBytes() < 0) {
+            running.forEach(Restoration::stopForRoom);
         }
     }
 
@@ -90,7 +88,7 @@ final class Restorations {
         return byKey.values().stream().map(Restoration::id).collect(Collectors.toCollection(HashSet::new));
     }
 
-    private synchronized boolean takesMore() {
+    synchronized boolean takesMore() {
         return !site.threads().isShutdown() && byKey.size() < MAX_REMEMBERED
                 && byKey.values().stream().filter(each -> each.endedNanos().isEmpty()).count() < MAX_RUNNING;
     }

@@ -1,10 +1,10 @@
 package io.lazuli.database.archive;
 
 import io.lazuli.database.model.DatabaseException.Reason;
+import io.lazuli.database.model.LocalLogs;
 import io.lazuli.database.model.SeededDatabases;
 import io.lazuli.kernel.wire.WireMessage;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -22,30 +22,41 @@ public final class RestoreDesk {
     public record Look(String key, Optional<Task> task, ActorRef<Seen> replyTo) implements Request {}
 
     /** The archiver of this database shall not wait for its interval. */
-    public record Hurry(String id) implements Request {}
+    public record Hurry(String id, ActorRef<Hurried> replyTo) implements Request {}
 
-    /**
-     * @param exact otherwise the result is the newest state, which is not older than {@code toMillis}
-     * @param wish empty for a test
-     */
-    public record Task(String archive, long toMillis, boolean exact, Optional<SeededDatabases.Wish> wish) {}
+    /** @param nowMillis by the clock that dates the archive; 0 if this node does not have the primary */
+    public record Hurried(long nowMillis) implements WireMessage {}
 
-    /** @param spareBytes 0 if the node takes no further restore now */
-    public record Seen(String node, ActorRef<Request> desk, long spareBytes, Optional<State> state) implements WireMessage {}
+    /** To which state a restore leads. */
+    public enum Aim {
+        /** That of the task's time. */
+        TIME,
+        /** One with all that was acknowledged before the restore began. */
+        NOW,
+        /** The last that the archive has. */
+        LAST
+    }
+
+    /** @param wish empty for a test */
+    public record Task(String archive, Aim aim, long toMillis, Optional<SeededDatabases.Wish> wish) {}
+
+    /** @param spareBytes as {@link LocalLogs#spareBytes} */
+    public record Seen(String node, ActorRef<Request> desk, long spareBytes, boolean takesMore, Optional<State> state)
+            implements WireMessage {}
 
     public record State(String step, long doneBytes, long totalBytes, long toMillis, Optional<Reason> refusal, String message) {}
 
     private RestoreDesk() {}
 
     /** It looks at the disk, so it needs the dispatcher for blocking work. */
-    static Behavior<Request> create(String node, Restorations restorations, Consumer<String> hurry) {
+    static Behavior<Request> create(ArchiveSite site, Restorations restorations, Archivers archivers) {
         return Behaviors.setup(context -> {
             context.getSystem().receptionist().tell(Receptionist.register(KEY, context.getSelf()));
             return Behaviors.receiveMessage(request -> {
                 switch (request) {
-                    case Look look -> look.replyTo().tell(new Seen(
-                            node, context.getSelf(), restorations.spareBytes(), restorations.look(look.key(), look.task())));
-                    case Hurry archive -> hurry.accept(archive.id());
+                    case Look look -> look.replyTo().tell(new Seen(site.name(), context.getSelf(), site.spareBytes(),
+                            restorations.takesMore(), restorations.look(look.key(), look.task())));
+                    case Hurry hurry -> hurry.replyTo().tell(new Hurried(archivers.hurry(hurry.id()) ? site.nowMillis() : 0));
                 }
                 return Behaviors.same();
             });

@@ -4,9 +4,13 @@ import io.lazuli.database.engine.WalLog;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -51,9 +55,24 @@ record RestorePlan(Stretch stretch, Stretch.Base base, List<WalPiece> pieces, lo
         return pieces.getLast().endLsn();
     }
 
-    /** What the seed takes on a disk until its replay has ended. */
+    /** What the seed takes on a disk until its replay has ended, if the tables grow by as much as the WAL has. */
     long diskBytes() {
-        return base.rawBytes() + endLsn() - base.fromLsn() + 2L * WalLog.SEGMENT_BYTES;
+        return base.rawBytes() + 2 * (endLsn() - base.fromLsn() + WalLog.SEGMENT_BYTES);
+    }
+
+    /** By the end of a commit: the skew of the server that has dated it, also if its successor has stored it. */
+    LongUnaryOperator skews() {
+        NavigableMap<Long, WalPiece> byEnd = new TreeMap<>();
+        Map<Integer, Long> lastSkews = new HashMap<>();
+        pieces.forEach(piece -> {
+            byEnd.put(piece.endLsn(), piece);
+            lastSkews.put(piece.timeline(), piece.skewMillis());
+        });
+        return lsn -> {
+            WalPiece piece = byEnd.ceilingEntry(lsn).getValue();
+            int writer = stretch.history().positionAt(lsn).timeline();
+            return writer == piece.timeline() ? piece.skewMillis() : lastSkews.getOrDefault(writer, 0L);
+        };
     }
 
     List<String> baseNames() {

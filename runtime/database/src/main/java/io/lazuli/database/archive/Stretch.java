@@ -18,7 +18,8 @@ import java.util.stream.Stream;
  * @param walBytes of all pieces that were ever added, compressed
  * @param bases the oldest first
  */
-public record Stretch(String id, History history, long endLsn, long committedLsn, long untilMillis, long walBytes, List<Base> bases) {
+public record Stretch(String id, History history, long endLsn, long committedLsn, long untilMillis, long walBytes,
+        List<Base> bases) {
 
     /** A restore puts all WAL since its base on the disk. So a base is due when that is twice its size, and at least this. */
     private static final long MIN_WAL_PER_BASE_BYTES = 2L << 30;
@@ -87,19 +88,15 @@ public record Stretch(String id, History history, long endLsn, long committedLsn
     }
 
     Stretch withBase(Base base) {
-        return with(untilMillis, Stream.concat(bases.stream(), Stream.of(base)).toList());
-    }
-
-    Stretch endingBy(long millis) {
-        return with(Math.min(untilMillis, millis), bases);
+        return with(Stream.concat(bases.stream(), Stream.of(base)).toList());
     }
 
     Stretch pruned(long cutoffMillis) {
         long expired = bases.stream().filter(base -> base.doneMillis() <= cutoffMillis).count();
-        return with(untilMillis, bases.stream().skip(Math.max(0, expired - 1)).toList());
+        return with(bases.stream().skip(Math.max(0, expired - 1)).toList());
     }
 
-    private Stretch with(long nextUntilMillis, List<Base> nextBases) {
-        return new Stretch(id, history, endLsn, committedLsn, nextUntilMillis, walBytes, nextBases);
+    private Stretch with(List<Base> nextBases) {
+        return new Stretch(id, history, endLsn, committedLsn, untilMillis, walBytes, nextBases);
     }
 }

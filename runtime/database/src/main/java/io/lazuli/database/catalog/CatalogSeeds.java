@@ -19,13 +19,17 @@ record CatalogSeeds(CloudDatabases databases) implements SeededDatabases {
     private static final Duration SERVING_WAIT = Duration.ofMinutes(3);
 
     @Override
-    public List<String> check(Wish wish, int majorVersion) {
+    public void check(Wish wish) {
         Catalog.checkName(wish.name());
         Catalog catalog = databases.catalog().read();
         if (catalog.named(wish.name()).filter(entry -> isOf(wish, entry)).isPresent()) {
             throw new DatabaseException(Reason.BUSY, "database '" + wish.name() + "' has just been restored; ask again");
         }
         catalog.requireRoomFor(wish.name());
+    }
+
+    @Override
+    public List<String> nodes(int majorVersion) {
         EngineChoice engines = databases.nodes().engines();
         if (engines.nearest(majorVersion) != majorVersion) {
             throw new DatabaseException(Reason.NO_ENGINE, "nothing was restored: the archive is of PostgreSQL " + majorVersion

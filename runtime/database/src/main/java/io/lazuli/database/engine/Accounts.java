@@ -35,7 +35,7 @@ final class Accounts {
     /** For data of another database. They take this name, and none of that database's passwords works any more. */
     static String inheriting(String formerName, String name, String adminVerifier) {
         List<String> statements = new ArrayList<>(List.of("alter role " + Definition.ADMIN + " password '" + adminVerifier + "'",
-                "update pg_authid set rolpassword = null where not rolsuper"));
+                "update pg_authid set rolpassword = null, rolsuper = false where rolname <> '" + Definition.ADMIN + "'"));
         if (!name.equals(formerName)) {
             statements.add(renaming("database", formerName, name));
             statements.add(renaming("role", Definition.owner(formerName), Definition.owner(name)));

@@ -44,6 +44,7 @@ final class Postmaster {
     private Timelines timelines;
     private AdminSession session;
     private long generation;
+    private boolean holdIsDue;
     private String writtenHba;
 
     Postmaster(ServerConfig config, CopyFiles files, Programs programs, ServerLinks links, Runnable onExit) {
@@ -194,8 +195,14 @@ final class Postmaster {
 
     /** Follows the hold of the archive. */
     void keepWal(long endLsn) throws IOException, InterruptedException {
-        if (isOpen() && config.holdWal(endLsn)) {
-            reload();
+        holdIsDue |= config.holdWal(endLsn);
+        if (holdIsDue && isOpen()) {
+            try {
+                reload();
+                holdIsDue = false;
+            } catch (IOException e) {
+                LOG.debug("the server in {} gets the hold of its archive later", files.directory, e);
+            }
         }
     }
 

@@ -72,6 +72,8 @@ public final class Seed {
                 }
             }
         }
+        // The server would make the links that it lists. Users cannot create tablespaces.
+        Files.deleteIfExists(files.data.resolve("tablespace_map"));
     }
 
     public WalLog wal(History history) {

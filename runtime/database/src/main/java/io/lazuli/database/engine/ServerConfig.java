@@ -90,7 +90,8 @@ final class ServerConfig {
     /** Returns whether the text changes. An archive may hold as much as a standby that is away. */
     boolean holdWal(long endLsn) {
         long before = keptWalBytes;
-        keptWalBytes = Math.max(settings.minKeptWalBytes(), Math.min(settings.maxSlotWalBytes(), heldWalBytes.applyAsLong(endLsn)));
+        keptWalBytes =
+                Math.max(settings.minKeptWalBytes(), Math.min(settings.maxSlotWalBytes(), heldWalBytes.applyAsLong(endLsn)));
         return keptWalBytes != before;
     }
 

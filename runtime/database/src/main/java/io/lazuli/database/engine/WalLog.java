@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.function.LongUnaryOperator;
 
 /** The WAL in a data directory as one row of bytes, which follows a history through its timelines. The methods block. */
 public record WalLog(Path directory, History history) {
@@ -53,13 +54,17 @@ public record WalLog(Path directory, History history) {
         return new Records(end, end >= toLsn, hasCommit);
     }
 
-    /** Where the first commit begins that is later than the time, else {@code toLsn}. Both LSNs are ends of records. */
-    public long endAt(long epochMicros, long fromLsn, long toLsn) throws IOException {
+    /**
+     * Where the first commit begins that is too late, else {@code toLsn}. Both LSNs are ends of records.
+     *
+     * @param latestMicros since 1970, for the commit that ends at an LSN
+     */
+    public long endAt(LongUnaryOperator latestMicros, long fromLsn, long toLsn) throws IOException {
         long end = fromLsn;
         try (WalReader reader = reader()) {
             while (end < toLsn) {
                 long next = next(reader, end);
-                if (reader.commitMicros().orElse(Long.MIN_VALUE) > epochMicros) {
+                if (reader.commitMicros().isPresent() && reader.commitMicros().getAsLong() > latestMicros.applyAsLong(next)) {
                     break;
                 }
                 end = next;

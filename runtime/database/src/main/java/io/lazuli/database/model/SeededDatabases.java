@@ -10,8 +10,11 @@ public interface SeededDatabases {
     /** What a person has asked for. Each repetition of the request has the same id. */
     record Wish(String name, String project, String requestId) {}
 
-    /** The nodes that can hold the seed. It fails as {@link #add} would, and changes nothing. */
-    List<String> check(Wish wish, int majorVersion);
+    /** Fails unless the name is free. */
+    void check(Wish wish);
+
+    /** Those that can hold a seed. It fails if too few can hold the other copies. */
+    List<String> nodes(int majorVersion);
 
     /** Stores a live database with new passwords. It admits clients once its commits are as safe as those of any new one. */
     void add(Wish wish, int majorVersion, String id, String seedNode);

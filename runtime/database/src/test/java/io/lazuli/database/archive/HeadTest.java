@@ -11,7 +11,6 @@ import io.lazuli.database.model.DatabaseException;
 import io.lazuli.database.model.WalPosition;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -50,7 +49,8 @@ class HeadTest {
         assertEquals(List.of(new ArchiveApi.Span(500, 650)), HEAD.pruned(10_000).ranges());
         NeededBlobs needed = NeededBlobs.of(HEAD.pruned(499));
         assertEquals(List.of("head", "base/c/00000000", "base/e/00000003", new WalPiece("new", 400, 3, 410, 0, 0).name()),
-                Stream.of("head", "base/b/00000000", "base/c/00000000", "base/e/00000003", new WalPiece("old", 0, 3, 9, 0, 0).name(),
+                Stream.of("head", "base/b/00000000", "base/c/00000000", "base/e/00000003",
+                        new WalPiece("old", 0, 3, 9, 0, 0).name(),
                         new WalPiece("new", 390, 3, 400, 0, 0).name(), new WalPiece("new", 400, 3, 410, 0, 0).name())
                         .filter(needed::has).toList());
     }
@@ -63,10 +63,9 @@ class HeadTest {
     }
 
     @Test
-    void aDateThatWasWrongClaimsNoTimeAfterItsCorrection() {
-        Head corrected = HEAD.begun(Stretch.at("next", HISTORY, 700, 550));
-        assertEquals(new ArchiveApi.Span(300, 550), corrected.ranges().getLast());
-        assertEquals(Optional.empty(), corrected.covering(600));
+    void aDateThatIsTooEarlyCostsNoTimeOfTheArchive() {
+        assertEquals(HEAD.ranges(), HEAD.begun(Stretch.at("next", HISTORY, 700, 5)).ranges());
+        assertEquals(650, HEAD.gone(5).goneMillis());
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RestorePlanTest {
@@ -51,8 +52,17 @@ class RestorePlanTest {
             long toMillis = random.nextLong(100, untilMillis + 1);
             long wantedLsn = commitMillis.stream().limit(endLsn).takeWhile(millis -> millis <= toMillis).count();
             RestorePlan plan = RestorePlan.of(stretch, toMillis, stored);
-            assertTrue(plan.searchFromLsn() <= wantedLsn && wantedLsn <= plan.endLsn() && plan.endLsn() <= endLsn, plan::toString);
+            assertTrue(plan.searchFromLsn() <= wantedLsn && wantedLsn <= plan.endLsn()
+                    && plan.endLsn() <= endLsn, plan::toString);
         }
+    }
+
+    @Test
+    void aCommitHasTheSkewOfItsOwnServerAlsoInAPieceOfTheSuccessor() throws IOException {
+        Stretch stretch = new Stretch("s", new History(3, List.of(new WalPosition(2, 15))), 20, 0, 200, 0, List.of(BASE));
+        RestorePlan plan = RestorePlan.of(
+                stretch, 150, List.of(new WalPiece("s", 0, 2, 10, 99, 7_000), new WalPiece("s", 10, 3, 20, 200, 0)));
+        assertEquals(List.of(7_000L, 7_000L, 0L), Stream.of(10L, 15L, 16L).map(plan.skews()::applyAsLong).toList());
     }
 
     @Test

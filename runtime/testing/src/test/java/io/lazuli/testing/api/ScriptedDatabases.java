@@ -43,10 +43,12 @@ final class ScriptedDatabases {
         List<ArchiveApi.Span> ranges = List.of(new ArchiveApi.Span(200, 300), new ArchiveApi.Span(400, 900));
         return new ArchiveRoutes(script.fake(ArchiveOperations.class, Map.<String, Object>of(
                 "list", List.of(
-                        new ArchiveApi.Archive("orders", "shop", STATUS.id(), 15, 0, 0, ranges, 5_000, 700, "A disk is full.", ""),
+                        new ArchiveApi.Archive("orders", "shop", STATUS.id(), 15, 0, 0, ranges, 5_000, 700, "A disk is full.",
+                                ""),
                         new ArchiveApi.Archive("past", "default", "00000000000000ac", 15, 950, 2_950, ranges, 4_000, 0, "", "")),
                 "restore", (Script.Reply) given -> new ArchiveApi.Progress(
-                        "before", given[1].equals("orders") ? ArchiveApi.Progress.DONE : "fetching", 10, 20, 500))), Runnable::run);
+                        "before", given[1].equals("orders") ? ArchiveApi.Progress.DONE : "fetching", 10, 20, 500))),
+                        Runnable::run);
     }
 
     private static DatabaseOperations.Seen seen(String name, String project) {

@@ -145,7 +145,8 @@ class DatabaseArchiveTest {
         for (int segment = 0; segment < 3 * KEPT_SEGMENTS; segment++) {
             administer(copy, "select pg_logical_emit_message(true, '', ''), pg_switch_wal(); checkpoint");
         }
-        long segments = DurableFiles.list(copy.resolve("data/pg_wal")).stream().filter(file -> file.toFile().length() > 1 << 20).count();
+        long segments = DurableFiles.list(copy.resolve("data/pg_wal")).stream().filter(file -> file.toFile().length() > 1 << 20)
+                .count();
         assertTrue(segments <= 2 * KEPT_SEGMENTS, segments + " segments");
 
         lease(BlobCommand.LeaseAction.BREAK);
