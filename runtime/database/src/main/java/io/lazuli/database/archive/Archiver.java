@@ -156,11 +156,12 @@ final class Archiver {
     }
 
     private Head begin(Head head, WalLog wal, Mark mark, String reason) {
+        Stretch next = Stretch.at(ArchiveSite.newId(), wal.history(), mark.lsn(), mark.beforeMillis());
+        Head begun = change(wal.history().timeline(), stored -> stored.begun(next));
         if (head.last().flatMap(Stretch::range).isPresent()) {
             LOG.warn("the archive of database '{}' has a gap until its next base backup, because {}", head.name(), reason);
         }
-        Stretch next = Stretch.at(ArchiveSite.newId(), wal.history(), mark.lsn(), mark.beforeMillis());
-        return change(wal.history().timeline(), stored -> stored.begun(next));
+        return begun;
     }
 
     private Head extend(Stretch first, WalLog wal, Mark mark) throws IOException, InterruptedException {

@@ -31,7 +31,8 @@ public record WalSource(Upstream primary, ServerLinks links) {
     /** Fails unless the server is the primary of its timeline. */
     public End end() throws IOException, InterruptedException {
         try (Source source = Source.open(primary, links)) {
-            long lsn = source.session().flushedLsn();
+            // The first call may commit, which would make an idle database look changed.
+            long lsn = Math.max(source.session().flushedLsn(), source.session().flushedLsn());
             return new End(lsn, source.session().one(
                     "select (extract(epoch from clock_timestamp()) * 1000)::bigint", row -> row.getLong(1)));
         }

@@ -26,7 +26,8 @@ class HeadTest {
     void itsStoredFormStaysReadable() {
         Head stored = Head.of("""
                 {"name":"shop","innerName":"shop","project":"default","majorVersion":15,"beganMillis":1,"timeline":3,
-                 "stretches":[{"id":"old","history":{"timeline":3,"switchPoints":[{"timeline":1,"lsn":10},{"timeline":2,"lsn":50}]},
+                 "stretches":[{"id":"old",
+                   "history":{"timeline":3,"switchPoints":[{"timeline":1,"lsn":10},{"timeline":2,"lsn":50}]},
                    "endLsn":90,"committedLsn":80,"untilMillis":190,"walBytes":40,"bases":[{"id":"a","fromLsn":100,"endLsn":110,
                    "doneMillis":100,"parts":1,"bytes":7,"rawBytes":70,"walBytesBefore":0}]}],
                  "pendingBase":"","goneMillis":0,"failure":{"atMillis":0,"problem":""},"test":{"atMillis":0,"problem":""}}

@@ -161,10 +161,13 @@ class DatabaseArchiveTest {
     @Order(5)
     void afterAWeekOldBlobsAreGoneAndTheNewestStateIsTested() {
         assertEquals(0, archive("shop").testedAtMillis());
+        List<String> bases = blobs("base/", "/");
+        assertEquals(2, bases.size());
         cloud.advance(Duration.ofDays(8));
         Await.until("it is tested", () -> archive("shop").testedAtMillis() > 0);
         assertEquals("", archive("shop").testFailure());
-        Await.until("one base is left, with its WAL", () -> blobs("base/", "/").size() == 1 && blobs("wal/", "/").size() == 1);
+        Await.until("only the later base is left, with its WAL",
+                () -> blobs("base/", "/").stream().filter(bases::contains).count() == 1 && blobs("wal/", "/").size() == 1);
         assertRefused("outside of its archive", "shop", beforeGapMillis, "other");
     }
 
@@ -186,7 +189,6 @@ class DatabaseArchiveTest {
     @Test
     @Order(7)
     void anArchiveWithAHoleGivesNoDatabaseAndLeavesNoFiles() throws IOException {
-        Await.until("the last base has ended", () -> blobs("base/", "/").size() > 1);
         blobs("base/", null).stream().filter(name -> name.endsWith("1")).forEach(name -> Blocking.await(BLOBS.get().delete(
                 ArchiveStore.ACCOUNT, container(), new BlobTarget(name), BlobCommand.Delete.DeleteSnapshots.NONE, false,
                 BlobConditions.NONE, AccountRules.NONE)));
