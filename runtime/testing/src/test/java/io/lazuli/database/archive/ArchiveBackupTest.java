@@ -121,7 +121,8 @@ class ArchiveBackupTest {
         assertTrue(restore("--archive", "shop").contains("the cloud has all their times"));
         assertEquals(1, archives().size());
 
-        Head shortened = store().change(id, head -> head.withLast(last -> last.endingBy(withOneRowMillis)));
+        Head shortened = store().change(id, head -> head.withLast(last -> new Stretch(last.id(), last.history(), last.endLsn(),
+                last.committedLsn(), Math.min(last.untilMillis(), withOneRowMillis), last.walBytes(), last.bases())));
         assertTrue(restore("--archive", "shop").contains("Archives were restored of: shop"));
         assertTrue(restore("--archive", "shop").contains("the cloud has all their times"));
         restore("--archive", "shop", "--replace");
