@@ -21,12 +21,13 @@ import java.util.stream.Stream;
  */
 record DatabaseLoad(LaunchedCloud cloud, Path directory, Servers servers, SpeedTable table) {
 
-    private static final String NAME = "bench";
+    static final String NAME = "bench";
+
     private static final int CLIENTS = 8;
     /** More branches than clients, so that writers seldom wait for a row. */
     private static final int SCALE = 10;
     private static final int WARM_UP_PART = 4;
-    private static final int READY_TRIES = 600;
+    private static final int READY_TRIES = 6_000;
     private static final long READY_POLL_MILLIS = 100;
     private static final double KIB_PER_MIB = 1_024;
     private static final Pattern RATE = Pattern.compile("tps = ([\\d.]+)");
@@ -48,12 +49,12 @@ record DatabaseLoad(LaunchedCloud cloud, Path directory, Servers servers, SpeedT
         long startNanos = System.nanoTime();
         cloud.lazuli("database", "create", NAME);
         table.seconds("`lazuli database create`", cloud.nodes(), (System.nanoTime() - startNanos) / 1e9);
-        DatabaseApi.Database database = awaitAllCopies();
+        DatabaseApi.Database database = awaitAllCopies(cloud, NAME);
         for (DatabaseApi.Copy copy : database.copies()) {
             table.text("memory (PSS) of an idle " + copy.role(), cloud.nodes(), Math.round(pssMib(copy.pid())) + " MiB");
         }
         Map<Way, String> targets = targets(database);
-        servers.run("pgbench", List.of("pgbench", "--initialize", "--quiet", "--scale=" + SCALE, targets.get(Way.ADDRESS)));
+        initialize(targets.get(Way.ADDRESS));
         for (String script : List.of("select-only", "tpcb-like")) {
             compare(script, targets, rounds);
         }
@@ -61,9 +62,25 @@ record DatabaseLoad(LaunchedCloud cloud, Path directory, Servers servers, SpeedT
         cloud.remove();
     }
 
-    private DatabaseApi.Database awaitAllCopies() throws IOException, InterruptedException {
+    /** The rate of one run that writes through the address, in a cloud that ends afterwards. */
+    ClosedLoop.Result writes(Duration warmUp, Duration time) throws IOException, InterruptedException {
+        cloud.up();
+        cloud.lazuli("database", "create", NAME);
+        String target = targetWithoutPort() + awaitAllCopies(cloud, NAME).address().port();
+        initialize(target);
+        pgbench("tpcb-like", target, warmUp);
+        double rate = pgbench("tpcb-like", target, time);
+        cloud.remove();
+        return new ClosedLoop.Result(0, rate, 0, 0, 0, 0);
+    }
+
+    private void initialize(String target) throws IOException, InterruptedException {
+        servers.run("pgbench", List.of("pgbench", "--initialize", "--quiet", "--scale=" + SCALE, target));
+    }
+
+    static DatabaseApi.Database awaitAllCopies(LaunchedCloud cloud, String name) throws IOException, InterruptedException {
         for (int tries = 0; tries < READY_TRIES; tries++) {
-            DatabaseApi.Database database = cloud.adminClient().call(DatabaseApi.SHOW, new DatabaseApi.OfDatabase(NAME));
+            DatabaseApi.Database database = cloud.adminClient().call(DatabaseApi.SHOW, new DatabaseApi.OfDatabase(name));
             if (database.state().equals("ready")) {
                 return database;
             }
@@ -80,13 +97,17 @@ record DatabaseLoad(LaunchedCloud cloud, Path directory, Servers servers, SpeedT
         Path conf = directory.resolve("haproxy.cfg");
         Files.writeString(conf, HAPROXY.formatted(GatewayProcess.LOOPBACK, haproxy, direct));
         servers.start("haproxy", haproxy, List.of("haproxy", "-db", "-f", conf.toString()));
+        String target = targetWithoutPort();
+        String ofLastNode = cloud.adminClient().call(StatusApi.STATUS).nodes().getLast().endpoints().get("database");
+        return Map.of(Way.DIRECT, target + direct, Way.ADDRESS, target + database.address().port(),
+                Way.ONE_NODE, target + HostPort.parse(ofLastNode).port(), Way.HAPROXY, target + haproxy);
+    }
+
+    private String targetWithoutPort() throws IOException {
         DatabaseApi.Login login = cloud.adminClient().call(DatabaseApi.PASSWORD, new DatabaseApi.OfDatabase(NAME));
         Path passwords = Files.writeString(Files.createTempFile(directory, "pgpass", ""), "*:*:*:*:" + login.password() + "\n");
-        String target = "host=%s dbname=%s user=%s passfile=%s sslmode=disable port="
+        return "host=%s dbname=%s user=%s passfile=%s sslmode=disable port="
                 .formatted(GatewayProcess.LOOPBACK, NAME, login.user(), passwords.getFileName());
-        String ofLastNode = cloud.adminClient().call(StatusApi.STATUS).nodes().getLast().endpoints().get("database");
-        return Map.of(Way.DIRECT, target + direct, Way.ADDRESS, target + login.address().port(),
-                Way.ONE_NODE, target + HostPort.parse(ofLastNode).port(), Way.HAPROXY, target + haproxy);
     }
 
     /** Each round begins with another way. A ratio is the median of the rounds' ratios, so a drift of the machine cancels out. */
@@ -121,7 +142,7 @@ record DatabaseLoad(LaunchedCloud cloud, Path directory, Servers servers, SpeedT
         return SpeedTable.ratio(median(results.stream().map(rates -> rates.get(way) / rates.get(base))), 1, nameOfBase);
     }
 
-    private static double median(Stream<Double> values) {
+    static double median(Stream<Double> values) {
         List<Double> sorted = values.sorted().toList();
         return sorted.get(sorted.size() / 2);
     }

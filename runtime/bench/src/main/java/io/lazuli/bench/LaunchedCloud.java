@@ -33,6 +33,7 @@ final class LaunchedCloud {
     private final int nodes;
     private final int portOffset;
     private final Optional<String> tlsEngine;
+    private final List<String> nodeOptions = new ArrayList<>();
     private boolean ended;
 
     /** @param data does not exist yet, but its parent does */
@@ -47,6 +48,16 @@ final class LaunchedCloud {
         this.data = data;
         this.nodes = nodes;
         this.portOffset = portOffset;
+        tlsEngine.ifPresent(engine -> nodeOptions.add("-Dlazuli.tls.engine=" + engine));
+    }
+
+    /** For the JVMs of its nodes, before they start. */
+    void addNodeOption(String option) {
+        nodeOptions.add(option);
+    }
+
+    Path directoryOf(String node) {
+        return data.resolve(node);
     }
 
     /** The first offset whose ports this cloud leaves free. */
@@ -156,7 +167,9 @@ final class LaunchedCloud {
         ProcessBuilder builder = new ProcessBuilder(line).redirectErrorStream(true).redirectOutput(log.toFile());
         builder.environment().keySet().removeAll(List.of("LAZULI_NODE_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
         builder.environment().put("LAZULI_JAVA_HOME", System.getProperty("java.home"));
-        tlsEngine.ifPresent(engine -> builder.environment().put("LAZULI_NODE_OPTS", "-Dlazuli.tls.engine=" + engine));
+        if (!nodeOptions.isEmpty()) {
+            builder.environment().put("LAZULI_NODE_OPTS", String.join(" ", nodeOptions));
+        }
         Process process = builder.start();
         if (!process.waitFor(COMMAND_TIMEOUT_MINUTES, TimeUnit.MINUTES) || process.exitValue() != 0) {
             process.destroy();

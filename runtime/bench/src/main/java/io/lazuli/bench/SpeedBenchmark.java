@@ -39,7 +39,7 @@ public final class SpeedBenchmark implements Callable<Integer> {
 
     enum Part {
         START, PEER, ENTITIES, QUEUE_ROLE, BLOBS, SWAP, GATEWAY, TLS, WORKFLOWS, SLEEPERS, SANDBOX, DECISION, DATABASE, TOKEN,
-        SIGN_IN
+        SIGN_IN, RESTORE, ARCHIVE
     }
 
     @Option(names = "--distribution", required = true, description = "The distribution to measure.")
@@ -59,7 +59,7 @@ public final class SpeedBenchmark implements Callable<Integer> {
 
     @Option(names = "--parts", split = ",",
             description = "What to measure. GATEWAY needs nginx and wrk, SANDBOX bubblewrap, DATABASE pgbench and haproxy."
-                    + " TLS and the parts after it run only if named.")
+                    + " ARCHIVE needs pgbench. TLS and the parts after it run only if named.")
     private Set<Part> parts = EnumSet.range(Part.START, Part.GATEWAY);
 
     @Option(names = "--nodes", split = ",", defaultValue = "1,3", description = "The sizes of the clouds.")
@@ -80,6 +80,9 @@ public final class SpeedBenchmark implements Callable<Integer> {
 
     @Option(names = "--kills", defaultValue = "3", description = "Of the leader, with and without TLS. 0 leaves them out.")
     private int kills;
+
+    @Option(names = "--megabytes", defaultValue = "1000", description = "Of the database that RESTORE restores.")
+    private int megabytes;
 
     @Option(names = "--port-offset", defaultValue = "5000", description = "Of the clouds.")
     private int portOffset;
@@ -135,6 +138,13 @@ public final class SpeedBenchmark implements Callable<Integer> {
             }
             if (parts.contains(Part.DATABASE)) {
                 new DatabaseLoad(cloud(distribution, nodes), directory, servers, table).measure(rounds);
+            }
+            if (parts.contains(Part.RESTORE)) {
+                new ArchiveLoad(directory, servers, table).measureRestores(cloud(distribution, nodes), megabytes, roundCount);
+            }
+            if (parts.contains(Part.ARCHIVE)) {
+                new ArchiveLoad(directory, servers, table)
+                        .measureCost(cloud(distribution, nodes), cloud(distribution, nodes), rounds);
             }
             if (parts.contains(Part.TOKEN)) {
                 new TokenLoad(cloud(distribution, nodes), table).measure(rounds);
