@@ -11,6 +11,8 @@ public enum SharedCloud {
 
     /** Bills and logs are made often. Its classes have the orders from 1 on. */
     EVERYDAY("-Dlazuli.billing.check-interval=1s -Dlazuli.analytics.flush-interval=1s"
+            // A failover then finds WAL that is not archived.
+            + " -Dlazuli.database.archive.interval=4min"
             // A node that returns in one test must not move the instances of a later one.
             + " -Dlazuli.fabric.rebalance.automatic=off"),
 

@@ -24,9 +24,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -41,9 +43,9 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 /**
- * Each acknowledged commit survives the faults of node processes and their machines. The times are printed and written to
- * {@code target/database-faults.md}; none is asserted. {@code -Dlazuli.fault.database=kill-node:5,power:1} chooses the
- * {@link DatabaseFault}s and their runs.
+ * Each acknowledged commit survives the faults of node processes and their machines, and each past second can be restored.
+ * The times are printed and written to {@code target/database-faults.md}; none is asserted.
+ * {@code -Dlazuli.fault.database=kill-node:5,power:1} chooses the {@link DatabaseFault}s and their runs.
  */
 @Order(2)
 @NeedsPostgres
@@ -52,6 +54,8 @@ class DatabaseFaultIT {
 
     private static final String FULL_PLAN = "kill-server:20,kill-node:20,pause-node:20,pause-machine:20,partition:20,"
             + "disk:3,rewind:3,stop:3,no-majority:1,power:3";
+    private static final String RESTORE_PLAN =
+            "kill-node:2,kill-server:1,pause-node:1,pause-machine:1,partition:2,rewind:1,disk:1,stop:1,power:2";
     private static final int NODES = 3;
     private static final int FIRST_PORT_OFFSET = 3_000;
 
@@ -63,32 +67,48 @@ class DatabaseFaultIT {
             """);
 
     @Test
-    void aKilledNodeLosesNoCommitLeavesNoOrphanAndHindersNoCreation() throws SQLException {
+    void killedNodesLoseNoCommitAndNoPastSecondLeaveNoOrphanAndHinderNoCreation() throws SQLException {
         try (LazuliCloud cloud = SharedCloud.EVERYDAY.take()) {
             cloud.keepLogs();
             List<String> nodes = cloud.nodeIds();
             TrialDatabase database = TrialDatabase.create(cloud);
             database.assertWholeOn(nodes);
+            PastStates past = new PastStates(database);
+            Map<String, Instant> seconds = new LinkedHashMap<>();
             try (NumberedRows rows = new NumberedRows(database, nodes)) {
+                seconds.put("before the failovers", PastStates.secondAmid(rows, nodes));
                 int timeline = rows.awaitCommits();
                 String victim = database.primary();
                 List<ProcessHandle> orphans = database.copy(victim).processes();
                 long faultNanos = System.nanoTime();
                 cloud.kill(victim);
+                Instant withoutPrimary = PastStates.nextSecond(Instant.now());
                 long againNanos = rows.awaitPrimaryAfter(timeline, without(nodes, victim));
                 System.out.println("writes again " + seconds(Duration.ofNanos(againNanos - faultNanos)) + " s after kill -9");
                 String created = cloud.command("database", "create", "meanwhile").text();
                 assertTrue(created.contains("with 2 of 3 copies"), created);
                 cloud.command("database", "query", "meanwhile", "create table kept as select 1 n");
+                seconds.put("between the failovers", PastStates.secondAmid(rows, without(nodes, victim)));
                 cloud.awaitWhole();
                 database.assertWholeOn(nodes);
                 assertEquals(List.of(), orphans.stream().filter(Processes::isRunning).toList());
+
+                // In this cloud the archive lags until a restore makes it catch up. So only the first failover meets a long lag.
+                past.assertRestored("in the first failover", withoutPrimary);
+                timeline = rows.awaitCommits();
+                victim = database.primary();
+                cloud.kill(victim);
+                rows.awaitPrimaryAfter(timeline, without(nodes, victim));
+                seconds.put("after the failovers", PastStates.secondAmid(rows, without(nodes, victim)));
             }
+            seconds.forEach(past::assertRestored);
+            cloud.awaitWhole();
+            database.assertWholeOn(nodes);
             Await.until("the new database has its third copy", () ->
                     TrialDatabase.is(cloud.command("database", "show", "meanwhile", "--json").json(), Health.READY));
             assertEquals("n\n1\n", cloud.command("database", "query", "meanwhile", "table kept", "--csv").text());
-            cloud.command("database", "delete", "meanwhile", "--yes");
-            database.command("delete", "--yes");
+            cloud.command("database", "delete", "meanwhile", "--purge", "--yes");
+            database.command("delete", "--purge", "--yes");
             Await.until("its servers have ended", () -> DatabaseProcesses.in(cloud.data()).isEmpty());
             SharedCloud.EVERYDAY.handOn(cloud);
         }
@@ -126,6 +146,24 @@ class DatabaseFaultIT {
             }
         }
         assertEquals(List.of(), failures);
+    }
+
+    @Test
+    @Tag("long")
+    void eachSecondAroundAFaultIsRestoredExactlyAlsoIfTheRestoringNodeDies() throws IOException, SQLException {
+        Random random = new Random(LongForm.seed());
+        List<DatabaseFault> faults = DatabaseFault.plan(System.getProperty("lazuli.fault.database", RESTORE_PLAN)).entrySet()
+                .stream().filter(runs -> runs.getKey().obstacle().isEmpty())
+                .flatMap(runs -> Collections.nCopies(runs.getValue(), runs.getKey()).stream()).toList();
+        System.out.println("the faults that are possible here: " + faults);
+        try (MachineCloud cloud = newCloud(faults.contains(DatabaseFault.PARTITION), faults.contains(DatabaseFault.POWER))) {
+            try {
+                new DatabaseFaultRun(cloud).restoreAround(faults, random);
+            } catch (IOException | SQLException | RuntimeException | AssertionError e) {
+                cloud.keepLogs();
+                throw e;
+            }
+        }
     }
 
     private static MachineCloud newCloud(boolean partitions, boolean losesPower) throws IOException {

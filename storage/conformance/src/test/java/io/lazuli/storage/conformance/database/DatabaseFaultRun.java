@@ -2,17 +2,26 @@ package io.lazuli.storage.conformance.database;
 
 import static io.lazuli.storage.conformance.database.TrialDatabase.without;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.lazuli.storage.conformance.cloud.MachineCloud;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.DatabaseProcesses;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 /** Lets faults happen to one database on three machines, under load, and checks its numbers after each. */
 final class DatabaseFaultRun {
@@ -20,6 +29,7 @@ final class DatabaseFaultRun {
     private static final Duration LOAD_BEFORE_FAULT = Duration.ofSeconds(1);
     /** Longer than it takes a cluster to give up a node. */
     private static final Duration WITHOUT_MAJORITY = Duration.ofSeconds(40);
+    private static final int BALLAST_ROWS = 1_000_000;
 
     /**
      * Both times are of the slowest edge that the fault has spared.
@@ -75,6 +85,48 @@ final class DatabaseFaultRun {
             return new Outcome(victim, struckAt, writesAgain, rows.longestGap(faultNanos, spared),
                     database.acknowledgedCount() - rowsBefore);
         }
+    }
+
+    /** Restores the seconds before, in and after each fault when all are over. Then the node that restores dies. */
+    void restoreAround(List<DatabaseFault> faults, Random random) throws IOException, SQLException {
+        PastStates past = new PastStates(database);
+        Map<Instant, String> seconds = new TreeMap<>();
+        for (DatabaseFault fault : faults) {
+            Outcome outcome = suffer(fault, random);
+            Instant struckAt = outcome.struckAt();
+            seconds.put(struckAt.truncatedTo(ChronoUnit.SECONDS), "before " + fault.option());
+            seconds.put(PastStates.nextSecond(struckAt), "in " + fault.option());
+            seconds.put(PastStates.nextSecond(struckAt.plus(outcome.writesAgain())), "after " + fault.option());
+        }
+        // It makes a restore long enough to be hit, and no row is committed after it.
+        database.execute(nodes.getFirst(), "create table if not exists ballast as select md5(n::text) "
+                + "from generate_series(1, " + BALLAST_ROWS + ") n");
+        Instant last = PastStates.nextSecond(Instant.now());
+        seconds.forEach((second, when) -> past.assertRestored(when, second));
+
+        Await.until("the restored databases are erased", () -> restoringNode().isEmpty() && Instant.now().isAfter(last));
+        CompletableFuture<Void> restore =
+                CompletableFuture.runAsync(() -> past.assertRestored("whose node has died", last), Thread::startVirtualThread);
+        Await.until("a node restores", () -> restoringNode().isPresent() || restore.isDone());
+        assertFalse(restore.isDone(), "the restore has ended before the fault");
+        String victim = restoringNode().orElseThrow();
+        killMachine(victim);
+        cloud.start(victim);
+        restore.join();
+        awaitWholeCloud();
+        database.assertWholeOn(nodes);
+        Await.until("nothing is left of the broken restore", () -> restoringNode().isEmpty());
+    }
+
+    /** One that has the files of a second database. */
+    private Optional<String> restoringNode() {
+        return nodes.stream().filter(node -> {
+            try (Stream<Path> copies = Files.list(cloud.data(node).resolve("databases"))) {
+                return copies.filter(Files::isDirectory).count() > 1;
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        }).findFirst();
     }
 
     private void strike(DatabaseFault fault, String victim) throws IOException {

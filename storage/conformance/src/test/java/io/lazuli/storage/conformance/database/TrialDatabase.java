@@ -20,6 +20,7 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
@@ -55,6 +56,7 @@ final class TrialDatabase {
     private final Function<String, HostPort> edges;
     private final Function<String, Path> directories;
     private final Set<Long> acknowledged = ConcurrentHashMap.newKeySet();
+    private final Map<Long, Instant> answeredAt = new ConcurrentHashMap<>();
     private final AtomicLong lastNumber = new AtomicLong();
     private final String id;
     private final String user;
@@ -90,11 +92,20 @@ final class TrialDatabase {
 
     /** Runs {@code lazuli database VERB numbers OPTIONS}, whatever its exit status. */
     Output run(String verb, String... options) {
-        return commands.apply(Stream.concat(Stream.of("database", verb, NAME), Stream.of(options)).toArray(String[]::new));
+        return runOn(NAME, verb, options);
+    }
+
+    private Output runOn(String database, String verb, String... options) {
+        return commands.apply(Stream.concat(Stream.of("database", verb, database), Stream.of(options)).toArray(String[]::new));
     }
 
     Output command(String verb, String... options) {
-        Output output = run(verb, options);
+        return commandOn(NAME, verb, options);
+    }
+
+    /** The same for another database of its cloud. */
+    Output commandOn(String database, String verb, String... options) {
+        Output output = runOn(database, verb, options);
         assertEquals(0, output.status(), () -> verb + ": " + output.error());
         return output;
     }
@@ -173,6 +184,7 @@ final class TrialDatabase {
     int insert(Connection connection) throws SQLException {
         long number = lastNumber.incrementAndGet();
         String timeline = query(connection, INSERT.formatted(number)).getFirst();
+        answeredAt.put(number, Instant.now());
         acknowledged.add(number);
         return HexFormat.fromHexDigits(timeline);
     }
@@ -233,6 +245,10 @@ final class TrialDatabase {
                 && status.path("copies").findValuesAsText("node").stream().sorted().toList().equals(nodes)
                 && status.path("copies").valueStream().allMatch(copy -> copy.path("votes").asBoolean()
                         && copy.path("pid").asLong() == copy(copy.path("node").asText()).pid().orElse(-1)));
+    }
+
+    Set<Long> acknowledgedBefore(Instant time) {
+        return answeredAt.keySet().stream().filter(number -> answeredAt.get(number).isBefore(time)).collect(Collectors.toSet());
     }
 
     int acknowledgedCount() {

@@ -1,0 +1,72 @@
+package io.lazuli.storage.conformance.database;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.lazuli.testing.Await;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Restores the numbers to past seconds with the command line. A row commits after the time that its server has stamped on it,
+ * and before its client has the answer. So only for a row whose commit was under way at that very instant are both results right.
+ * All clocks are those of this machine.
+ */
+final class PastStates {
+
+    private static final String RESTORED = "past";
+
+    private final TrialDatabase database;
+
+    /** Returns when the database can be restored to all times from now on. */
+    PastStates(TrialDatabase database) {
+        this.database = database;
+        database.execute("node-1", "alter table numbers add column if not exists stamped timestamptz default clock_timestamp()");
+        database.awaitStatus("its first base backup has ended", status -> status.at("/archive/ranges/0").isObject());
+    }
+
+    /** Returns a whole second before and after which rows have been committed during this call. */
+    static Instant secondAmid(NumberedRows rows, List<String> edges) {
+        rows.awaitCommits(edges, Duration.ZERO);
+        Instant second = nextSecond(Instant.now());
+        Await.until("that second has begun", () -> Instant.now().isAfter(second));
+        rows.awaitCommits(edges, Duration.ZERO);
+        return second;
+    }
+
+    static Instant nextSecond(Instant time) {
+        return time.truncatedTo(ChronoUnit.SECONDS).plusSeconds(1);
+    }
+
+    void assertRestored(String when, Instant second) {
+        long startNanos = System.nanoTime();
+        database.command("restore", "--to", second.toString(), "--as", RESTORED);
+        long millis = Duration.ofNanos(System.nanoTime() - startNanos).toMillis();
+        Set<Long> restored = numbers(database.commandOn(RESTORED, "query", "select number from numbers", "--csv").text()
+                .lines().skip(1).toList());
+        Set<Long> required = database.acknowledgedBefore(second);
+        // What a deposed primary has committed alone is not among these.
+        Set<Long> allowed = numbers(database.execute(database.primary(),
+                "select number from numbers where stamped <= '" + second + "'"));
+        String state = "the state " + when + " (" + second + ")";
+        assertEquals(Set.of(), without(required, restored), state + " lacks acknowledged rows");
+        assertEquals(Set.of(), without(restored, allowed), state + " has rows that are later, or that were never kept");
+        System.out.println(state + " is restored in " + millis + " ms: " + restored.size() + " rows; "
+                + without(allowed, required).size() + " were under way or never answered");
+        database.commandOn(RESTORED, "delete", "--purge", "--yes");
+    }
+
+    private static Set<Long> numbers(List<String> texts) {
+        return texts.stream().map(Long::valueOf).collect(Collectors.toSet());
+    }
+
+    private static Set<Long> without(Set<Long> all, Set<Long> others) {
+        Set<Long> rest = new TreeSet<>(all);
+        rest.removeAll(others);
+        return rest;
+    }
+}
