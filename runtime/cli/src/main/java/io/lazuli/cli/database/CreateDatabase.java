@@ -17,9 +17,9 @@ final class CreateDatabase extends NewDatabase {
             description = "The major version of PostgreSQL (default: the newest that enough nodes have).")
     private Integer version;
 
-    /** The standard options are left out, because one of them is {@code --version}. */
+    /** Picocli leaves its standard options out, because one of them is {@code --version}. It reads this field itself. */
     @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help message and exit.")
-    private boolean help;
+    boolean help;
 
     @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "120", converter = NumberOptions.Seconds.class,
             description = "How long to wait (default: ${DEFAULT-VALUE}).")

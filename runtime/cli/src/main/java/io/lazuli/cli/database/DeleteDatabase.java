@@ -35,7 +35,7 @@ final class DeleteDatabase extends OneDatabase {
         }
         DatabaseClient client = new DatabaseClient(this);
         Database database = client.show(name()).value();
-        boolean stays = !purge && archives.of(database).filter(archive -> !archive.value().ranges().isEmpty()).isPresent();
+        boolean stays = !purge && archives.of(database).isPresent();
         confirm("Delete database " + name() + " of project " + database.project() + " with all data"
                 + (purge ? " and its archive, for good?" : stays ? "? Its archive stays." : "?"),
                 "deletes " + name() + " with all its data");
