@@ -89,6 +89,19 @@ class DatabaseCommandsTest {
     }
 
     @Test
+    void aCopyIsMadeInTheProjectOfItsOriginalAndComesBackAfterItsDeletionUntilItIsPurged() {
+        query("create table copied as select 1 n", "--csv");
+        assertEquals("blue", cloud.command("database", "copy", "shop", "--as", "twin", "--json").json().path("project").asText());
+        assertRefused("in the future", "database", "restore", "shop", "--to", "2999-01-01", "--as", "later");
+        assertTrue(cloud.command("database", "delete", "twin", "--yes").text().contains("Its archive stays"));
+        assertTrue(cloud.command("database", "list", "--deleted").text().contains("twin  blue"));
+        cloud.command("database", "restore", "twin");
+        assertEquals("n\n1\n", cloud.command("database", "query", "twin", "table copied", "--csv").text());
+        cloud.command("database", "delete", "twin", "--purge", "--yes");
+        assertRefused("there is no database 'twin'", "database", "restore", "twin");
+    }
+
+    @Test
     void valuesArePrintedAsTheyAre() {
         String sql = "select null a, '' a, -12345678901234567890.10 n, 'NaN'::real r, true b, '[1]'::jsonb j, '=é,\"' t";
         assertEquals("""
