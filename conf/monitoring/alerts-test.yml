@@ -527,6 +527,18 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: 'lazuli_report_failing{job="lazuli", instance="a", database="shop", report="sales"}'
+        values: 0+0x9 1+0x60
+    alert_rule_test:
+      - {alertname: LazuliReportFails, eval_time: 15m, exp_alerts: []}
+      - alertname: LazuliReportFails
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, database: "shop", report: "sales"}
+            exp_annotations: {summary: "The schedule of the report sales of shop fails. See 'lazuli report show'."}
+
+  - interval: 1m
+    input_series:
       - series: 'lazuli_database_lag_bytes{job="lazuli", instance="a", database="shop"}'
         values: 4096+0x9 200000000+0x60
     alert_rule_test:

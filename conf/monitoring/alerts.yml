@@ -268,6 +268,13 @@ groups:
         annotations:
           summary: "The database {{ $labels.database }} is read-only for lack of room. See 'lazuli doctor'."
 
+      - alert: LazuliReportFails
+        expr: max by (job, database, report) (lazuli_report_failing) == 1
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "The schedule of the report {{ $labels.report }} of {{ $labels.database }} fails. See 'lazuli report show'."
+
       - alert: LazuliDatabaseLags
         expr: max by (job, database) (lazuli_database_lag_bytes) > 128 * 1024 * 1024
         for: 10m

@@ -128,6 +128,16 @@ class NamedTokensTest extends AdminTest {
     }
 
     @Test
+    void nobodyIsARunnerBeforeAllNodesAreUpgraded() throws Exception {
+        create("ci", "reader", "project/shop");
+        assertError(409, "NodesTooOld", as(ADMIN, "PUT", "/tokens/run", JsonObject.of("role", "runner").encode()));
+        for (String principal : List.of("token/ci", "user/ann")) {
+            assertError(409, "NodesTooOld",
+                    as(ADMIN, "POST", "/grants", JsonObject.of("principal", principal, "role", "runner").encode()));
+        }
+    }
+
+    @Test
     void theAdminTokenReadsNothingAndGuessesShareOneRead() throws Exception {
         assertEquals(200, as(ADMIN, "GET", "/whoami", "").statusCode());
         assertEquals(401, as(AccessApi.TOKEN_PREFIX + "short", "GET", "/whoami", "").statusCode());

@@ -11,7 +11,7 @@ import java.util.TreeSet;
 
 /**
  * The items that a restore leaves out. A project goes with all that it owns, an account with all that is in it, a deployment
- * with its hub, and a database with the archives of its name. One thread.
+ * with its hub, and a database with the reports and archives of its name. One thread.
  */
 final class Exclusions {
 
@@ -52,6 +52,7 @@ final class Exclusions {
         }
         return names.contains(name) || ofArchive.stream().anyMatch(names::contains) || accountsOfProjects.contains(item.account())
                 || (item.kind().hasAccount() && names.contains("account:" + item.account()))
+                || (item.kind().equals(ItemKind.REPORTS) && names.contains("database:" + item.name()))
                 || names.contains("deployment:" + StoredItem.deploymentOf(item));
     }
 
@@ -60,8 +61,8 @@ final class Exclusions {
         if (!unmatched.isEmpty()) {
             throw new BackupException(Reason.FAILED, "there is no " + Examples.of(unmatched) + " to leave out; write "
                     + "account:NAME, queue:ACCOUNT/NAME, table:ACCOUNT/NAME, container:ACCOUNT/NAME, hub:ACCOUNT/NAME, "
-                    + "database:NAME, archive:NAME, deployment:NAME, project:NAME, secret:PROJECT/NAME, archive, identity, "
-                    + "access, audit or billing");
+                    + "database:NAME, archive:NAME, reports:NAME, deployment:NAME, project:NAME, secret:PROJECT/NAME, archive, "
+                    + "identity, access, audit or billing");
         }
     }
 

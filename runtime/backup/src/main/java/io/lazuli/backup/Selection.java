@@ -141,7 +141,7 @@ final class Selection {
         }
         return kind.equals(ItemKind.ACCOUNT) || kind.equals(ItemKind.HUB)
                 || named.keySet().stream().map(ItemName::kind).anyMatch(asked -> asked.equals(kind)
-                        || (asked.equals(ItemKind.DATABASE) && kind.equals(ItemKind.ARCHIVE)));
+                        || (asked.equals(ItemKind.DATABASE) && kind.isOfDatabase()));
     }
 
     private boolean includes(Item item) {
@@ -155,8 +155,7 @@ final class Selection {
             return false;
         }
         return named.isEmpty() || named.containsKey(nameOf(item))
-                || (item.kind().equals(ItemKind.ARCHIVE)
-                        && named.containsKey(new ItemName(ItemKind.DATABASE, item.archivedDatabase())))
+                || (item.kind().isOfDatabase() && named.containsKey(new ItemName(ItemKind.DATABASE, nameOf(item).name())))
                 || (item.kind().equals(ItemKind.ACCOUNT) && accountsOfNamed.contains(item.account()));
     }
 

@@ -45,13 +45,13 @@ record StoredItem(Item item, boolean hasSecrets, String encryptedSecrets, List<S
         return item.kind().equals(ItemKind.HUB) ? item.properties().path(Item.DEPLOYMENT).asText() : "";
     }
 
-    /** The project of a project, an account, a secret, a database, an archive or a deployment; empty for other items. */
+    /** The project of a project, an account, a secret, a deployment or what is of a database; empty for other items. */
     static String projectOf(Item item) {
         if (item.kind().equals(ItemKind.PROJECT)) {
             return item.name();
         }
-        return List.of(ItemKind.ACCOUNT, ItemKind.SECRET, ItemKind.DATABASE, ItemKind.ARCHIVE, ItemKind.DEPLOYMENT)
-                .contains(item.kind()) ? item.properties().path(Item.PROJECT).asText(Resource.DEFAULT_PROJECT) : "";
+        return item.kind().isOfDatabase() || List.of(ItemKind.ACCOUNT, ItemKind.SECRET, ItemKind.DEPLOYMENT).contains(item.kind())
+                ? item.properties().path(Item.PROJECT).asText(Resource.DEFAULT_PROJECT) : "";
     }
 
     /** For a person, such as {@code table shop/orders}. */

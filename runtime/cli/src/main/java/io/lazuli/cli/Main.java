@@ -14,6 +14,7 @@ import io.lazuli.cli.context.ContextChoice;
 import io.lazuli.cli.context.ContextFile;
 import io.lazuli.cli.context.Contexts;
 import io.lazuli.cli.database.DatabaseCommand;
+import io.lazuli.cli.database.ReportCommand;
 import io.lazuli.cli.demo.DemoCommand;
 import io.lazuli.cli.deployment.DeploymentCommands;
 import io.lazuli.cli.deployment.RemoveCommand;
@@ -96,7 +97,7 @@ public final class Main implements Runnable, GlobalOptions {
             List.of(QueueCommand.class),
             List.of(BlobCommand.class),
             List.of(WorkflowCommand.class),
-            List.of(DatabaseCommand.class),
+            List.of(DatabaseCommand.class, ReportCommand.class),
             List.of(TopCommand.class, EventsCommand.class),
             ShellCommands.ALL,
             List.of(LoginCommand.class, LogoutCommand.class),

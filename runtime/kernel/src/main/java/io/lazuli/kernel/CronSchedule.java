@@ -82,6 +82,11 @@ public final class CronSchedule {
         return new CronSchedule(fields, zone);
     }
 
+    /** Whether it names one time of the day. */
+    public boolean isAtMostDaily() {
+        return minutes.cardinality() == 1 && hours.cardinality() == 1;
+    }
+
     /** The first time that is due after the given one. Both are milliseconds since 1970. */
     public long nextMillis(long afterMillis) {
         boolean followsClock = hours.cardinality() == HOURS_PER_DAY;

@@ -61,6 +61,6 @@ public final class NodeDiagnosis implements Service {
         return new TroubleSurvey(node.require(FabricService.class), node.rows(), node.require(Projects.class),
                 node.require(ConfiguredAccounts.class).home().account(),
                 new SharedReading<>(hubs, node.blocking(), node.machineClock()), node.require(Hooks.DatabaseStates.class),
-                node.clock());
+                node.all(Hooks.TroubleSource.class), node.clock());
     }
 }

@@ -16,6 +16,7 @@ import io.lazuli.database.binding.NodeDatabaseBindings;
 import io.lazuli.database.catalog.NodeDatabases;
 import io.lazuli.database.proxy.NodeDatabasePorts;
 import io.lazuli.database.query.NodeDatabaseQueries;
+import io.lazuli.database.report.NodeReports;
 import io.lazuli.database.supervisor.NodeDatabaseServers;
 import io.lazuli.database.tunnel.NodeDatabaseTunnel;
 import io.lazuli.database.watch.NodeDatabaseWatch;
@@ -76,6 +77,7 @@ public final class Services {
                 new NodeDatabaseWatch(),
                 new NodeAccounts(),
                 new NodeProjects(),
+                new NodeReports(),
                 new NodeIdentity(),
                 new NodeTokens(),
                 new NodeAudit(),

@@ -4,6 +4,7 @@ import io.lazuli.api.Routes;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.api.monitor.DatabaseFacts;
 import io.lazuli.api.monitor.StatusApi;
+import io.lazuli.api.monitor.TroubleApi;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.service.backup.FrozenRows;
 import io.lazuli.service.backup.ItemTransfer;
@@ -99,6 +100,13 @@ public final class Hooks {
     public interface DatabaseStates {
         CompletionStage<List<DatabaseFacts.Database>> read();
     }
+
+    /**
+     * Adds to the troubles of the whole cloud.
+     *
+     * @param what it looks at, in the plural
+     */
+    public record TroubleSource(String what, Supplier<CompletionStage<List<TroubleApi.Trouble>>> reader) {}
 
     /** Says which nodes are drained, as far as this node has heard. */
     public interface KnownDrains {

@@ -119,6 +119,7 @@ class DatabaseBackupTest {
         Path node = cloud.data().resolve(NODE);
         Path shop = copyOf("shop");
         Path twin = copyOf("twin");
+        cloud.command("report", "save", "shop", "total", "select sum(number) from guarded");
         String lastWal = sql("shop", "select concat_ws(' ', file_name, file_offset)"
                 + " from pg_walfile_name_offset(pg_current_wal_insert_lsn())");
         sql("shop", "insert into guarded values (2)");
@@ -148,6 +149,7 @@ class DatabaseBackupTest {
         Await.until("shop serves", () -> cloud.run("database", "show", "shop", "--json").text().contains("\"ready\""));
         assertEquals(content, sql("shop", CONTENT));
         assertEquals("6", sql("shop", "insert into guarded values (3); select sum(number) from guarded"));
+        assertEquals("6", cloud.command("report", "run", "shop", "total", "--json").json().at("/rows/0/0").asText());
     }
 
     private static String recover(String... arguments) {

@@ -38,6 +38,8 @@ public record ItemKind(@JsonValue String name) implements Comparable<ItemKind> {
     /** Tokens and grants. */
     public static final ItemKind ACCESS = new ItemKind("ACCESS");
     public static final ItemKind AUDIT = new ItemKind("AUDIT");
+    /** The reports of a database, with their pages and schedules. It has the name of that database. */
+    public static final ItemKind REPORTS = new ItemKind("REPORTS");
     /** The base backups and the WAL of a database, which may be deleted. Its name is {@code DATABASE/ID}. */
     public static final ItemKind ARCHIVE = new ItemKind("ARCHIVE");
 
@@ -67,9 +69,9 @@ public record ItemKind(@JsonValue String name) implements Comparable<ItemKind> {
         return OF_ACCOUNTS.contains(this) || name.startsWith(IN_ACCOUNT);
     }
 
-    /** Whether items of this kind are a database or one of its archives. */
+    /** Whether items of this kind are a database, its reports or one of its archives. */
     public boolean isOfDatabase() {
-        return equals(DATABASE) || equals(ARCHIVE);
+        return equals(DATABASE) || equals(REPORTS) || equals(ARCHIVE);
     }
 
     /** For people, such as {@code queue} or {@code hub}. */

@@ -27,7 +27,7 @@ public final class TroubleApi {
 
     /** The gravest comes first. */
     public enum Kind {
-        DATABASE, INSTANCES, JOB, POISON, UPDATE, SCHEDULE, BACKLOG, WORKFLOWS, SCALING;
+        DATABASE, INSTANCES, JOB, POISON, UPDATE, SCHEDULE, BACKLOG, WORKFLOWS, SCALING, REPORT;
 
         public boolean isOf(Trouble trouble) {
             return name().equalsIgnoreCase(trouble.kind());
@@ -58,6 +58,7 @@ public final class TroubleApi {
     /**
      * @param kind a {@link Kind} in lower case
      * @param deployment null for a database, and for a queue or hub that only its account is known of
+     * @param role of the deployment, or the name of a report
      * @param name of the queue, hub or database
      * @param count of instances, runs, messages or workflows
      * @param sinceMillis null if it is not known
@@ -69,7 +70,7 @@ public final class TroubleApi {
 
         /** Whoever may read this sees the trouble. */
         public Resource resource() {
-            if (Kind.DATABASE.isOf(this)) {
+            if (Kind.DATABASE.isOf(this) || Kind.REPORT.isOf(this)) {
                 return Resource.database(name);
             }
             return deployment == null ? Resource.account(account) : Resource.deployment(deployment);

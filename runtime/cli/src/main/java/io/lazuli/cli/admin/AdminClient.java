@@ -3,6 +3,7 @@ package io.lazuli.cli.admin;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.lazuli.api.ApiJson;
+import io.lazuli.api.Download;
 import io.lazuli.api.Empty;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.ErrorReply;
@@ -29,7 +30,9 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpResponse.BodySubscribers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -45,6 +48,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
@@ -248,6 +252,20 @@ public final class AdminClient {
         }
     }
 
+    /** As {@link #call}, into an empty file. Returns {@link Download#cutOff}. */
+    public <Q extends Record> String download(Endpoint<Q, Download> endpoint, Q request, Path file) {
+        AtomicReference<String> cutOff = new AtomicReference<>("");
+        send(endpoint.method(), endpoint.uri(request), BodyPublishers.ofByteArray(endpoint.body(request).orElseThrow()), JSON,
+                quickTimeout, head -> {
+                    if (head.statusCode() != HttpURLConnection.HTTP_OK) {
+                        return BodyHandlers.ofString().apply(head);
+                    }
+                    head.headers().firstValue(Download.CUT_OFF_HEADER).ifPresent(cutOff::set);
+                    return BodySubscribers.mapping(BodySubscribers.ofFile(file), written -> "");
+                });
+        return cutOff.get();
+    }
+
     /** For tests, which read the API as other clients do. The path is below {@link Endpoint#BASE}. */
     public JsonNode get(String path) {
         return send("GET", Endpoint.BASE + path, BodyPublishers.noBody(), "", quickTimeout);
@@ -322,20 +340,26 @@ public final class AdminClient {
                         .filter(answer -> answer.statusCode() == 200).map(HttpResponse::body));
     }
 
-    /** A token may end sooner than this machine thinks: the clocks differ, or the issuer's keys were revoked. */
     private JsonNode send(String method, String path, BodyPublisher body, String contentType, Duration timeout) {
+        return send(method, path, body, contentType, timeout, BodyHandlers.ofString());
+    }
+
+    /** A token may end sooner than this machine thinks: the clocks differ, or the issuer's keys were revoked. */
+    private JsonNode send(
+            String method, String path, BodyPublisher body, String contentType, Duration timeout, BodyHandler<String> answer) {
         Optional<String> sent = tokenText();
         try {
-            return sendOnce(method, path, body, contentType, timeout);
+            return sendOnce(method, path, body, contentType, timeout, answer);
         } catch (AdminException e) {
             if (e.status() != HttpURLConnection.HTTP_UNAUTHORIZED || sent.filter(text -> token.get().renew(text)).isEmpty()) {
                 throw e;
             }
-            return sendOnce(method, path, body, contentType, timeout);
+            return sendOnce(method, path, body, contentType, timeout, answer);
         }
     }
 
-    private JsonNode sendOnce(String method, String path, BodyPublisher body, String contentType, Duration timeout) {
+    private JsonNode sendOnce(
+            String method, String path, BodyPublisher body, String contentType, Duration timeout, BodyHandler<String> answer) {
         if (endpoints.isEmpty()) {
             throw new CliException("there is no cloud in " + whoseCloud + "; start one with 'lazuli up'");
         }
@@ -355,8 +379,7 @@ public final class AdminClient {
                     continue;
                 }
                 return result(body instanceof FileBody file
-                        ? file.await(http.sendAsync(request.build(), BodyHandlers.ofString()))
-                        : http.send(request.build(), BodyHandlers.ofString()));
+                        ? file.await(http.sendAsync(request.build(), answer)) : http.send(request.build(), answer));
             } catch (AdminException e) {
                 if (!mayPass(method, e)) {
                     throw e;

@@ -61,11 +61,14 @@ public final class RestoreCommand extends RepositoryCommand {
     private List<String> hubs = List.of();
 
     @Option(names = "--database", paramLabel = "NAME",
-            description = "Only this SQL database, with its archives; may be repeated.")
+            description = "Only this SQL database, with its reports and archives; may be repeated.")
     private List<String> databases = List.of();
 
     @Option(names = "--archive", paramLabel = "NAME", description = "Only the archives of this SQL database; may be repeated.")
     private List<String> archives = List.of();
+
+    @Option(names = "--reports", paramLabel = "NAME", description = "Only the reports of this SQL database; may be repeated.")
+    private List<String> reports = List.of();
 
     @Option(names = "--deployment", paramLabel = "NAME", description = "Only this deployment; may be repeated.")
     private List<String> deployments = List.of();
@@ -78,8 +81,8 @@ public final class RestoreCommand extends RepositoryCommand {
 
     @Option(names = "--except", paramLabel = "KIND:NAME", split = ",",
             description = "Leaves this out: account:NAME, queue:ACCOUNT/NAME, table:ACCOUNT/NAME, container:ACCOUNT/NAME, "
-                    + "hub:ACCOUNT/NAME, database:NAME, archive:NAME, deployment:NAME, project:NAME, secret:PROJECT/NAME, "
-                    + "archive, identity, access, audit or billing; may be repeated.")
+                    + "hub:ACCOUNT/NAME, database:NAME, archive:NAME, reports:NAME, deployment:NAME, project:NAME, "
+                    + "secret:PROJECT/NAME, archive, identity, access, audit or billing; may be repeated.")
     private List<String> except = List.of();
 
     @Option(names = "--replace", description = "Replaces what exists under the same names. Its present data are lost.")
@@ -104,6 +107,7 @@ public final class RestoreCommand extends RepositoryCommand {
         hubs.forEach(name -> items.add(new ItemName(ItemKind.HUB, name)));
         databases.forEach(name -> items.add(new ItemName(ItemKind.DATABASE, name)));
         archives.forEach(name -> items.add(new ItemName(ItemKind.ARCHIVE, name)));
+        reports.forEach(name -> items.add(new ItemName(ItemKind.REPORTS, name)));
         deployments.forEach(name -> items.add(new ItemName(ItemKind.DEPLOYMENT, name)));
         secrets.forEach(name -> items.add(new ItemName(ItemKind.SECRET,
                 name.contains("/") ? name : options().project().orElse(Resource.DEFAULT_PROJECT) + "/" + name)));

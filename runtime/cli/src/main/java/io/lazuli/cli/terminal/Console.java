@@ -1,7 +1,9 @@
 package io.lazuli.cli.terminal;
 
-import java.io.PrintWriter;
+import java.io.IOException;
+import java.io.InputStream;
 import java.io.PrintStream;
+import java.io.PrintWriter;
 import java.util.regex.Pattern;
 
 /**
@@ -71,6 +73,13 @@ public final class Console {
     public synchronized void printRaw(String text) {
         clearProgress();
         out.print(text);
+        out.flush();
+    }
+
+    /** A file as it is, whatever the character set of standard output. */
+    public synchronized void printBytes(InputStream bytes) throws IOException {
+        clearProgress();
+        bytes.transferTo(out);
         out.flush();
     }
 

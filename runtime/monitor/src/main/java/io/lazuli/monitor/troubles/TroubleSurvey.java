@@ -40,7 +40,7 @@ import org.slf4j.LoggerFactory;
  */
 public record TroubleSurvey(
         FabricService fabric, RowStore store, Projects projects, String homeAccount, Supplier<CompletionStage<HubFacts>> hubs,
-        Hooks.DatabaseStates databases, Clock clock) {
+        Hooks.DatabaseStates databases, List<Hooks.TroubleSource> others, Clock clock) {
 
     static final long ANSWER_TIMEOUT_MILLIS = 3_000;
 
@@ -71,6 +71,7 @@ public record TroubleSurvey(
                 unchecked.add("some databases were not looked at: no answer came in time");
             }
         });
+        others.forEach(source -> await(inTime(source.reader().get()), source.what(), unchecked).ifPresent(found::addAll));
         found.sort(Comparator.comparing(trouble -> Kind.valueOf(trouble.kind().toUpperCase(Locale.ROOT))));
         return new Troubles(List.copyOf(found), 0, List.copyOf(unchecked));
     }

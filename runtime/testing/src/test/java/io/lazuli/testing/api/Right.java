@@ -17,9 +17,9 @@ import java.util.regex.Pattern;
 record Right(List<String> least, boolean hides, String method, String uri, String body) {
 
     /** In ascending order. */
-    private static final List<String> ROLES = List.of("read", "oper", "own");
+    private static final List<String> ROLES = List.of("run", "read", "oper", "own");
     private static final Pattern ROW =
-            Pattern.compile("((?:(?:all|any|read|oper|own|-) +){5})(hides )?([A-Z]+) (/\\S*)(?: (.*))?");
+            Pattern.compile("((?:(?:all|any|run|read|oper|own|-) +){5})(hides )?([A-Z]+) (/\\S*)(?: (.*))?");
 
     /** Where a token has its grant. */
     enum Column { CLOUD, PROJECT, DEPLOYMENT, ACCOUNT, OTHER }
@@ -47,10 +47,10 @@ record Right(List<String> least, boolean hides, String method, String uri, Strin
         return needsToken() && !least.getFirst().equals("any");
     }
 
-    /** @param role 0 for a reader, 1 for an operator, 2 for an owner */
+    /** @param role 0 for a runner, 1 for a reader, 2 for an operator, 3 for an owner. A reader runs nothing */
     boolean admits(Column column, int role) {
         int needed = ROLES.indexOf(least.get(column.ordinal()));
-        return !needsGrant() || needed >= 0 && role >= needed;
+        return !needsGrant() || needed >= 0 && role >= needed && !(needed == 0 && role == 1);
     }
 
     /** @param path of an operation of the OpenAPI document */

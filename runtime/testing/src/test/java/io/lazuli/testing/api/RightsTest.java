@@ -46,7 +46,7 @@ class RightsTest {
     private static final String NODE = "node-1";
     /** Each is in the names of all things of one project. Those with taupe are the default project's. */
     private static final List<String> COLORS = List.of("crimson", "indigo", "taupe");
-    private static final List<String> ROLES = List.of("reader", "operator", "owner");
+    private static final List<String> ROLES = List.of("runner", "reader", "operator", "owner");
     /** Each names things of all three projects to the owner of the cloud. */
     private static final List<String> LISTS = List.of("/metrics", "/api/v1/events", "/api/v1/projects", "/api/v1/deployments",
             "/api/v1/instances", "/api/v1/accounts", "/api/v1/partitions?kind=queues", "/api/v1/usage", "/api/v1/bill",
@@ -102,7 +102,8 @@ class RightsTest {
         }
         digest = must("GET", "/deployments/crimsonapp", "").get("packageDigest").asText();
         for (Scope scope : SCOPES) {
-            for (int role = 0; role < ROLES.size(); role++) {
+            boolean takesRunner = scope.text().matches("cloud|project/.*");
+            for (int role = takesRunner ? 0 : 1; role < ROLES.size(); role++) {
                 String name = (scope.column() == Column.CLOUD ? "cloud" : scope.colors().getFirst()) + HOLDERS.size();
                 HOLDERS.add(new Holder(scope, role, token(name, ROLES.get(role), scope.text(), 3_600)));
             }

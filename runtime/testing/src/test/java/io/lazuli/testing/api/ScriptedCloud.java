@@ -119,6 +119,7 @@ final class ScriptedCloud implements AutoCloseable {
         ScriptedDatabases.routes(script).addTo(routes);
         ScriptedDatabases.archives(script).addTo(routes);
         ScriptedQueries.routes(script).addTo(routes);
+        ScriptedReports.routes(clock).addTo(routes);
         ScriptedSecrets.routes(script).addTo(routes);
         ScriptedIdentities.addTo(routes, clock);
         new GatewayRoutes(gateways).addTo(routes);

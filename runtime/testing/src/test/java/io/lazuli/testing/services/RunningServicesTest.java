@@ -122,6 +122,7 @@ class RunningServicesTest {
     @NeedsPostgres
     void allThatADatabaseStoresIsDeclaredAndItsEntryGoesWithIt() {
         cloud.command("database", "create", "ledger");
+        cloud.command("report", "save", "ledger", "one", "select 1");
         requireDeclared(partitions());
         cloud.command("database", "delete", "ledger", "--yes");
         Await.until("the catalog is empty",

@@ -14,6 +14,7 @@ import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.SettingsReader;
 import io.lazuli.meter.routes.KnownOwners;
+import io.lazuli.meter.usage.StoredQuotas;
 import io.lazuli.security.AccountKeys;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.security.identity.Authenticator;
@@ -24,6 +25,7 @@ import io.lazuli.service.RowKind;
 import io.lazuli.service.RowKind.Lifetime;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
+import io.lazuli.service.blobs.AccountBlobs;
 import io.lazuli.service.keys.Keyring;
 import io.lazuli.service.periodic.Periodic;
 import io.lazuli.service.projects.Departure;
@@ -72,6 +74,7 @@ public final class NodeAccounts implements Service {
         AccountOwners owners = new AccountOwners(accounts.service(), configured.names(), node.formatLevel(),
                 () -> node.require(Projects.class).list(), () -> node.all(ProjectData.class));
         node.provide(AccountOwners.class, owners);
+        node.provide(AccountBlobs.class, new CloudBlobs(services.blobs(), owners, new StoredQuotas(node.rows())));
         node.repeat(new Periodic.OnLeader(
                 "clear-account-keys", CLEAR_KEYS_INTERVAL, FormatLevel.TEAMS, new ClearKeys(accounts.service(), keyring)::seal));
 

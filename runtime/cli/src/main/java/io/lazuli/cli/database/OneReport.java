@@ -1,0 +1,70 @@
+package io.lazuli.cli.database;
+
+import io.lazuli.api.ApiException;
+import io.lazuli.api.Endpoint;
+import io.lazuli.api.Name;
+import io.lazuli.api.database.ReportApi;
+import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.Reply;
+import io.lazuli.cli.command.ServiceCall;
+import io.lazuli.cli.terminal.CliException;
+import java.time.Duration;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** A command that names a database, and one of its reports or pages. */
+abstract class OneReport extends ServiceCall {
+
+    static final String SUBJECT = "reports";
+    static final String VALUE_HELP = "The value of a parameter; may be repeated.";
+
+    /** The node limits the time of a query. This is for a node that has fallen silent. */
+    private static final Duration QUERY_TIMEOUT = Duration.ofMinutes(15);
+
+    @Spec
+    private CommandSpec command;
+
+    @Parameters(index = "0", paramLabel = "DATABASE", description = "The database.")
+    private String database;
+
+    @Parameters(index = "1", paramLabel = "NAME", description = "Of a-z, 0-9, _ and -.")
+    private String name;
+
+    OneReport() {
+        super(SUBJECT);
+    }
+
+    final String database() {
+        return checked(Name.DATABASE, database);
+    }
+
+    final String name() {
+        return checked(Name.REPORT, name);
+    }
+
+    final ReportApi.OfReport report() {
+        return new ReportApi.OfReport(database(), name());
+    }
+
+    final AdminClient patientAdmin() {
+        return admin().impatient(QUERY_TIMEOUT);
+    }
+
+    final <Q extends Record, R> Reply<R> ask(Endpoint<Q, R> endpoint, Q request) {
+        return (endpoint.hasBody() ? patientAdmin() : admin()).ask(endpoint, request);
+    }
+
+    final ParameterException misuse(String message) {
+        return new ParameterException(command.commandLine(), message);
+    }
+
+    static String checked(Name kind, String text) {
+        try {
+            return kind.checked(text);
+        } catch (ApiException e) {
+            throw new CliException(e.getMessage());
+        }
+    }
+}

@@ -1,0 +1,108 @@
+package io.lazuli.database.report;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lazuli.api.ApiException;
+import io.lazuli.api.ApiJson;
+import io.lazuli.api.backup.BackupException;
+import io.lazuli.api.backup.Entry;
+import io.lazuli.api.backup.Item;
+import io.lazuli.api.backup.ItemKind;
+import io.lazuli.api.backup.Page;
+import io.lazuli.api.backup.RestoreOptions;
+import io.lazuli.api.backup.TransferJson;
+import io.lazuli.database.model.Databases;
+import io.lazuli.database.model.Definition;
+import io.lazuli.kernel.Blocking;
+import io.lazuli.kernel.Clock;
+import io.lazuli.service.backup.FrozenRows;
+import io.lazuli.service.backup.ItemTransfer;
+import io.lazuli.service.documents.StoredDocuments;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** The book of a database as one item, whose properties are its stored form. A restore merges it, so it is never a conflict. */
+record ReportTransfer(Shelf shelf, Clock clock) implements ItemTransfer {
+
+    @Override
+    public boolean isInUse(FrozenRows rows) {
+        return booksAfter(rows, "").findFirst().isPresent();
+    }
+
+    /** A page has one item, because a book may be large. A cursor is the name of the last database. */
+    @Override
+    public Page<Item> items(FrozenRows rows, String account, String cursor) {
+        return booksAfter(rows, cursor).findFirst().map(book -> new Page<>(List.of(new Item(ItemKind.REPORTS, "",
+                book.database(), ApiJson.read(book.text(), ObjectNode.class), TransferJson.object(), "")), book.database()))
+                .orElseGet(() -> Page.last(List.of()));
+    }
+
+    /** A book whose database was lost is left out. */
+    private Stream<Book> booksAfter(FrozenRows rows, String database) {
+        StoredDocuments frozen = new StoredDocuments(rows.store(), Runnable::run);
+        return frozen.names(Shelf.PREFIX).stream().filter(name -> name.compareTo(Shelf.PREFIX + database) > 0).sorted()
+                .flatMap(name -> Blocking.await(frozen.read(name)).stream()).map(Book::of)
+                .filter(book -> !book.reports().isEmpty() && databaseOf(book).isPresent());
+    }
+
+    @Override
+    public Page<Entry> entries(FrozenRows rows, Item item, String cursor) {
+        return Page.last(List.of());
+    }
+
+    @Override
+    public boolean exists(Item item) {
+        return false;
+    }
+
+    @Override
+    public void check(Item item, RestoreOptions options) {
+        explained(() -> {
+            shelf.requireLevel();
+            Book backup = backupIn(item);
+            databaseOf(backup).map(shelf::of).ifPresent(book -> book.merged(backup, options.replace()).checked());
+        });
+    }
+
+    @Override
+    public String begin(Item item, RestoreOptions options) {
+        return item.name();
+    }
+
+    @Override
+    public void write(String handle, List<Entry> entries) {}
+
+    @Override
+    public void finish(String handle, Item item, RestoreOptions options) {
+        Book backup = backupIn(item);
+        Book seen = shelf.of(databaseOf(backup).orElseThrow(() -> new BackupException(BackupException.Reason.FAILED,
+                "project " + backup.project() + " has no such database; restore that too, or add --except reports:"
+                        + item.properties().path("database").asText())));
+        explained(() -> shelf.change(seen, book -> book.merged(backup, options.replace()).checked()));
+    }
+
+    @Override
+    public void abort(String handle) {}
+
+    /** A database that gets a new name gets no schedules, because they would write into the folders of the original. */
+    private Book backupIn(Item item) {
+        Book saved = Book.of(item.properties().toString());
+        long nowMillis = clock.epochMillis();
+        return new Book(item.name(), saved.project(), saved.reports().stream().map(report -> report.with(report.scheduled()
+                .filter(any -> saved.database().equals(item.name())).map(kept -> kept.restored(nowMillis)).orElse(null)))
+                .toList(), saved.pages());
+    }
+
+    private Optional<Definition> databaseOf(Book book) {
+        return shelf.databases().find(book.database()).map(Databases.Entry::definition)
+                .filter(database -> database.project().equals(book.project()));
+    }
+
+    private static void explained(Runnable step) {
+        try {
+            step.run();
+        } catch (ApiException e) {
+            throw new BackupException(BackupException.Reason.FAILED, e.getMessage(), e);
+        }
+    }
+}

@@ -1,0 +1,134 @@
+package io.lazuli.database.report;
+
+import io.lazuli.api.ApiException;
+import io.lazuli.api.Download;
+import io.lazuli.api.database.QueryApi;
+import io.lazuli.database.query.Queries;
+import io.lazuli.database.report.Schedule.Fault;
+import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.Failures;
+import io.lazuli.kernel.ServiceRefusal;
+import io.lazuli.service.blobs.AccountBlobs;
+import java.io.IOException;
+import java.util.Comparator;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Runs the schedules that are due. An attempt is claimed in its book, so that two nodes never begin the same. It replaces only
+ * the blobs that it has seen before its query, so that a slow one never undoes a later one.
+ */
+final class Scheduler {
+
+    /** On a node. Each is for another database, so the slow reports of one do not hold up all others. */
+    private static final int MAX_RUNNING = 2;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
+
+    private final Shelf shelf;
+    private final Queries queries;
+    private final AccountBlobs blobs;
+    private final Clock clock;
+    private final Executor threads;
+    /** Names of databases. */
+    private final Set<String> running = ConcurrentHashMap.newKeySet();
+
+    Scheduler(Shelf shelf, Queries queries, AccountBlobs blobs, Clock clock, Executor threads) {
+        this.shelf = shelf;
+        this.queries = queries;
+        this.blobs = blobs;
+        this.clock = clock;
+        this.threads = threads;
+    }
+
+    /** Begins what is due, and does not wait for it. For one thread. */
+    void begin(Timetable all) {
+        long nowMillis = clock.epochMillis();
+        all.books().stream().filter(book -> !running.contains(book.database()) && !Timetable.dueIn(book, nowMillis).isEmpty())
+                .sorted(Comparator.comparingLong(book -> Timetable.dueIn(book, nowMillis).getFirst().schedule().nextMillis()))
+                .limit(MAX_RUNNING - running.size()).forEach(book -> {
+                    running.add(book.database());
+                    threads.execute(() -> work(book, all));
+                });
+    }
+
+    private void work(Book book, Timetable all) {
+        try {
+            for (SavedReport due : Timetable.dueIn(book, clock.epochMillis())) {
+                claim(book, due.name()).ifPresent(claimed -> attempt(claimed, claimed.get(due.name()), all));
+            }
+        } catch (RuntimeException e) {
+            LOG.warn("the schedules of database '{}' go on later: {}", book.database(), Failures.cause(e).toString());
+        } finally {
+            running.remove(book.database());
+        }
+    }
+
+    /** The book, if this call has begun an attempt in it. */
+    private Optional<Book> claim(Book seen, String report) {
+        long nowMillis = clock.epochMillis();
+        AtomicBoolean begun = new AtomicBoolean();
+        Book after = shelf.change(seen, book -> {
+            Book next = book.withSchedule(report, schedule -> schedule.at(nowMillis));
+            begun.set(!next.equals(book) && next.get(report).schedule().run().underWay());
+            return next;
+        });
+        return Optional.of(after).filter(book -> begun.get());
+    }
+
+    private void attempt(Book book, SavedReport report, Timetable all) {
+        UnaryOperator<Schedule> end = all.isTaken(book.database(), report) ? failure(Fault.CLASH, "") : write(book, report);
+        // A node that stops must still give up its claim, or the next one would wait for the lease.
+        boolean interrupted = Thread.interrupted();
+        shelf.change(book, stored ->
+                stored.withSchedule(report.name(), now -> now.isAt(report.schedule()) ? end.apply(now) : now));
+        if (interrupted) {
+            throw new IllegalStateException("this node stops");
+        }
+    }
+
+    /** Returns what becomes of the schedule. */
+    private UnaryOperator<Schedule> write(Book book, SavedReport report) {
+        Schedule schedule = report.schedule();
+        AccountBlobs.Container container = schedule.folder().inContainer();
+        Fault step = Fault.STORAGE;
+        try {
+            Optional<String> dated = blobs.etagOf(container, schedule.datedBlob());
+            Optional<String> latest = blobs.etagOf(container, schedule.latestBlob());
+            step = Fault.QUERY;
+            try (Download file = queries.download(
+                    ReportRoutes.named(book), report.query(schedule.values()), QueryApi.Format.CSV, report.name())) {
+                if (!file.cutOff().isEmpty()) {
+                    return failure(Fault.CUT_OFF, file.cutOff());
+                }
+                step = Fault.STORAGE;
+                if (shelf.of(book.database(), Optional.of(book.project())).find(report.name()).flatMap(SavedReport::scheduled)
+                        .filter(now -> now.isAt(schedule)).isEmpty()) {
+                    return UnaryOperator.identity();
+                }
+                blobs.put(container, schedule.datedBlob(), dated, file);
+                blobs.put(container, schedule.latestBlob(), latest, file);
+            }
+            long endMillis = clock.epochMillis();
+            return now -> now.succeeded(endMillis);
+        } catch (IOException | RuntimeException e) {
+            Throwable cause = Failures.cause(e);
+            boolean explained = cause instanceof ApiException || cause instanceof ServiceRefusal;
+            // The message of a query may hold data, so the log does not get it.
+            LOG.warn("the schedule of report '{}' of database '{}' fails: {}", report.name(), book.database(), step.words(),
+                    explained ? null : cause);
+            return failure(step, explained ? cause.getMessage() : "the log of the node that leads the store says why");
+        }
+    }
+
+    private UnaryOperator<Schedule> failure(Fault fault, String detail) {
+        long nowMillis = clock.epochMillis();
+        return schedule -> schedule.failed(fault, detail, nowMillis);
+    }
+}
