@@ -51,7 +51,7 @@ final class ImportCommand extends OneDatabase {
         try {
             imported = load();
         } catch (IOException | SQLException | CliException | OutOfMemoryError e) {
-            throw new CliException((target.filter(Target::hasCommitted).isPresent() ? "look what " + name() + " has got of "
+            throw new CliException((target.filter(Target::hasCommitted).isPresent() ? name() + " may have got data of "
                     : "nothing was imported from ") + file + ": " + explain(e));
         }
         if (json()) {

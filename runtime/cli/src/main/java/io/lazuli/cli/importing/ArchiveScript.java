@@ -87,8 +87,8 @@ final class ArchiveScript extends FilterInputStream {
     private void requireSuccess() throws IOException {
         Optional<String> failure = run.failure();
         if (failure.isPresent() && failure.get().contains("unsupported version")) {
-            throw new CliException("a newer pg_dump has made it than " + run.program().file() + " of version "
-                    + run.program().version() + " can read; " + PostgresProgram.howToInstall("VERSION"));
+            throw new CliException("it needs the pg_restore of the version that made it, and " + run.program().file()
+                    + " is only " + run.program().version() + "; " + PostgresProgram.howToInstall("-VERSION"));
         }
         if (failure.isPresent()) {
             throw new CliException("the dump is cut off, damaged or not for this pg_restore: " + failure.get());

@@ -13,6 +13,7 @@ enum CellForm {
     COMMA("numeric", number(",", "\\.")),
     BOOLEAN("boolean", "(?i)true|false"),
     DATE("date", Parts.ISO),
+    YEAR_FIRST("date", Parts.YEAR + "/" + Parts.MONTH + "/" + Parts.DAY),
     DAY_FIRST("date", Parts.DAY + "([./-])" + Parts.MONTH + "\\2" + Parts.YEAR),
     MONTH_FIRST("date", Parts.MONTH + "([./-])" + Parts.DAY + "\\2" + Parts.YEAR),
     TIMESTAMP("timestamp", Parts.ISO + "(" + Parts.TIME + ")?"),
@@ -39,7 +40,8 @@ enum CellForm {
     private static String number(String mark, String group) {
         String fraction = mark + "\\d{1,100}";
         return "(?!-0$)-?((0|[1-9]\\d{0,14})(" + fraction + ")?|[1-9]\\d{0,2}(" + group + "\\d{3}){1,2}"
-                + "|[1-9]\\d{0,2}([" + group + " '\u00A0\u202F]\\d{3}){1,4}" + fraction + "|\\d(" + fraction + ")?[eE]-\\d{1,3})";
+                + "|[1-9]\\d{0,2}([" + group + " '\u00A0\u202F]\\d{3}){1,4}" + fraction
+                + "|\\d(" + fraction + ")?[eE]-\\d{1,3}|\\d" + fraction + "[eE]\\+?0?\\d)";
     }
 
     /** @param value without spaces around it */
@@ -54,7 +56,7 @@ enum CellForm {
         return switch (this) {
             case POINT -> withoutGroups(value, ',');
             case COMMA -> withoutGroups(value, '.').replace(',', '.');
-            case DAY_FIRST, MONTH_FIRST -> pattern.matcher(value).replaceFirst("${year}-${month}-${day}");
+            case YEAR_FIRST, DAY_FIRST, MONTH_FIRST -> pattern.matcher(value).replaceFirst("${year}-${month}-${day}");
             case INTEGER, BOOLEAN, DATE, TIMESTAMP, INSTANT -> value;
         };
     }

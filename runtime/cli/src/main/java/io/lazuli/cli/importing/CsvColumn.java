@@ -9,9 +9,14 @@ import java.util.function.UnaryOperator;
 /** Learns the type of a column from all its cells, and then writes them for that type. */
 final class CsvColumn {
 
+    private static final int MIN_FIGURES_PER_WORD = 3;
+
     private final Set<CellForm> forms = EnumSet.allOf(CellForm.class);
     private final boolean partedByCommas;
     private boolean hasValue;
+    private long figures;
+    private long words;
+    private long firstWordLine;
     private boolean hasComma;
     private String example = "";
     private String givenType = "";
@@ -24,16 +29,34 @@ final class CsvColumn {
     }
 
     /** @param cell may be null */
-    void see(String cell) {
-        if (cell == null || forms.isEmpty() || cell.isBlank()) {
+    void see(String cell, long line) {
+        if (cell == null || cell.isBlank()) {
             return;
         }
         String value = cell.strip();
+        if (isFigure(value)) {
+            figures++;
+        } else if (words++ == 0) {
+            firstWordLine = line;
+        }
+        if (forms.isEmpty()) {
+            return;
+        }
         boolean wasInteger = forms.contains(CellForm.INTEGER);
         forms.removeIf(form -> !form.fits(value));
         example = wasInteger && !forms.isEmpty() ? value : example;
         hasComma |= value.indexOf(',') >= 0;
         hasValue = true;
+    }
+
+    private static boolean isFigure(String value) {
+        return value.chars().allMatch(c -> c >= ',' && c <= ':') && Character.isDigit(value.charAt(value.length() - 1));
+    }
+
+    /** Why it is text although it looks like numbers or dates. That is often a total, a unit, or a word for nothing. */
+    Optional<String> whyText() {
+        return doubt().or(() -> forms.isEmpty() && words > 0 && figures >= words * MIN_FIGURES_PER_WORD
+                ? Optional.of("its cell in line " + firstWordLine + " is no number or date") : Optional.empty());
     }
 
     /** Empty for text. */
@@ -42,7 +65,7 @@ final class CsvColumn {
     }
 
     /** What a user can say about values that have two readings. Among commas, 1.234 has a decimal point. */
-    Optional<String> doubt() {
+    private Optional<String> doubt() {
         if (hasValue && forms.equals(EnumSet.of(CellForm.DAY_FIRST, CellForm.MONTH_FIRST))) {
             return Optional.of("dates such as " + example + " need --dates dmy or --dates mdy");
         }

@@ -17,8 +17,9 @@ import java.util.regex.Pattern;
  *
  * @param skippedLines above its first row
  * @param hasTitle whether some of those have text that nobody has asked to skip
+ * @param spaced whether the first row has a space after each delimiter
  */
-record CsvLayout(Charset charset, char delimiter, char quote, long skippedLines, boolean hasTitle) {
+record CsvLayout(Charset charset, char delimiter, char quote, long skippedLines, boolean hasTitle, boolean spaced) {
 
     /** Of two that fit equally, the first is less likely to be within a cell. */
     private static final List<Character> DELIMITERS = List.of('\t', ';', ',', '|');
@@ -42,7 +43,7 @@ record CsvLayout(Charset charset, char delimiter, char quote, long skippedLines,
         CsvLayout best = null;
         long bestScore = -1;
         for (char delimiter : delimiters) {
-            CsvLayout layout = new CsvLayout(text.charset(), delimiter, options.quote(), skipped, false);
+            CsvLayout layout = new CsvLayout(text.charset(), delimiter, options.quote(), skipped, false, false);
             long score = score(layout.sample(head));
             if (score > bestScore) {
                 best = layout;
@@ -53,7 +54,7 @@ record CsvLayout(Charset charset, char delimiter, char quote, long skippedLines,
     }
 
     CsvRecords read(ImportText text) throws IOException {
-        return new CsvRecords(text, delimiter, quote, skippedLines);
+        return new CsvRecords(text, delimiter, quote, skippedLines, spaced);
     }
 
     private List<CsvRow> sample(String head) throws IOException {
@@ -78,16 +79,22 @@ record CsvLayout(Charset charset, char delimiter, char quote, long skippedLines,
                 size -> Collections.frequency(sizes, size) + (header > 1 ? 1 : 0) + (header == size ? 1 : 0)).max().orElse(0);
     }
 
+    private CsvLayout from(CsvRow first, boolean belowTitle) {
+        boolean hasSpaces = first.width() > 1
+                && first.cells().subList(1, first.width()).stream().allMatch(cell -> cell != null && cell.startsWith(" "));
+        return new CsvLayout(charset, delimiter, quote, first.line() - 1, belowTitle, hasSpaces);
+    }
+
     /** A title is one cell. It is certain only if an empty line parts it from the header. */
     private CsvLayout belowTitle(List<CsvRow> sample, boolean mayHaveTitle) {
         List<CsvRow> rows = sample.stream().dropWhile(row -> row.filled() == 0).toList();
         int above = (int) rows.stream().takeWhile(row -> row.filled() < 2).count();
         if (!mayHaveTitle || above == 0 || above == rows.size()) {
-            return rows.isEmpty() ? this : new CsvLayout(charset, delimiter, quote, rows.getFirst().line() - 1, false);
+            return rows.isEmpty() ? this : from(rows.getFirst(), false);
         }
         long lines = rows.get(above).line() - 1;
         if (rows.get(above - 1).filled() == 0) {
-            return new CsvLayout(charset, delimiter, quote, lines, true);
+            return from(rows.get(above), true);
         }
         CsvRow first = rows.getFirst();
         if (first.cells().size() == 2) {

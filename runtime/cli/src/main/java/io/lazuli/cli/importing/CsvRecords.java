@@ -26,13 +26,16 @@ final class CsvRecords {
     private final Rows rows;
     private final Iterator<CsvRow> records;
 
-    /** @param skippedLines they need not be CSV */
-    CsvRecords(ImportText text, char delimiter, char quote, long skippedLines) throws IOException {
+    /**
+     * @param skippedLines they need not be CSV
+     * @param spaced whether a space after the delimiter belongs to it
+     */
+    CsvRecords(ImportText text, char delimiter, char quote, long skippedLines, boolean spaced) throws IOException {
         if (delimiter == quote) {
             throw new CliException("the delimiter and the quote must differ");
         }
         text.skipLines(skippedLines);
-        rows = new Rows(text, skippedLines);
+        rows = new Rows(text, skippedLines, spaced);
         records = CsvReader.builder().fieldSeparator(delimiter).quoteCharacter(quote).skipEmptyLines(false)
                 .allowExtraFields(true).allowMissingFields(true).trimWhitespacesAroundQuotes(true).maxBufferSize(MAX_ROW_CHARS)
                 .build(rows, new Ended(text.reader())).iterator();
@@ -68,12 +71,14 @@ final class CsvRecords {
 
         private final ImportText text;
         private final long skippedLines;
+        private final boolean spaced;
         private List<String> cells = List.of();
         private long chars;
 
-        Rows(ImportText text, long skippedLines) {
+        Rows(ImportText text, long skippedLines, boolean spaced) {
             this.text = text;
             this.skippedLines = skippedLines;
+            this.spaced = spaced;
         }
 
         @Override
@@ -88,11 +93,12 @@ final class CsvRecords {
             if (chars > MAX_ROW_CHARS || index == MAX_CELLS) {
                 throw tooLong();
             }
-            String cell = new String(buffer, offset, length);
+            int space = spaced && index > 0 && !quoted && length > 0 && buffer[offset] == ' ' ? 1 : 0;
+            String cell = new String(buffer, offset + space, length - space);
             if (cell.indexOf(0) >= 0) {
                 throw text.noText(line());
             }
-            cells.add(length == 0 && !quoted ? null : cell);
+            cells.add(cell.isEmpty() && !quoted ? null : cell);
         }
 
         @Override

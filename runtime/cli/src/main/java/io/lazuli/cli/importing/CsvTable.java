@@ -43,7 +43,7 @@ record CsvTable(List<String> headers, List<String> names, List<CsvColumn> column
             }
             widen(columns, row.width(), options, delimiter);
             for (int i = 0; i < row.width(); i++) {
-                columns.get(i).see(options.unlessNull(row.cell(i)));
+                columns.get(i).see(options.unlessNull(row.cell(i)), row.line());
             }
             lastLine = isEmpty(row) ? lastLine : row.line();
             if (!isEmpty(row) && row.cells().size() < named && shortRows++ == 0) {
@@ -88,8 +88,9 @@ record CsvTable(List<String> headers, List<String> names, List<CsvColumn> column
             String name = names.get(columns.indexOf(column));
             if (options.allText) {
                 column.setType(name, "text");
+            } else {
+                column.whyText().ifPresent(why -> notes.add("The column " + name + " is text, because " + why + "."));
             }
-            column.doubt().ifPresent(doubt -> notes.add("The column " + name + " is text, because " + doubt + "."));
         }
     }
 

@@ -60,7 +60,7 @@ public final class DumpLoad {
                     : new CliException("in the script of 'pg_restore --create', " + e.getMessage());
         }
         List<String> notes = leftOut.notes();
-        console.progress("committing " + rows + " rows");
+        console.progress("committing");
         notes.addAll(target.finish(""));
         return new Imported(file.format().label(), "", rows, List.of(), notes);
     }

@@ -42,18 +42,18 @@ public record PostgresProgram(Path file, int version) {
     /** A pg_restore reads the archives of all earlier versions. */
     static PostgresProgram newest(String name, Map<String, String> environment) {
         return all(name, environment).max(Comparator.comparingInt(PostgresProgram::version)).orElseThrow(() -> new CliException(
-                "this format needs " + name + ", which this machine lacks; " + howToInstall("VERSION")));
+                "this format needs " + name + ", which this machine lacks; " + howToInstall("")));
     }
 
     /** What the oldest sufficient pg_dump writes, the most versions can read. */
     public static PostgresProgram oldestFrom(int version, String name, Map<String, String> environment) {
         return all(name, environment).filter(program -> program.version() >= version)
                 .min(Comparator.comparingInt(PostgresProgram::version)).orElseThrow(() -> new CliException("this machine has no "
-                        + name + " of version " + version + " or newer; " + howToInstall(Integer.toString(version))));
+                        + name + " of version " + version + " or newer; " + howToInstall("-" + version)));
     }
 
-    static String howToInstall(String version) {
-        return "install it, on Debian with 'sudo apt-get install postgresql-client-" + version + "', or add it to the PATH";
+    static String howToInstall(String suffix) {
+        return "install it, on Debian with 'sudo apt-get install postgresql-client" + suffix + "', or add it to the PATH";
     }
 
     private static Stream<PostgresProgram> all(String name, Map<String, String> environment) {

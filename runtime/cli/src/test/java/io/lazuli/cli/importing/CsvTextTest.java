@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.cli.terminal.CliException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.StringReader;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
@@ -94,6 +95,7 @@ class CsvTextTest {
                 read("a;b;c\n1,5;2,5;\"\"\n-;-;TRUE", "--type=a=text", "--type=b=real", "--null=-").toString());
         assertEquals("[[column_1 text, column_2 text], [1, 2]]",
                 read("1 2", "--no-header", "--text", "--delimiter= ").toString());
+        assertEquals("[[a date, b numeric], [2024-2-1, 1.5E+03]]", read("a;b\n2024/2/1;1,5E+03").toString());
         assertRefused("--dates", () -> read("a\n01/02/2024", "--type=a=date"));
     }
 
@@ -108,6 +110,20 @@ class CsvTextTest {
         assertRefused("line 3 has a quote without an end", () -> read("a,b\n1,2\n3,\"4\n5,6\n"));
         assertRefused("line 2 has text behind", () -> read("a,b\n\"1\" inch,2"));
         assertRefused("line 3 has a NUL or bytes", () -> read("a\n\303\251\n\351".getBytes(StandardCharsets.ISO_8859_1)));
+    }
+
+    @Test
+    void spacesStayUnlessTheHeaderHasThemToo() throws IOException {
+        assertEquals(List.of("x", "y", " z"), read("a, b, c\nx, y, \" z\"").getLast());
+        assertEquals(List.of("x", " y"), read("a,b\nx, y").getLast());
+    }
+
+    @Test
+    void aTotalThatMakesAColumnTextIsNamed() throws IOException {
+        CsvRecords records = new CsvRecords(new ImportText(new StringReader("n\n1\n2\n3\nTotal"), StandardCharsets.UTF_8),
+                ',', '"', 0, false);
+        assertEquals(List.of("The column n is text, because its cell in line 5 is no number or date."),
+                CsvTable.of(records, ',', new CsvOptions()).notes());
     }
 
     @Test

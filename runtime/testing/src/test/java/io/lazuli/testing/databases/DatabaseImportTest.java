@@ -109,6 +109,13 @@ class DatabaseImportTest {
     }
 
     @Test
+    void anArchiveOfALaterVersionTellsWhatToInstall() throws Exception {
+        byte[] archive = Files.readAllBytes(dump("-Fc"));
+        archive["PGDMP".length()]++;
+        assertNothingImported("postgresql-client", Files.write(files.resolve("later"), archive));
+    }
+
+    @Test
     void whatOnlyAnotherServerCanApplyIsLeftOutAndNamed() throws Exception {
         Output output = lazuli("import", "shop", script("""
                 SET future_timeout = 0;
@@ -141,7 +148,7 @@ class DatabaseImportTest {
         assertNothingImported("line 6 (INSERT", script(start + "INSERT INTO t VALUES (1);\nINSERT INTO t VALUES (1 / 0);\n"));
         assertNothingImported("line 5 (\\! touch", script(start + "\\! touch " + files.resolve("ran") + "\n"));
         assertFalse(Files.exists(files.resolve("ran")));
-        assertRefused("look what shop has got", "import", "shop", script(start + "SELEC;").toString(), "--no-transaction");
+        assertRefused("shop may have got data", "import", "shop", script(start + "SELEC;").toString(), "--no-transaction");
         assertEquals("0", ask(shop, "select count(*) from t"));
     }
 
