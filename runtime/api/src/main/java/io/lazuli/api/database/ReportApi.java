@@ -89,7 +89,7 @@ public final class ReportApi {
             @InPath @Named(Name.DATABASE) String database, @InPath @Named(Name.REPORT) String page, @InBody Layout layout) {}
 
     /** @param sql one statement, in which {@code :name} stands for a parameter */
-    public record Definition(String sql, List<Parameter> parameters, String description) {}
+    public record Definition(String sql, List<ReportParameter> parameters, String description) {}
 
     /**
      * Its name, type and values are as those of {@link QueryApi.Parameter}.
@@ -97,7 +97,7 @@ public final class ReportApi {
      * @param defaultValue for a run that gives no value
      * @param optional whether a run without a value and without a default gets NULL; otherwise it is refused
      */
-    public record Parameter(String name, String type, @Nullable String defaultValue, boolean optional) {}
+    public record ReportParameter(String name, String type, @Nullable String defaultValue, boolean optional) {}
 
     /** @param values by the names of parameters */
     public record Values(Map<String, String> values) {}
@@ -122,7 +122,7 @@ public final class ReportApi {
 
     /** What a runner sees of a report. */
     public record Report(
-            String database, String project, String name, String description, List<Parameter> parameters, boolean scheduled,
+            String database, String project, String name, String description, List<ReportParameter> parameters, boolean scheduled,
             long savedAtMillis) {}
 
     public record Page(String database, String project, String name, List<String> reports, int refreshSeconds) {}

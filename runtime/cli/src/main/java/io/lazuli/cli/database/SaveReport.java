@@ -50,19 +50,19 @@ final class SaveReport extends OneReport {
 
     @Override
     protected void run() {
-        List<ReportApi.Parameter> declared = parameters.stream().map(this::declared).toList();
+        List<ReportApi.ReportParameter> declared = parameters.stream().map(this::declared).toList();
         ReportApi.Save request =
                 new ReportApi.Save(database(), name(), true, new ReportApi.Definition(sql(), declared, description));
         print(ask(ReportApi.SAVE, request), json,
                 saved -> "Saved. This runs it: lazuli report run " + database() + " " + name());
     }
 
-    private ReportApi.Parameter declared(String text) {
+    private ReportApi.ReportParameter declared(String text) {
         Matcher parts = DECLARATION.matcher(text);
         if (!parts.matches()) {
             throw misuse("--param needs a name and a type, as in since:date=2030-01-31, not '" + text + "'");
         }
-        return new ReportApi.Parameter(parts.group(1), parts.group(2), parts.group(4), parts.group(3) != null);
+        return new ReportApi.ReportParameter(parts.group(1), parts.group(2), parts.group(4), parts.group(3) != null);
     }
 
     private String sql() {

@@ -26,8 +26,8 @@ final class Replies {
 
     private static ReportApi.Report summary(Book book, SavedReport report) {
         return new ReportApi.Report(book.database(), book.project(), report.name(), report.description(),
-                report.parameters().stream()
-                        .map(one -> new ReportApi.Parameter(one.name(), one.type(), one.defaultValue(), one.optional())).toList(),
+                report.parameters().stream().map(one ->
+                        new ReportApi.ReportParameter(one.name(), one.type(), one.defaultValue(), one.optional())).toList(),
                 report.schedule() != null, report.savedMillis());
     }
 
