@@ -37,8 +37,9 @@ public final class NodeDatabaseQueries implements Service {
     private static CloudQueries.Spool spool(ServiceContext node) {
         Path directory = node.place().directory();
         try {
-            return new CloudQueries.Spool(
-                    directory, DataDisk.of(directory), StoreRoom.of(directory, StoreSettings.of(node.config())).reserveBytes());
+            // Below twice the store's reserve, databases become read-only.
+            long reserveBytes = 2 * StoreRoom.of(directory, StoreSettings.of(node.config())).reserveBytes();
+            return new CloudQueries.Spool(directory, DataDisk.of(directory), reserveBytes);
         } catch (IOException e) {
             throw new NodeStartException("cannot use " + directory + " for the results of queries: " + e);
         }

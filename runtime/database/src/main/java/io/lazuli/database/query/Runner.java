@@ -11,6 +11,7 @@ import io.lazuli.database.proxy.Destination;
 import io.lazuli.database.query.Servers.Found;
 import io.lazuli.kernel.DatabasePorts;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,9 @@ final class Runner {
     private static final Logger LOG = LoggerFactory.getLogger(Runner.class);
     private static final String NO_PRIVILEGE = "42501";
     private static final String TOO_MANY_CONNECTIONS = "53300";
+
+    /** A query keeps its place meanwhile, so that the superuser's connections are limited too. */
+    private static final Duration MAX_TERMINATION_WAIT = Duration.ofSeconds(2);
 
     /** @param cutOff empty if the sink has got all rows */
     record Outcome(Destination server, Optional<CutOff> cutOff) {}
@@ -133,7 +137,7 @@ final class Runner {
 
     /** A statement can catch a cancel, and can switch off the check of its connection. The caller may be interrupted. */
     private void terminate(Found database, ServerAddress server, int pid) {
-        Thread.startVirtualThread(() -> {
+        Thread ending = Thread.startVirtualThread(() -> {
             try (Session admin = new Session()) {
                 servers.logInAdmin(admin, database, server);
                 admin.rows("select pg_terminate_backend(pid) from pg_stat_activity where pid::text = $1 and usename = $2",
@@ -143,5 +147,10 @@ final class Runner {
                 LOG.info("a query of {} on {} is left to its agent: {}", database.definition().name(), server.node(), e.toString());
             }
         });
+        try {
+            ending.join(MAX_TERMINATION_WAIT);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 }
