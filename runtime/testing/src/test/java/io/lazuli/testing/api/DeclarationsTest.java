@@ -144,10 +144,11 @@ class DeclarationsTest {
 
     @Test
     void aClientReadsEveryGoldenReplyIntoItsRecordWithoutLoss() {
-        endpoints.stream().filter(endpoint -> endpoint.reply() != byte[].class).forEach(endpoint -> casesOf(endpoint)
-                .filter(one -> endpoint.statuses().contains(one.status())).flatMap(one -> one.lines("<<").stream())
-                .forEach(body -> assertEquals(
-                        body, new String(ApiJson.write(ApiJson.read(body, endpoint.reply())), StandardCharsets.UTF_8))));
+        endpoints.stream().filter(endpoint -> endpoint.reply() != byte[].class && endpoint.transport() != Transport.DOWNLOAD)
+                .forEach(endpoint -> casesOf(endpoint)
+                        .filter(one -> endpoint.statuses().contains(one.status())).flatMap(one -> one.lines("<<").stream())
+                        .forEach(body -> assertEquals(
+                                body, new String(ApiJson.write(ApiJson.read(body, endpoint.reply())), StandardCharsets.UTF_8))));
     }
 
     @Test

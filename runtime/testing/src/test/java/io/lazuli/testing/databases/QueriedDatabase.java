@@ -8,6 +8,7 @@ import io.lazuli.api.database.DatabaseApi;
 import io.lazuli.api.database.QueryApi.Parameter;
 import io.lazuli.api.database.QueryApi.Query;
 import io.lazuli.api.database.QueryApi.Result;
+import io.lazuli.service.Service;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
 import java.net.http.HttpResponse;
@@ -17,9 +18,9 @@ import java.util.List;
 /** The database {@code shop} of a cloud, as its owner and as a caller of the routes for queries see it. */
 record QueriedDatabase(TestCloud cloud) implements AutoCloseable {
 
-    static QueriedDatabase start(int nodes, String querySettings) {
-        QueriedDatabase shop = new QueriedDatabase(
-                TestCloud.start(nodes, "lazuli.store.max-groups = 1", "lazuli.database.query {" + querySettings + "}"));
+    static QueriedDatabase start(int nodes, String querySettings, Service... more) {
+        QueriedDatabase shop = new QueriedDatabase(TestCloud.startWith(
+                () -> List.of(more), nodes, "lazuli.store.max-groups = 1", "lazuli.database.query {" + querySettings + "}"));
         shop.cloud.command("database", "create", "shop");
         shop.awaitReady();
         return shop;

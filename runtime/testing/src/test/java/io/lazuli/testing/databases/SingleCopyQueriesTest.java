@@ -1,24 +1,90 @@
 package io.lazuli.testing.databases;
 
 import static io.lazuli.testing.databases.QueriedDatabase.assertRefused;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.lazuli.api.ApiException;
+import io.lazuli.api.database.QueryApi.Parameter;
+import io.lazuli.api.database.QueryApi.Query;
 import io.lazuli.database.engine.NeedsPostgres;
+import io.lazuli.database.model.DatabaseException;
+import io.lazuli.database.query.Queries;
+import io.lazuli.database.routes.DatabaseOperations.Named;
+import io.lazuli.service.Descriptor;
+import io.lazuli.service.Service;
+import io.lazuli.service.ServiceContext;
 import io.lazuli.testing.Await;
+import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** A database with a single copy, whose queries have little time. */
+/** A database with a single copy, whose queries have little time. So what must succeed is repeated. */
 @NeedsPostgres
 class SingleCopyQueriesTest {
 
     @AutoClose
     private static QueriedDatabase shop;
+    private static volatile Queries queries;
+
+    private static final class Caller implements Service {
+
+        @Override
+        public Descriptor describe() {
+            return Descriptor.named("caller");
+        }
+
+        @Override
+        public void start(ServiceContext node) {
+            queries = node.require(Queries.class);
+        }
+    }
 
     @BeforeAll
     static void start() {
-        shop = QueriedDatabase.start(1, "timeout = 700ms");
+        shop = QueriedDatabase.start(1, "timeout = 700ms, max-running = 2, max-wait = 1 min", new Caller());
+    }
+
+    private static String check(String sql, Parameter... parameters) {
+        try {
+            queries.check(new Named("shop", Optional.empty()), new Query(sql, List.of(parameters)));
+            return "fine";
+        } catch (ApiException e) {
+            return e.getMessage();
+        }
+    }
+
+    @Test
+    void aCheckFindsFaultsAndRunsNothing() {
+        shop.own("create table checked (n int)");
+        Map.of("select pg_sleep(600), :n", "fine", "select m from checked", "does not exist", "show all", "must be a SELECT",
+                "with gone as (delete from checked returning n) table gone", "permission denied").forEach((sql, answer) ->
+                Await.until(sql + " gives " + answer, () -> check(sql, new Parameter("n", "integer", null)).contains(answer)));
+    }
+
+    @Test
+    void aDatabaseOfAnotherProjectIsNotFound() {
+        assertEquals(DatabaseException.Reason.NOT_FOUND, assertThrows(DatabaseException.class,
+                () -> queries.run(new Named("shop", Optional.of("other")), new Query("select", List.of()), 1)).reason());
+    }
+
+    @Test
+    void aClientThatLeavesDuringItsDownloadGivesBackItsPlace() throws IOException {
+        URI api = URI.create(shop.cloud().adminEndpoint("node-1"));
+        String body = "{\"sql\": \"select repeat('x', 1000000) from generate_series(1, 30)\"}";
+        try (Socket client = new Socket(api.getHost(), api.getPort())) {
+            client.getOutputStream().write(("POST /api/v1/databases/shop/query/download HTTP/1.1\r\nHost: " + api.getAuthority()
+                    + "\r\nContent-Type: application/json\r\nContent-Length: " + body.length() + "\r\n\r\n" + body).getBytes(UTF_8));
+            assertEquals("HTTP/1.1 200", new String(client.getInputStream().readNBytes(12), UTF_8));
+        }
+        assertEquals(200, shop.post("query/download", "select 1").statusCode());
     }
 
     @Test

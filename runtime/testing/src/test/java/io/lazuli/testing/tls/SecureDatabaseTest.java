@@ -13,6 +13,7 @@ import io.lazuli.database.proxy.DatabaseEndpoint;
 import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.DatabasePorts;
+import io.lazuli.net.certificate.KeyStores;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
@@ -26,6 +27,10 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.SocketAddress;
 import java.net.StandardSocketOptions;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -33,6 +38,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import javax.net.SocketFactory;
 import org.junit.jupiter.api.AutoClose;
@@ -138,6 +144,20 @@ class SecureDatabaseTest {
                 "select pg_is_in_recovery() and count(*) = 3 from pg_tables where tablename like 'node-%'"));
         assertEquals("28000",
                 assertThrows(SQLException.class, () -> connect("node-2", DatabasePorts.WRITE, "&sslmode=disable")).getSQLState());
+    }
+
+    @Test
+    void aQueryPassesTheTunnelAndItsFileTls() throws Exception {
+        try (HttpClient https = HttpClient.newBuilder()
+                .sslContext(KeyStores.context(Optional.empty(), cloud.admin().trust())).build()) {
+            for (String node : cloud.nodeIds()) {
+                HttpRequest.Builder request = HttpRequest.newBuilder(
+                                URI.create(cloud.adminEndpoint(node) + "/api/v1/databases/shop/query/download"))
+                        .POST(HttpRequest.BodyPublishers.ofString("{\"sql\": \"select generate_series(1, 20000)\"}"));
+                cloud.admin().tokenText().ifPresent(token -> request.header("Authorization", "Bearer " + token));
+                assertTrue(https.send(request.build(), HttpResponse.BodyHandlers.ofString()).body().endsWith("\n20000\r\n"));
+            }
+        }
     }
 
     @Test
