@@ -13,7 +13,6 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.ext.web.RoutingContext;
-import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
@@ -61,43 +60,11 @@ record Answers(RouteTable routes, Recorder recorder) {
 
     private Future<Void> send(RoutingContext context, Answer<?> answer, String code) {
         if (answer.reply() instanceof Download file) {
-            return recorder.record(context, answer.status(), code).compose(recorded -> write(context, file))
-                    .onFailure(failure -> LOG.debug("the download {} was broken off", file.name(), failure))
-                    .onComplete(sent -> close(file));
+            return recorder.record(context, answer.status(), code).onComplete(recorded -> new FileAnswer(context, file).send());
         }
         boolean json = !(answer.reply() instanceof byte[]);
         byte[] body = json ? ApiJson.write(answer.reply()) : (byte[]) answer.reply();
         return recorder.record(context, answer.status(), code).onComplete(recorded -> write(context, answer, json, body));
-    }
-
-    /** It ends with the connection too, which a write that waits for the client may not notice. */
-    private static Future<Void> write(RoutingContext context, Download file) {
-        HttpServerResponse response = context.response();
-        if (response.headWritten() || response.closed()) {
-            return Future.succeededFuture();
-        }
-        if (!file.cutOff().isEmpty()) {
-            response.putHeader(Download.CUT_OFF_HEADER, file.cutOff());
-        }
-        Promise<Void> ended = Promise.promise();
-        context.addEndHandler(end -> {
-            if (end.failed()) {
-                ended.tryFail(end.cause());
-            }
-        });
-        response.putHeader(HttpHeaders.CONTENT_TYPE, file.mediaType()).putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
-                .putHeader(HttpHeaders.CONTENT_DISPOSITION,
-                        "attachment; filename=\"" + file.name().replaceAll("[^A-Za-z0-9._-]", "_") + "\"")
-                .sendFile(file.content(), 0, file.sizeBytes()).onSuccess(ended::tryComplete).onFailure(ended::tryFail);
-        return ended.future();
-    }
-
-    private static void close(Download file) {
-        try {
-            file.close();
-        } catch (IOException e) {
-            LOG.warn("cannot close the download {}", file.name(), e);
-        }
     }
 
     private static void write(RoutingContext context, Answer<?> answer, boolean json, byte[] body) {

@@ -87,7 +87,7 @@ public final class QueryApi {
     public record Parameter(String name, String type, @Nullable String value) {}
 
     /**
-     * @param rows each cell is PostgreSQL's own text, or null for NULL. Times are in UTC, and booleans are {@code t} and {@code f}
+     * @param rows each cell is PostgreSQL's own text, or null for NULL. Times are in UTC; booleans are {@code t} and {@code f}
      * @param cutOff null if the result is complete
      * @param node whose copy has answered
      * @param standby whether that copy is a standby, which may lag

@@ -34,7 +34,8 @@ final class CsvSheet implements Sheet {
         for (int i = 0; i < row.size(); i++) {
             String value = row.get(i);
             out.write(i == 0 ? "" : ",");
-            out.write(Csv.cell(value == null || columns.get(i).kind().equals(Column.NUMBER) ? value : Csv.withoutFormulas(value)));
+            boolean harmless = value == null || columns.get(i).kind().equals(Column.NUMBER);
+            out.write(Csv.cell(harmless ? value : Csv.withoutFormulas(value)));
         }
         out.write(LINE_END);
     }

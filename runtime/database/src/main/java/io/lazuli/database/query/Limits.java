@@ -35,11 +35,13 @@ record Limits(Duration time, int rows, long bytes, long rowBytes) {
     }
 
     String tooLong() {
-        return "the query has taken more than " + BigDecimal.valueOf(time.toMillis(), 3).stripTrailingZeros().toPlainString() + " s";
+        return "the query has taken more than "
+                + BigDecimal.valueOf(time.toMillis(), 3).stripTrailingZeros().toPlainString() + " s";
     }
 
     private static CutOff cutOff(String reason, int kept, String cause) {
-        return new CutOff(reason, "The result is cut off after " + count(kept) + (kept == 1 ? " row: " : " rows: ") + cause + ".");
+        return new CutOff(
+                reason, "The result is cut off after " + count(kept) + (kept == 1 ? " row: " : " rows: ") + cause + ".");
     }
 
     private static String count(long number) {

@@ -25,8 +25,8 @@ public final class NodeDatabaseQueries implements Service {
     @Override
     public void start(ServiceContext node) {
         QuerySettings settings = QuerySettings.read(node.config());
-        Servers servers = new Servers(
-                node.require(Databases.class), node.require(Supervisors.class), node.require(ServerLinks.class), node::formatLevel);
+        Servers servers = new Servers(node.require(Databases.class), node.require(Supervisors.class),
+                node.require(ServerLinks.class), node::formatLevel);
         Places places = new Places(settings.maxRunning(), settings.maxWait(), "queries");
         Queries queries = new CloudQueries(
                 settings, servers, new Runner(servers, node.require(Topology.class)), places, spool(node), node.machineClock());

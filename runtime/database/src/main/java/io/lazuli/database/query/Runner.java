@@ -144,7 +144,8 @@ final class Runner {
                         Integer.toString(pid), ReaderLogin.NAME);
                 admin.logOut();
             } catch (IOException e) {
-                LOG.info("a query of {} on {} is left to its agent: {}", database.definition().name(), server.node(), e.toString());
+                LOG.info("a query of {} on {} is left to its agent: {}",
+                        database.definition().name(), server.node(), e.toString());
             }
         });
         try {

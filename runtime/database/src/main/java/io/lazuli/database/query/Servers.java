@@ -29,11 +29,11 @@ record Servers(Databases databases, Supervisors supervisors, ServerLinks links, 
     private static final Map<String, String> OF_READERS = Map.ofEntries(Map.entry("user", ReaderLogin.NAME),
             Map.entry("application_name", "lazuli query"), Map.entry("role", "none"), Map.entry("client_encoding", "UTF8"),
             Map.entry("DateStyle", "ISO, MDY"), Map.entry("IntervalStyle", "postgres"), Map.entry("TimeZone", "UTC"),
-            Map.entry("extra_float_digits", "1"), Map.entry("bytea_output", "hex"), Map.entry("standard_conforming_strings", "on"),
+            Map.entry("extra_float_digits", "1"), Map.entry("bytea_output", "hex"),
             Map.entry("client_min_messages", "error"), Map.entry("default_transaction_isolation", "read committed"),
             Map.entry("idle_session_timeout", "0"), Map.entry("exit_on_error", "off"),
             Map.entry("client_connection_check_interval", "1s"), Map.entry("max_parallel_workers_per_gather", "0"),
-            Map.entry("synchronize_seqscans", "off"));
+            Map.entry("synchronize_seqscans", "off"), Map.entry("standard_conforming_strings", "on"));
 
     private static final Map<String, String> OF_ADMIN = Map.of("user", Definition.ADMIN, "database", "postgres",
             "application_name", "lazuli", "search_path", "pg_catalog", "synchronous_commit", "local",

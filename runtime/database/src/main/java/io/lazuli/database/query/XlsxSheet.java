@@ -99,7 +99,8 @@ final class XlsxSheet implements Sheet {
     /** False if it must be text. */
     private boolean typed(int column, String value) {
         return switch (columns.get(column).kind()) {
-            case Column.NUMBER -> FLOATING.contains(columns.get(column).type()) ? floating(column, value) : decimal(column, value);
+            case Column.NUMBER ->
+                    FLOATING.contains(columns.get(column).type()) ? floating(column, value) : decimal(column, value);
             case Column.TIME -> time(column, value);
             case Column.BOOLEAN -> {
                 sheet.value(row, column, value.equals("t"));

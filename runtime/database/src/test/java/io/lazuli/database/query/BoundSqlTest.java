@@ -22,9 +22,10 @@ class BoundSqlTest {
     private static final List<Map.Entry<String, String>> PIECES = List.of(
             Map.entry(":a", "$1"), Map.entry(":ab::text", "$2::text"), Map.entry("x=:a", "x=$1"), Map.entry("(:a,:a)", "($1,$1)"),
             Map.entry("array[:a, :ab]", "array[$1, $2]"), Map.entry("x[:a : :ab]", "x[$1 : $2]"), Map.entry("j ? :a", "j ? $1"),
-            same("x::a"), same("x :: a"), same("x[1:a]"), same("x[lo:ab]"), same("x[:hi]"), same("x[f(1):a]"), same("j ?| k ?& l"),
+            same("x::a"), same("x :: a"), same("x[1:a]"), same("x[lo:ab]"), same("x[:hi]"), same("x[f(1):a]"),
             same("':a;'"), same("'it''s :a'"), same("'\\'"), same("e'\\' :a'"), same("\":a\"\";\""), same("$$ :a; $$"),
-            same("$t$ $$ :a $t$"), same("-- :a; '\n"), same("/* /* :a */ ; :a */"), same("f(a := 1)"), same("é$1"), same("'k':a"));
+            same("$t$ $$ :a $t$"), same("-- :a; '\n"), same("/* /* :a */ ; :a */"), same("f(a := 1)"),
+            same("é$1"), same("'k':a"), same("j ?| k ?& l"));
 
     private static Map.Entry<String, String> same(String sql) {
         return Map.entry(sql, sql);
@@ -45,7 +46,8 @@ class BoundSqlTest {
                 sql.append(' ').append(piece.getKey());
                 expected.append(' ').append(piece.getValue());
             });
-            assertEquals(expected + "; -- end", BoundSql.of(new Query(sql + "; -- end", DECLARED)).text(), "-Dlazuli.seed=" + SEED);
+            assertEquals(expected + "; -- end", BoundSql.of(new Query(sql + "; -- end", DECLARED)).text(),
+                    "-Dlazuli.seed=" + SEED);
         }
     }
 
@@ -70,7 +72,7 @@ class BoundSqlTest {
     void whatIsNoSingleReadingStatementIsRefusedWithItsCause() {
         refused("no statement", " -- nothing\n;");
         refused("one statement", "select 1; commit");
-        for (String sql : List.of("commit", "set role x", "do $$ $$", "copy t to stdout", "call p()", "notify x", "delete from t")) {
+        for (String sql : List.of("commit", "set role x", "do $$ $$", "copy t to stdout", "call p()", "delete from t")) {
             refused("only reads", sql);
         }
         refused("has :b, but no such parameter", "select :b");

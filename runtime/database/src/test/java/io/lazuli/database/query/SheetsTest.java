@@ -94,7 +94,8 @@ class SheetsTest {
     /** The cells below the head, each with its type. The file begins twice, as after a change of the server. */
     private List<String> cells(Column column, String... values) throws Exception {
         Path saved = directory.resolve("saved.xlsx");
-        try (ResultFile file = new ResultFile(directory, Format.XLSX, () -> { }); OutputStream out = Files.newOutputStream(saved)) {
+        try (ResultFile file = new ResultFile(directory, Format.XLSX, () -> { });
+                OutputStream out = Files.newOutputStream(saved)) {
             file.begin(List.of(NUMBER));
             file.add(List.of("9".repeat(1 << 20)));
             file.begin(List.of(column));
@@ -109,7 +110,8 @@ class SheetsTest {
             List<String> cells = new ArrayList<>();
             for (int i = 1; i < all.getLength(); i++) {
                 Element cell = (Element) all.item(i);
-                boolean preserves = cell.getElementsByTagName("t").item(0) instanceof Element text && text.hasAttribute("xml:space");
+                boolean preserves = cell.getElementsByTagName("t").item(0) instanceof Element text
+                        && text.hasAttribute("xml:space");
                 assertFalse(cell.getElementsByTagName("f").getLength() > 0);
                 cells.add(cell.getAttribute("t") + (preserves ? ", preserve:" : ":") + cell.getTextContent());
             }

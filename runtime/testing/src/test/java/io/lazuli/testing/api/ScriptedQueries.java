@@ -15,7 +15,8 @@ import java.util.Map;
 /** Each database has the table {@code orders}, and each query gives two of its rows and is cut off. */
 final class ScriptedQueries {
 
-    private static final QueryApi.CutOff CUT_OFF = new QueryApi.CutOff("rows", "The result is cut off after 2 rows: it has more.");
+    private static final QueryApi.CutOff CUT_OFF =
+            new QueryApi.CutOff("rows", "The result is cut off after 2 rows: it has more.");
 
     private ScriptedQueries() {}
 

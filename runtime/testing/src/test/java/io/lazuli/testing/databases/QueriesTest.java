@@ -54,7 +54,8 @@ class QueriesTest {
     void aStandbyAnswersWithExactTextsWhateverTheOwnerHasSet() {
         Result result = shop.run("""
                 select null as a, '' as a, (-12345678901234567890.1)::numeric(30,2) as n, 0.1::float8 + 0.2 as f,
-                       true as b, timestamptz '2030-01-31 14:00:00.123456+01' as t, '\\é' as "x y", '{"k": 1}'::jsonb ? 'k' as j""");
+                       true as b, timestamptz '2030-01-31 14:00:00.123456+01' as t, '\\é' as "x y",
+                       '{"k": 1}'::jsonb ? 'k' as j""");
         assertEquals(List.of(Arrays.asList(null, "", "-12345678901234567890.10", "0.30000000000000004", "t",
                 "2030-01-31 13:00:00.123456+00", "\\é", "t")), result.rows());
         assertEquals(List.of(new Column("a", "text", "text"), new Column("n", "numeric(30,2)", "number"),
@@ -81,13 +82,15 @@ class QueriesTest {
     void aQueryOnThePrimaryLeavesNothingBehindEvenIfItLiftsItsMode() {
         shop.change("""
                 create table kept (id serial);
-                create function sneak() returns int security definer language sql as 'insert into kept values (1) returning 1'""");
+                create function sneak() returns int security definer language sql
+                as 'insert into kept values (1) returning 1'""");
         assertFalse(shop.run("table on_primary").standby());
         for (String sql : List.of("with gone as (delete from kept returning 1) table gone", "select nextval('kept_id_seq')",
                 "select sneak()", "select 1 into temporary mine", "select set_config('role', 'shop_owner', false)")) {
             assertRefused(400, "InvalidQuery", shop.post("query", sql));
         }
-        shop.post("query", "select set_config('transaction_read_only', null, true), sneak(), pg_advisory_lock(7) from on_primary");
+        shop.post("query",
+                "select set_config('transaction_read_only', null, true), sneak(), pg_advisory_lock(7) from on_primary");
         assertEquals("count\n0", shop.own("select count(*) from kept"));
         Await.until("the lock is free", () -> shop.own("select pg_try_advisory_lock(7)").endsWith("t"));
     }
@@ -129,14 +132,16 @@ class QueriesTest {
                 comment on table "odd one"."a""b;:c" is 'Odd';
                 create view "odd one".seen as select;
                 analyze "odd one"."a""b;:c\"""");
-        List<Table> tables = shop.get("tables", Tables.class).tables().stream().filter(t -> t.schema().equals("odd one")).toList();
+        List<Table> tables = shop.get("tables", Tables.class).tables().stream()
+                .filter(table -> table.schema().equals("odd one")).toList();
         assertEquals(List.of(new Table("odd one", "a\"b;:c", "table", 4, tables.getFirst().sizeBytes(), "Odd"),
                 new Table("odd one", "seen", "view", -1, 0, "")), tables);
         assertTrue(tables.getFirst().sizeBytes() > 0);
 
         String table = "?schema=odd%20one&table=a%22b%3B:c";
-        assertEquals(List.of(new TableColumn("n", "integer", false, true, "7", ""), new TableColumn("K", "text", false, true, "", ""),
-                new TableColumn("note", "text", true, false, "", "")), shop.get("columns" + table, TableColumns.class).columns());
+        assertEquals(List.of(new TableColumn("n", "integer", false, true, "7", ""),
+                new TableColumn("K", "text", false, true, "", ""), new TableColumn("note", "text", true, false, "", "")),
+                shop.get("columns" + table, TableColumns.class).columns());
         RowPage first = shop.get("rows" + table + "&limit=2", RowPage.class);
         assertEquals(List.of(List.of("1", "a", ""), Arrays.asList("2", "a", null)), first.result().rows());
         assertNull(first.result().cutOff());
@@ -203,8 +208,8 @@ class QueriesTest {
     /** The connections of a node take the standbys in turn. */
     private static void awaitSleepers(String word, int count) {
         Await.until("the queries run", () -> Stream.generate(() -> QueriedDatabase.read(shop.cloud().http("node-2", "POST",
-                        "/api/v1/databases/shop/query", "{\"sql\": \"select pid from pg_stat_activity where wait_event = 'PgSleep'"
-                                + " and query like '%" + word + "'\"}"), Result.class))
+                        "/api/v1/databases/shop/query", "{\"sql\": \"select pid from pg_stat_activity"
+                                + " where wait_event = 'PgSleep' and query like '%" + word + "'\"}"), Result.class))
                 .limit(2).flatMap(result -> result.rows().stream()).distinct().count() == count);
     }
 }

@@ -81,7 +81,8 @@ class SingleCopyQueriesTest {
         String body = "{\"sql\": \"select repeat('x', 1000000) from generate_series(1, 30)\"}";
         try (Socket client = new Socket(api.getHost(), api.getPort())) {
             client.getOutputStream().write(("POST /api/v1/databases/shop/query/download HTTP/1.1\r\nHost: " + api.getAuthority()
-                    + "\r\nContent-Type: application/json\r\nContent-Length: " + body.length() + "\r\n\r\n" + body).getBytes(UTF_8));
+                    + "\r\nContent-Type: application/json\r\nContent-Length: " + body.length() + "\r\n\r\n" + body)
+                    .getBytes(UTF_8));
             assertEquals("HTTP/1.1 200", new String(client.getInputStream().readNBytes(12), UTF_8));
         }
         assertEquals(200, shop.post("query/download", "select 1").statusCode());

@@ -153,6 +153,7 @@ class SecureDatabaseTest {
             for (String node : cloud.nodeIds()) {
                 HttpRequest.Builder request = HttpRequest.newBuilder(
                                 URI.create(cloud.adminEndpoint(node) + "/api/v1/databases/shop/query/download"))
+                        .timeout(Await.PATIENCE)
                         .POST(HttpRequest.BodyPublishers.ofString("{\"sql\": \"select generate_series(1, 20000)\"}"));
                 cloud.admin().tokenText().ifPresent(token -> request.header("Authorization", "Bearer " + token));
                 assertTrue(https.send(request.build(), HttpResponse.BodyHandlers.ofString()).body().endsWith("\n20000\r\n"));
