@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 
 /**
  * Restores the numbers to past seconds with the command line. A row commits after the time that its server has stamped on it,
- * and before its client has the answer. Where that does not decide, the time in its commit record does, if the WAL is still there.
+ * and before its client has the answer. Where that does not decide, its commit record does, if the WAL is still there.
  * All clocks are those of this machine.
  */
 final class PastStates {
