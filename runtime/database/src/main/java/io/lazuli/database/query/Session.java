@@ -99,11 +99,11 @@ final class Session implements AutoCloseable {
         char type = await("Tn");
         ByteBuffer body = body();
         for (int left = type == 'T' ? body.getShort() : 0; left > 0; left--) {
-            int start = body.position();
-            while (body.hasRemaining() && body.get(body.position()) != 0) {
-                body.get();
+            int size = 0;
+            while (body.get(body.position() + size) != 0) {
+                size++;
             }
-            String field = new String(body.array(), start, body.position() - start, UTF_8);
+            String field = text(body, size);
             int typeOid = body.position(body.position() + 1 + Integer.BYTES + Short.BYTES).getInt();
             fields.add(new Field(field, typeOid, body.position(body.position() + Short.BYTES).getInt()));
             body.getShort();
@@ -144,8 +144,7 @@ final class Session implements AutoCloseable {
         List<String> cells = new ArrayList<>();
         for (int left = body.getShort(); left > 0; left--) {
             int size = body.getInt();
-            cells.add(size < 0 ? null : new String(body.array(), body.position(), size, UTF_8));
-            body.position(body.position() + Math.max(0, size));
+            cells.add(size < 0 ? null : text(body, size));
         }
         return Optional.of(cells);
     }
@@ -259,6 +258,11 @@ final class Session implements AutoCloseable {
     private void flush() throws IOException {
         unsent.writeTo(channel.socket().getOutputStream());
         unsent.reset();
+    }
+
+    private static String text(ByteBuffer body, int size) {
+        int start = body.arrayOffset() + body.position();
+        return new String(body.position(body.position() + size).array(), start, size, UTF_8);
     }
 
     private static void writeValue(DataOutputStream body, String value) throws IOException {
