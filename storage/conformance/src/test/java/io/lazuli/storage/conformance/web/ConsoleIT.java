@@ -52,6 +52,13 @@ class ConsoleIT {
     class Databases extends DatabaseTests {}
 
     @Nested
+    @NeedsPostgres
+    class Reports extends ReportTests {}
+
+    @Nested
+    class Results extends ResultTests {}
+
+    @Nested
     class Billing extends BillingTests {}
 
     @Nested

@@ -1,8 +1,14 @@
 package io.lazuli.storage.conformance.web;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.options.AriaRole;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -32,16 +38,66 @@ abstract class DatabaseTests extends ConsoleTests {
         signInWith(api("PUT", "/tokens/ledger-reader", Map.of("role", "reader", "scope", "database/ledger"))
                 .get("secret").asText());
         assertThat(page.getByText("Only an owner sees the password.")).isVisible();
-        for (String action : List.of("Show URL", "Roll password", "Switch over", "Delete database")) {
+        for (String action : List.of("Show URL", "Roll password", "Switch over", "Delete database", "Restore", "Copy")) {
             assertThat(button(action)).hasCount(0);
         }
+        assertThat(link("SQL")).hasCount(0);
         signInWith(TOKEN);
         api("DELETE", "/tokens/ledger-reader", null);
 
-        button("Delete database").click();
-        dialog().getByLabel("to confirm").fill("ledger");
-        dialogButton("Delete").click();
+        deleteTheShown("ledger");
         assertThat(page.getByText("No databases yet")).isVisible();
+    }
+
+    @Test
+    void aDatabaseIsCopiedAndAfterItsDeletionRestoredToATypedTime() {
+        cloud.command("database", "create", "diary");
+        open("/databases/diary");
+        assertThat(page.getByLabel("Times that can be restored")).isVisible();
+        sql("diary", "create table pages as select 'early' as word");
+        OffsetDateTime between = OffsetDateTime.now(ZoneOffset.ofHours(-5)).plusNanos(1_000_000);
+        sql("diary", "insert into pages values ('late')");
+
+        button("Copy").click();
+        dialogButton("Copy").click();
+        assertThat(dialog().getByLabel("Progress")).isVisible();
+        assertThat(heading()).hasText("diary-copy");
+        assertTrue(sql("diary-copy", "select * from pages").contains("late"));
+        cloud.command("database", "delete", "diary-copy", "--yes", "--purge");
+
+        open("/databases/diary");
+        button("Delete database").click();
+        assertThat(dialog()).containsText("Its archive stays");
+        dialogButton("Cancel").click();
+        deleteTheShown("diary");
+        button("Restore diary").click();
+        Locator time = dialog().locator("[name=time]");
+        time.fill("2001-01-01 00:00");
+        assertThat(dialog()).containsText("The archive begins later.");
+        dialogButton("Restore").click();
+        assertThat(dialog().getByRole(AriaRole.ALERT)).not().isEmpty();
+        time.fill(between.toString());
+        dialog().getByLabel("Name of the new database").fill("diary-before");
+        dialogButton("Restore").click();
+        assertThat(heading()).hasText("diary-before");
+        assertEquals(List.of("word", "early"), sql("diary-before", "select * from pages").lines().toList());
+        cloud.command("database", "delete", "diary-before", "--yes", "--purge");
+
+        open("/databases");
+        button("Purge diary").click();
+        dialog().getByLabel("to confirm").fill("diary");
+        dialogButton("Purge").click();
+        assertThat(row("diary")).hasCount(0);
+    }
+
+    private static String sql(String database, String statement) {
+        return cloud.command("database", "query", database, statement, "--csv").text();
+    }
+
+    private void deleteTheShown(String name) {
+        button("Delete database").click();
+        dialog().getByLabel("to confirm").fill(name);
+        dialogButton("Delete").click();
     }
 
     private void signInWith(String token) {
