@@ -79,7 +79,7 @@ abstract class ResultTests extends ConsoleTests {
     void onlyAColonOutsideOfTextsAndCommentsIsAParameter() {
         assertHolds("""
                 const others = ['x::date', "':a'", "'it''s :b'", '"c:d"', '-- :e\\n', '/* /* :f */ :g */', '$$ :h $$',
-                  '$t$ $$ :i $t$', "E'\\\\' :j'", "'\\\\'", 'a$b$', '1'];
+                  '$t$ $$ :i $t$', "E'\\\\' :j'", "'\\\\'", 'a$b$', 'list[1:k]'];
                 for (let i = 0; i < 500; i++) {
                   const parts = Array.from({ length: random(12) }, () => pick([...others, ':one', ':Two_2']));
                   const names = new Set(parts.filter(part => part.startsWith(':')).map(part => part.slice(1)));

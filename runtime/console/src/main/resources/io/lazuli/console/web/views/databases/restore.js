@@ -9,7 +9,7 @@ import { clockText, momentText, readMoment, ZONES } from './moment.js';
 import { databaseHref } from './parts.js';
 import { lastSecond, rangeList, whyNotAt } from './ranges.js';
 
-const ASK_AGAIN_MILLIS = 500;
+const ASK_AGAIN_MILLIS = 1000;
 const MAX_LOST_ANSWERS = 40;
 /** What a step is called, and the part of the bar at which it begins and ends. */
 const STEPS = {

@@ -4,7 +4,7 @@
 const TOKEN = new RegExp([
   /--[^\n\r]*/, /\/\*/, /[eE]'(?:[^'\\]|\\[^]|'')*'?/, /'[^']*'?/, /"[^"]*"?/,
   /(?<tag>\$(?:[a-zA-Z_\x80-\uffff][\w\x80-\uffff]*)?\$)[^]*?(?:\k<tag>|$)/, /[\w\x80-\uffff][\w$\x80-\uffff]*/, /::/,
-  /:(?<name>[a-zA-Z_]\w*)/,
+  /(?<![\w$)\]'"\x80-\uffff]):(?<name>[a-zA-Z_]\w*)/,
 ].map(({ source }) => source).join('|'), 'g');
 
 /** Comments nest. */
