@@ -146,7 +146,8 @@ abstract class ReportTests extends ConsoleTests {
         assertThat(page.getByLabel("more")).hasValue("2");
         button("Delete report").click();
         dialogButton("Delete").click();
-        assertThat(row("wall")).not().containsText("recent");
+        assertThat(heading()).hasText("Reports");
+        assertThat(row("recent")).hasCount(0);
     }
 
     private void scheduleIt() {
@@ -156,7 +157,7 @@ abstract class ReportTests extends ConsoleTests {
         dialog().getByLabel("Container").fill("figures");
         dialog().getByLabel("more").fill("7000");
         dialogButton("Save").click();
-        link("devstoreaccount1/figures/recent/latest.csv").click();
+        link("recent/latest.csv").click();
         assertThat(page.locator("main")).containsText("7140");
         page.goBack();
         button("End the schedule").click();

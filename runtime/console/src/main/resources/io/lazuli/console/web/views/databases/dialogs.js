@@ -67,7 +67,8 @@ export async function deleteDatabase({ name, id }) {
   // Without an answer the dialog promises nothing.
   const archive = await readArchive({ name, id }, AbortSignal.timeout(ARCHIVE_MILLIS)).catch(() => undefined);
   return confirmDestroy({
-    title: 'Delete database?', names: [name], typeName: name, text: 'Its connections are closed, and all its copies are erased.',
+    title: 'Delete database?', names: [name], typeName: name,
+    text: 'Its connections are closed. All its copies are erased, and so are its reports.',
     recovery: archive?.ranges.length > 0 ? `Its archive stays, and has what was committed until ${
       formatTime(archive.ranges.at(-1).toMillis)}. Restore or purge it under “Deleted databases”.` : undefined,
     async action() {

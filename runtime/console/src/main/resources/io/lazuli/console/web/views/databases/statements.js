@@ -32,7 +32,7 @@ const statementTable = ({ statements, problem }, by) => table({
   label: 'Slowest statements', rows: statements,
   empty: problem ? emptyState({ icon: 'clock', title: 'There are no figures', text: sentence(problem) }) : 'No statements yet',
   columns: [
-    { title: 'Statement', class: 'mono statement', cell: ({ sql }) => cellContent(sql, { name: 'the statement' }) },
+    { title: 'Statement', class: 'statement', cell: ({ sql }) => cellContent(sql, { name: 'the statement', characters: 160 }) },
     ...RANKINGS.map(({ value, label }) => ({
       title: label, align: 'right', cell: row => h(value === by ? 'strong' : 'span', formatDuration(row[`${value}Millis`])),
     })),

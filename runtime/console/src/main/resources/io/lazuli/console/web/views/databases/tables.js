@@ -99,7 +99,7 @@ const columnList = (view, columns) => card({ flush: true }, pagedTable(view, {
       title: 'Name', cell: ({ name, primaryKey, comment }) => withComment(
         h('span', { class: 'row' }, h('strong', userText(name)), primaryKey && badge('Primary key', 'info')), comment),
     },
-    { title: 'Type', cell: ({ type }) => h('span', { class: 'mono wrap' }, type) },
+    { title: 'Type', class: 'sql-type', cell: ({ type }) => h('span', { class: 'mono wrap' }, type) },
     { title: 'NULL', cell: ({ nullable }) => nullable ? 'allowed' : 'not allowed' },
     {
       title: 'Default', class: 'wide',

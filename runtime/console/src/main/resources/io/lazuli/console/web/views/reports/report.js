@@ -49,7 +49,7 @@ const actions = (view, saved) => [
 
 const remove = report => confirmDestroy({
   title: 'Delete report?', names: [report.name],
-  text: 'It leaves its pages, and its schedule ends. Files that it has written stay.',
+  text: 'Its schedule ends, and a page that has no other report goes too. Files that it has written stay.',
   async action() {
     await api.delete(reportPath(report));
     toast(`Deleted the report ${report.name}.`);

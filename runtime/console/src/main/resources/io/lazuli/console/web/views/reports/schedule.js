@@ -35,7 +35,7 @@ export function scheduleCard(view, saved) {
 
 function scheduleState({ report, schedule: { plan, setBy, nextAtMillis, writtenAtMillis, lastBlob, failure } }) {
   const file = name => {
-    const text = userText(`${plan.account}/${plan.container}/${name}`);
+    const text = userText(name);
     const opens = writtenAtMillis > 0 && may('operator', `account/${plan.account}`);
     return opens ? h('a', { href: blobHref({ ...plan, name }) }, text) : text;
   };
@@ -46,6 +46,7 @@ function scheduleState({ report, schedule: { plan, setBy, nextAtMillis, writtenA
       ['When', [h('code', plan.cron), ` ${plan.timeZone || 'UTC'}`]],
       ['Next run', nextAtMillis > 0 ? timeAgo(nextAtMillis) : 'None: it has stopped'],
       ['Last written', writtenAtMillis > 0 ? timeAgo(writtenAtMillis) : 'Not yet'],
+      ['Container', `${plan.container} of ${plan.account}`],
       ['Files', [h('div', file(`${plan.folder || report.name}/latest.csv`)), lastBlob !== '' && h('div', file(lastBlob))]],
       values.length > 0 && ['Values', values.map(([name, value]) => h('div', userText(`${name} = ${value}`)))],
       ['Set by', setBy],

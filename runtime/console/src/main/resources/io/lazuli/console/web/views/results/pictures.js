@@ -3,12 +3,12 @@ import { chart, h, userText, WHOLE_STEPS } from '../../ui/index.js';
 import { cellContent, labelText } from './cells.js';
 import { withGroups } from './shape.js';
 
-const [plain, compact, scientific] = ['standard', 'compact', 'scientific']
+const [compact, scientific] = ['compact', 'scientific']
   .map(notation => new Intl.NumberFormat('en', { notation, maximumSignificantDigits: 4 }));
 
 const axisText = value => {
   const size = Math.abs(value);
-  return (size >= 1e15 || size > 0 && size < 1e-4 ? scientific : size >= 10_000 ? compact : plain).format(value);
+  return (size >= 1e15 || size > 0 && size < 1e-4 ? scientific : compact).format(value);
 };
 
 export function picture(shape, label, signal) {
@@ -16,17 +16,17 @@ export function picture(shape, label, signal) {
   const colorOf = one => `--series-${series.indexOf(one) + 1}`;
   const panels = draw => h('div', { class: 'panels' }, shape.panels.map(panel => draw(shape, panel, { label, colorOf, signal })));
   return [
-    shape.kind === 'values' ? h('dl', { class: 'large-values' }, shape.values.map(largeValue))
-      : panels(shape.kind === 'lines' ? lines : bars),
+    shape.kind === 'values' ? largeValues(shape.values) : panels(shape.kind === 'lines' ? lines : bars),
     shape.notes.length > 0 && h('p', { class: 'muted small' }, shape.notes.join(' ')),
   ];
 }
 
-function largeValue({ label, cell, isNumber }) {
-  const text = isNumber && cell !== null ? withGroups(cell) : cell;
-  return h('div', h('dt', userText(label === '?column?' ? 'Value' : label)),
-    h('dd', { style: { '--characters': text?.length || 5 } },
-      text === '' ? labelText(text) : cellContent(text, { name: label, kind: isNumber ? 'number' : 'text' })));
+/** The longest decides the size of all. */
+function largeValues(values) {
+  const texts = values.map(({ cell, isNumber }) => isNumber && cell !== null ? withGroups(cell) : cell);
+  return h('dl', { class: 'large-values', style: { '--characters': Math.max(5, ...texts.map(text => text?.length ?? 0)) } },
+    values.map(({ label, isNumber }, i) => h('div', h('dt', userText(label === '?column?' ? 'Value' : label)),
+      h('dd', texts[i] === '' ? labelText('') : cellContent(texts[i], { name: label, kind: isNumber ? 'number' : 'text' })))));
 }
 
 const cellText = cell => cell === undefined ? '–' : cell === null ? 'NULL' : withGroups(cell);
