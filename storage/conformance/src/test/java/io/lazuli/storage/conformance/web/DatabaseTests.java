@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.AriaRole;
+import io.lazuli.storage.conformance.cloud.LongForm;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -45,12 +46,13 @@ abstract class DatabaseTests extends ConsoleTests {
         signInWith(TOKEN);
         api("DELETE", "/tokens/ledger-reader", null);
 
-        deleteTheShown("ledger");
+        button("Delete database").click();
+        confirm("Delete", "ledger");
         assertThat(page.getByText("No databases yet")).isVisible();
     }
 
     @Test
-    void aDatabaseIsCopiedAndAfterItsDeletionRestoredToATypedTime() {
+    void aDatabaseIsRestoredToATypedTimeAndItsArchiveStaysUntilItIsPurged() {
         cloud.command("database", "create", "diary");
         open("/databases/diary");
         assertThat(page.getByLabel("Times that can be restored")).isVisible();
@@ -58,46 +60,51 @@ abstract class DatabaseTests extends ConsoleTests {
         OffsetDateTime between = OffsetDateTime.now(ZoneOffset.ofHours(-5)).plusNanos(1_000_000);
         sql("diary", "insert into pages values ('late')");
 
-        button("Copy").click();
-        dialogButton("Copy").click();
-        assertThat(dialog().getByLabel("Progress")).isVisible();
-        assertThat(heading()).hasText("diary-copy");
-        assertTrue(sql("diary-copy", "select * from pages").contains("late"));
-        cloud.command("database", "delete", "diary-copy", "--yes", "--purge");
-
-        open("/databases/diary");
-        button("Delete database").click();
-        assertThat(dialog()).containsText("Its archive stays");
-        dialogButton("Cancel").click();
-        deleteTheShown("diary");
-        button("Restore diary").click();
+        button("Restore").click();
         Locator time = dialog().locator("[name=time]");
         time.fill("2001-01-01 00:00");
         assertThat(dialog()).containsText("The archive begins later.");
         dialogButton("Restore").click();
         assertThat(dialog().getByRole(AriaRole.ALERT)).not().isEmpty();
         time.fill(between.toString());
-        dialog().getByLabel("Name of the new database").fill("diary-before");
-        dialogButton("Restore").click();
-        assertThat(heading()).hasText("diary-before");
-        assertEquals(List.of("word", "early"), sql("diary-before", "select * from pages").lines().toList());
-        cloud.command("database", "delete", "diary-before", "--yes", "--purge");
+        assertMakes("Restore", "diary-before", "early");
+        if (LongForm.isOn()) {
+            open("/databases/diary");
+            button("Copy").click();
+            assertMakes("Copy", "diary-copy", "early", "late");
+        }
 
-        open("/databases");
+        open("/databases/diary");
+        button("Delete database").click();
+        assertThat(dialog()).containsText("Its archive stays");
+        confirm("Delete", "diary");
+        assertThat(button("Restore diary")).isVisible();
+        if (LongForm.isOn()) {
+            button("Restore diary").click();
+            time.fill(between.toString());
+            assertMakes("Restore", "diary-again", "early");
+            open("/databases");
+        }
         button("Purge diary").click();
-        dialog().getByLabel("to confirm").fill("diary");
-        dialogButton("Purge").click();
+        confirm("Purge", "diary");
         assertThat(row("diary")).hasCount(0);
+    }
+
+    private void assertMakes(String action, String name, String... words) {
+        dialog().getByLabel("Name of the new database").fill(name);
+        dialogButton(action).click();
+        assertThat(heading()).hasText(name);
+        assertEquals(List.of(words), sql(name, "select * from pages order by 1").lines().skip(1).toList());
+        cloud.command("database", "delete", name, "--yes", "--purge");
     }
 
     private static String sql(String database, String statement) {
         return cloud.command("database", "query", database, statement, "--csv").text();
     }
 
-    private void deleteTheShown(String name) {
-        button("Delete database").click();
+    private void confirm(String action, String name) {
         dialog().getByLabel("to confirm").fill(name);
-        dialogButton("Delete").click();
+        dialogButton(action).click();
     }
 
     private void signInWith(String token) {

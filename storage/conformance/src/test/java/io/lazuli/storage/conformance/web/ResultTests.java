@@ -22,7 +22,8 @@ abstract class ResultTests extends ConsoleTests {
     @Test
     void theChartFitsTheColumnsAndSaysWhatItLeavesOut() {
         assertHolds("""
-                const chart = (kinds, ...rows) => chartOf({ columns: kinds.split(' ').map(kind => ({ name: kind, kind })), rows });
+                const chart = (kinds, ...rows) =>
+                  chartOf({ columns: kinds.split(' ').map(kind => ({ name: kind, kind })), rows });
                 const drawn = shape => shape.panels.map(panel => panel.map(series => series.values));
                 check(chart('number', ['1']).kind, 'values');
                 check(chart('number number', ['1', '2']).kind, 'values');
