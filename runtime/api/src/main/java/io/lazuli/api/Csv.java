@@ -7,9 +7,13 @@ import java.util.stream.Collectors;
 /** RFC 4180. A cell that a spreadsheet would run as a formula gets an apostrophe in front. */
 public final class Csv {
     /** With the full-width forms, which spreadsheets take for the same in some locales. */
-    private static final Pattern FORMULA = Pattern.compile("[\t\r\n]|[\\s\\h]*[=+@\\-\\uFF1D\\uFF0B\\uFF20\\uFF0D]");
-    /** Where the separator is a semicolon, a cell begins behind it whatever the quotes say. */
-    private static final Pattern INNER_FORMULA = Pattern.compile("([;\t])(?=[\\s\"]*[=+@\\-])");
+    private static final String SIGN = "[=+@\\-\\uFF1D\\uFF0B\\uFF20\\uFF0D]";
+    private static final Pattern FORMULA = Pattern.compile("[\t\r\n]|[\\s\\h]*+" + SIGN);
+    /**
+     * Where the separator is a semicolon, a cell begins behind it or behind a line break, whatever the quotes say. The lookahead
+     * passes no separator, which keeps the time linear.
+     */
+    private static final Pattern INNER_FORMULA = Pattern.compile("([;\t\r\n])(?=[ \\x0B\f\"]*+" + SIGN + ")");
     private static final Pattern NEEDS_QUOTES = Pattern.compile("[\",;\t\r\n]");
     /** Alone on a line and without quotes, it ends the data of COPY. */
     private static final String END_MARK = "\\.";
