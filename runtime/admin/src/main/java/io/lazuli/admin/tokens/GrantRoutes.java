@@ -74,16 +74,20 @@ public final class GrantRoutes {
         GrantScope scope = scopeOf(request.scope(), role.word(), call);
         IdentityRoles.requireFit(role.word(), scope);
         call.note(principal + ", " + role.word() + " on " + scope);
+        AtomicReference<AccessTable> before = new AtomicReference<>();
         return SignedInCaller.newest(call.caller()).thenCompose(caller -> Place.find(scope, projects, caller, call)
-                .thenCompose(place -> store
-                        .give(table -> Delegation.of(table, caller, clock.epochMillis()).grant(principal, role, place.scope()))
-                        .thenApply(table -> granted(table, principal, place, caller))));
+                .thenCompose(place -> store.give(table -> {
+                    before.set(table);
+                    return Delegation.of(table, caller, clock.epochMillis()).grant(principal, role, place.scope());
+                }).thenApply(table -> granted(before.get(), table, principal, place, caller))));
     }
 
-    private static AccessApi.Granted granted(AccessTable table, String principal, Place place, Caller caller) {
+    private static AccessApi.Granted granted(
+            AccessTable before, AccessTable table, String principal, Place place, Caller caller) {
         Grant grant = table.grants().stream().filter(one -> one.isOn(principal, place.scope().resource())).findFirst()
                 .orElseThrow();
         List<String> warnings = new ArrayList<>(place.warnings(grant.role()));
+        warnings.addAll(losses(before.grants().stream().map(Grant::shown).toList(), grant.shown()));
         table.tokens().stream()
                 .filter(token -> token.principal().equals(principal) && !token.home().contains(place.scope())
                         && !token.createdBy().equals(caller.principal()))
@@ -99,17 +103,29 @@ public final class GrantRoutes {
         Role.find(role).ifPresent(store::requireLevelOf);
         call.note(request.principal() + ", " + role + " on " + scope);
         return current(call).thenCompose(caller -> Place.find(scope, projects, caller, call).thenCompose(place -> directory
-                .add(request.principal(), role, scope.toString(), place.scope().project(), caller.principal())
-                .thenApply(grant -> new AccessApi.Granted(grant, warnings(grant, place)))));
+                .list(request.principal()).thenCompose(before -> directory
+                        .add(request.principal(), role, scope.toString(), place.scope().project(), caller.principal())
+                        .thenApply(grant -> new AccessApi.Granted(grant, warnings(before, grant, place))))));
     }
 
-    private static List<String> warnings(AccessApi.Grant grant, Place place) {
+    private static List<String> warnings(List<AccessApi.Grant> before, AccessApi.Grant grant, Place place) {
         Optional<Role> role = Role.find(grant.role());
         List<String> warnings = new ArrayList<>(role.map(place::warnings).orElse(List.of()));
         if (role.isPresent() && grant.principal().startsWith("deployment/")) {
             warnings.add("whoever may update " + grant.principal() + " can use this role");
         }
+        warnings.addAll(losses(before, grant));
         return warnings;
+    }
+
+    /** A role replaces the one on its scope. That surprises only where neither includes the other. */
+    private static List<String> losses(List<AccessApi.Grant> before, AccessApi.Grant given) {
+        List<String> apart = List.of(Role.READER.word(), Role.RUNNER.word());
+        return before.stream()
+                .filter(old -> old.principal().equals(given.principal()) && old.scope().equals(given.scope())
+                        && !old.role().equals(given.role()) && apart.containsAll(List.of(old.role(), given.role())))
+                .map(old -> given.principal() + " is no longer " + old.role() + " on " + old.scope() + ", and " + given.role()
+                        + " does not include that; for both, grant them on different scopes").toList();
     }
 
     private CompletionStage<AccessApi.Grant> takeFromToken(AccessApi.RemoveGrant request, Call call) {
