@@ -26,9 +26,6 @@ record BoundSql(String text, List<Parameter> parameters, boolean selects) {
     private static final Set<String> SELECTING = Set.of("select", "with", "values", "table", "(");
     private static final Set<String> TELLING = Set.of("explain", "show");
 
-    /** They hold the verifiers of passwords, which belong in no report. */
-    private static final Pattern OF_PASSWORDS = Pattern.compile("(?i)\"?pg_(authid|shadow)\"?");
-
     /** A statement of the cloud, whose parameters are texts. */
     static BoundSql own(String text, String... values) {
         return new BoundSql(text, Stream.of(values).map(value -> new Parameter("", "text", value)).toList(), true);
@@ -64,8 +61,6 @@ record BoundSql(String text, List<Parameter> parameters, boolean selects) {
                 }
             } else if (token.equals("$")) {
                 throw invalid("the SQL has a stray $; write a parameter as :name");
-            } else if (OF_PASSWORDS.matcher(token).matches()) {
-                throw invalid("a query cannot read " + token + "; use pg_roles");
             }
         }
         if (!SELECTING.contains(verb) && !TELLING.contains(verb)) {

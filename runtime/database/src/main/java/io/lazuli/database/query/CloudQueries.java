@@ -2,21 +2,20 @@ package io.lazuli.database.query;
 
 import io.lazuli.api.ApiException;
 import io.lazuli.api.Download;
-import io.lazuli.api.database.QueryApi.Column;
 import io.lazuli.api.database.QueryApi.CutOff;
 import io.lazuli.api.database.QueryApi.Format;
 import io.lazuli.api.database.QueryApi.Query;
 import io.lazuli.api.database.QueryApi.Result;
 import io.lazuli.database.query.Runner.Outcome;
+import io.lazuli.database.query.Servers.Found;
 import io.lazuli.database.routes.DatabaseOperations.Named;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.DataDisk;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /** Gives each query its place and its limits, and its result a form. */
 final class CloudQueries implements Queries {
@@ -30,23 +29,6 @@ final class CloudQueries implements Queries {
      * @param reserveBytes stay free on its disk
      */
     record Spool(Path directory, DataDisk disk, long reserveBytes) {}
-
-    private static final class Collected implements RowSink {
-
-        private final List<List<String>> rows = new ArrayList<>();
-        private List<Column> columns = List.of();
-
-        @Override
-        public void begin(List<Column> described) {
-            columns = described;
-            rows.clear();
-        }
-
-        @Override
-        public void add(List<String> row) {
-            rows.add(row);
-        }
-    }
 
     private final QuerySettings settings;
     private final Servers servers;
@@ -68,61 +50,80 @@ final class CloudQueries implements Queries {
 
     @Override
     public void check(Named database, Query query) {
-        run(database, BoundSql.of(query).explained(), settings.shown().withRows(1), new Collected());
+        run(BoundSql.of(query).explained(), servers.find(database), settings.shown().withRows(1), new CollectedRows());
     }
 
     @Override
     public Result run(Named database, Query query, int maxRows) {
         long startNanos = clock.nanos();
-        Collected result = new Collected();
-        Outcome outcome = run(database, BoundSql.of(query), settings.shown().withRows(maxRows), result);
-        return new Result(result.columns, result.rows, outcome.cutOff().orElse(null), outcome.server().server().node(),
+        CollectedRows result = new CollectedRows();
+        Outcome outcome = run(BoundSql.of(query), servers.find(database), settings.shown().withRows(maxRows), result);
+        return new Result(result.columns(), result.rows(), outcome.cutOff().orElse(null), outcome.server().server().node(),
                 !outcome.server().primary(), TimeUnit.NANOSECONDS.toMillis(clock.nanos() - startNanos));
     }
 
     @Override
     public Download download(Named database, Query query, Format format, String name) {
         BoundSql sql = BoundSql.of(query);
+        Found found = servers.find(database);
         try {
-            Limits limits = settings.downloaded().withBytes(roomBytes())
-                    .withRows(format == Format.XLSX ? XlsxSheet.MAX_ROWS : Integer.MAX_VALUE);
-            ResultFile file = newFile(database.name(), format);
-            try {
-                return file.finish(name, run(database, sql, limits, file).cutOff().map(CutOff::message).orElse(""));
-            } catch (IOException | RuntimeException e) {
-                file.close();
-                throw e;
-            }
+            Limits limits = fileLimits(format);
+            ResultFile file = newFile(found.definition().project(), format);
+            Download download = fill(file, name, () -> run(sql, found, limits, file));
+            file.closeAfter(settings.sendTimeout());
+            return download;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private Outcome run(Named database, BoundSql sql, Limits limits, RowSink sink) {
-        running.take(database.name());
+    @Override
+    public Download scheduled(Named database, Query query, String name) {
+        BoundSql sql = BoundSql.of(query);
+        Found found = servers.find(database);
         try {
-            return runner.run(servers.find(database), sql, limits, sink);
-        } finally {
-            running.giveBack(database.name());
+            Limits limits = fileLimits(Format.CSV);
+            ResultFile file = new ResultFile(spool.directory(), Format.CSV, () -> { });
+            return fill(file, name, () -> runner.run(found, sql, limits, file));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
         }
     }
 
-    private ResultFile newFile(String database, Format format) throws IOException {
-        files.take(database);
+    private static Download fill(ResultFile file, String name, Supplier<Outcome> query) throws IOException {
         try {
-            return new ResultFile(spool.directory(), format, () -> files.giveBack(database));
-        } catch (IOException e) {
-            files.giveBack(database);
+            return file.finish(name, query.get().cutOff().map(CutOff::message).orElse(""));
+        } catch (IOException | RuntimeException e) {
+            file.close();
             throw e;
         }
     }
 
-    /** The share of one file. */
-    private long roomBytes() throws IOException {
-        long bytes = (spool.disk().freeBytes() - spool.reserveBytes()) / settings.maxRunning() / FILE_GROWTH;
+    private Outcome run(BoundSql sql, Found database, Limits limits, RowSink sink) {
+        running.take(database.definition().project());
+        try {
+            return runner.run(database, sql, limits, sink);
+        } finally {
+            running.giveBack(database.definition().project());
+        }
+    }
+
+    private ResultFile newFile(String project, Format format) throws IOException {
+        files.take(project);
+        try {
+            return new ResultFile(spool.directory(), format, () -> files.giveBack(project));
+        } catch (IOException e) {
+            files.giveBack(project);
+            throw e;
+        }
+    }
+
+    /** Each file gets an equal share of the disk. */
+    private Limits fileLimits(Format format) throws IOException {
+        long bytes = (spool.disk().freeBytes() - spool.reserveBytes()) / (settings.maxRunning() + MAX_SCHEDULED) / FILE_GROWTH;
         if (bytes <= 0) {
             throw ApiException.busy("the disk of this node has no room for a download");
         }
-        return bytes;
+        return settings.downloaded().withBytes(bytes).withRows(format == Format.XLSX ? XlsxSheet.MAX_ROWS : Integer.MAX_VALUE);
     }
 }

@@ -8,7 +8,7 @@ import java.util.Locale;
 /**
  * How far one query may go.
  *
- * @param bytes of all rows, as the server sends them
+ * @param bytes of all rows, as their {@link RowSink} counts them
  */
 record Limits(Duration time, int rows, long bytes, long rowBytes) {
 

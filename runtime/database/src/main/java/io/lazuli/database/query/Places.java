@@ -9,7 +9,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Limits what a node does at the same time. One database gets at most half of the places. Any thread. */
+/** Limits what a node does at the same time. One project gets at most half of the places. Any thread. */
 final class Places {
 
     private final int count;
@@ -27,17 +27,17 @@ final class Places {
     }
 
     /** @throws ApiException if none becomes free in time */
-    void take(String database) {
+    void take(String project) {
         lock.lock();
         try {
             long leftNanos = maxWait.toNanos();
-            while (holders.size() >= count || Collections.frequency(holders, database) >= count / 2) {
+            while (holders.size() >= count || Collections.frequency(holders, project) >= count / 2) {
                 if (leftNanos <= 0) {
                     throw ApiException.busy("this node has too many " + what + " under way");
                 }
                 leftNanos = freed.awaitNanos(leftNanos);
             }
-            holders.add(database);
+            holders.add(project);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw ApiException.busy("this node is stopping");
@@ -46,10 +46,10 @@ final class Places {
         }
     }
 
-    void giveBack(String database) {
+    void giveBack(String project) {
         lock.lock();
         try {
-            holders.remove(database);
+            holders.remove(project);
             freed.signalAll();
         } finally {
             lock.unlock();

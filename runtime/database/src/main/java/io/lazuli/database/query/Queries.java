@@ -13,6 +13,9 @@ import io.lazuli.database.routes.DatabaseOperations.Named;
  */
 public interface Queries {
 
+    /** So many files of {@link #scheduled} may be open on a node. Its caller sees to that. */
+    int MAX_SCHEDULED = 2;
+
     /** Has the database plan the statement, and does not run it. So it also checks the values that are not null. */
     void check(Named database, QueryApi.Query query);
 
@@ -20,9 +23,13 @@ public interface Queries {
     QueryApi.Result run(Named database, QueryApi.Query query, int maxRows);
 
     /**
-     * Writes the result to a file of this node. The caller closes it, or gives it to the management API.
+     * Writes the result to a file of this node. The caller closes it, or gives it to the management API. It closes itself
+     * when the time for sending it is over.
      *
      * @param name of the file, without its extension
      */
     Download download(Named database, QueryApi.Query query, QueryApi.Format format, String name);
+
+    /** As {@link #download} of CSV, but it takes none of the places of other queries, and only its caller closes it. */
+    Download scheduled(Named database, QueryApi.Query query, String name);
 }

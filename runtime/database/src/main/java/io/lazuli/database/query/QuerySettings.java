@@ -6,7 +6,7 @@ import io.lazuli.kernel.SettingsReader;
 import java.time.Duration;
 
 /** The settings below {@code lazuli.database.query}. */
-record QuerySettings(int maxRunning, Duration maxWait, Limits shown, Limits downloaded) {
+record QuerySettings(int maxRunning, Duration maxWait, Limits shown, Limits downloaded, Duration sendTimeout) {
 
     private static final long MAX_MILLIS = ReaderLogin.MAX_SESSION.minusMinutes(1).toMillis();
 
@@ -16,7 +16,8 @@ record QuerySettings(int maxRunning, Duration maxWait, Limits shown, Limits down
         return new QuerySettings(query.intIn("max-running", 2, 256), Duration.ofMillis(query.millisIn("max-wait", 0, 60_000)),
                 new Limits(timeout(query), query.intIn("max-rows", 1_000, 1_000_000), maxBytes, maxBytes),
                 new Limits(timeout(query.under("download")), query.intIn("download.max-rows", 1, 1_000_000_000),
-                        query.bytesIn("download.max-bytes", 1 << 10, 2L << 30), maxBytes));
+                        query.bytesIn("download.max-bytes", 1 << 10, 2L << 30), maxBytes),
+                Duration.ofMillis(query.millisIn("download.send-timeout", 1_000, Duration.ofDays(1).toMillis())));
     }
 
     private static Duration timeout(SettingsReader settings) {

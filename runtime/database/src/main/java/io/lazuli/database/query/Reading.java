@@ -46,8 +46,12 @@ final class Reading {
             for (Optional<List<String>> row; (row = session.nextRow(Math.min(leftBytes, limits.rowBytes()))).isPresent(); ) {
                 more = rows == limits.rows();
                 if (!more) {
+                    long costBytes = sink.costBytes(row.get(), session.rowBytes());
+                    if (costBytes > leftBytes) {
+                        return Optional.of(limits.byBytes(rows, leftBytes));
+                    }
                     sink.add(row.get());
-                    leftBytes -= session.rowBytes();
+                    leftBytes -= costBytes;
                     rows++;
                 }
             }

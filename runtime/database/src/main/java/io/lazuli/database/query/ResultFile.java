@@ -14,8 +14,12 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a result on disk until it is sent. So a slow client holds no session, and a failure is still an error and no short file.
@@ -23,10 +27,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
  */
 final class ResultFile implements RowSink, Closeable {
 
+    private static final Logger LOG = LoggerFactory.getLogger(ResultFile.class);
+
     private final Format format;
     private final FileChannel file;
     private final Runnable whenClosed;
-    private final AtomicBoolean closed = new AtomicBoolean();
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private OutputStream out;
     private Sheet sheet;
 
@@ -69,11 +75,29 @@ final class ResultFile implements RowSink, Closeable {
         }, file, file.size(), lacks, this);
     }
 
+    /** So a slow client cannot keep the place and the room on the disk. The next read of the download fails. */
+    void closeAfter(Duration time) {
+        CompletableFuture<Void> inTime = new CompletableFuture<Void>().orTimeout(time.toMillis(), TimeUnit.MILLISECONDS);
+        closed.thenAccept(inTime::complete);
+        inTime.exceptionallyAsync(late -> {
+            LOG.info("a download is broken off, because its client has not read it within {} s", time.toSeconds());
+            try {
+                close();
+            } catch (IOException e) {
+                LOG.warn("cannot close the file of a download", e);
+            }
+            return null;
+        }, Thread::startVirtualThread);
+    }
+
     @Override
     public void close() throws IOException {
-        if (!closed.getAndSet(true)) {
-            whenClosed.run();
-            file.close();
+        if (closed.complete(null)) {
+            try {
+                file.close();
+            } finally {
+                whenClosed.run();
+            }
         }
     }
 }

@@ -9,6 +9,11 @@ interface RowSink {
     /** It forgets what it has got before, because a query may begin again on another server. */
     void begin(List<Column> columns);
 
+    /** What a row counts towards the limit of bytes. */
+    default long costBytes(List<String> row, int sentBytes) {
+        return sentBytes;
+    }
+
     /** A cell is null for NULL. */
     void add(List<String> row);
 }

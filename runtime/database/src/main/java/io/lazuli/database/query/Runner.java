@@ -84,6 +84,9 @@ final class Runner {
             overdue.thenRun(session::close);
             endDisplaced();
             servers.logInReader(session, database, server.server(), reading.limits().time());
+            if (server.primary() && WalMessages.areOpenTo(session)) {
+                closeWalMessages(database, server.server());
+            }
             return reading.from(session);
         } finally {
             running.remove(session);
@@ -91,9 +94,19 @@ final class Runner {
         }
     }
 
+    private void closeWalMessages(Found database, ServerAddress primary) {
+        try (Session admin = new Session()) {
+            servers.logInAdminAmongUsers(admin, database, primary);
+            WalMessages.keepForOwner(admin);
+            admin.logOut();
+        } catch (IOException e) {
+            throw unavailable(primary, e);
+        }
+    }
+
     private void refuseUnlessOfStandby(IOException failure, BoundSql sql, Destination server) {
         if (failure instanceof ServerError error && !error.isFatal() && (server.primary() || !error.needsPrimary())) {
-            throw BoundSql.invalid(error.explain(sql));
+            throw QueryErrors.quoting(error, BoundSql.invalid(error.explain(sql)));
         } else if (failure instanceof ServerError error && error.state().equals(NO_PRIVILEGE)) {
             throw new DatabaseException(DatabaseException.Reason.CONFLICT, "the database admits no queries; its owner allows them"
                     + " with: GRANT CONNECT ON DATABASE \"" + server.database() + "\" TO " + ReaderLogin.NAME);
@@ -110,8 +123,8 @@ final class Runner {
 
     static DatabaseException unavailable(ServerAddress server, IOException failure) {
         LOG.debug("the server on {} has not answered a query", server.node(), failure);
-        return new DatabaseException(DatabaseException.Reason.BUSY, "the server on " + server.node() + " has not answered"
-                + (failure instanceof ServerError ? ": " + failure.getMessage() : "") + "; try again");
+        return QueryErrors.quoting(failure, new DatabaseException(DatabaseException.Reason.BUSY, "the server on " + server.node()
+                + " has not answered" + (failure instanceof ServerError ? ": " + failure.getMessage() : "") + "; try again"));
     }
 
     private static DatabaseException changing() {

@@ -46,6 +46,11 @@ final class ServerError extends IOException {
                 || getMessage().contains("unlogged relations during recovery");
     }
 
+    /** Whether the value of a parameter could not be read. Any other error can quote rows. */
+    boolean isOfParameter() {
+        return IN_PARAMETER.matcher(fields.getOrDefault('W', "")).find();
+    }
+
     /** One line for the statement's author. */
     String explain(BoundSql sql) {
         Matcher parameter = IN_PARAMETER.matcher(fields.getOrDefault('W', ""));

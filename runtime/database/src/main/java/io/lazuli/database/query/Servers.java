@@ -64,4 +64,13 @@ record Servers(Databases databases, Supervisors supervisors, ServerLinks links, 
     void logInAdmin(Session session, Found database, ServerAddress server) throws IOException {
         session.logIn(links.dial(server), OF_ADMIN, database.primary().password());
     }
+
+    /** To the users' database, for statements that touch only {@code pg_catalog}. These settings outrank the owner's. */
+    void logInAdminAmongUsers(Session session, Found database, ServerAddress server) throws IOException {
+        Map<String, String> settings = new HashMap<>(OF_READERS);
+        settings.putAll(OF_ADMIN);
+        settings.putAll(Map.of("database", database.definition().name(), "lock_timeout", "2s", "local_preload_libraries", "",
+                "idle_in_transaction_session_timeout", "10s"));
+        session.logIn(links.dial(server), settings, database.primary().password());
+    }
 }

@@ -25,7 +25,7 @@ record SlowStatements(Servers servers, Places places) implements QueryRoutes.Ran
     public Statements slowest(Named database, Ranking by, int limit) {
         Servers.Found found = servers.find(database);
         ServerAddress primary = found.primary().address();
-        places.take(database.name());
+        places.take(found.definition().project());
         try (Session admin = new Session()) {
             servers.logInAdmin(admin, found, primary);
             if (admin.rows(IS_INSTALLED).isEmpty()) {
@@ -45,7 +45,7 @@ record SlowStatements(Servers servers, Places places) implements QueryRoutes.Ran
         } catch (IOException e) {
             throw Runner.unavailable(primary, e);
         } finally {
-            places.giveBack(database.name());
+            places.giveBack(found.definition().project());
         }
     }
 }

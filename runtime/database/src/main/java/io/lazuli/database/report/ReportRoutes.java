@@ -10,9 +10,11 @@ import io.lazuli.api.Permission;
 import io.lazuli.api.Resource;
 import io.lazuli.api.Routes;
 import io.lazuli.api.access.GrantScope;
+import io.lazuli.api.database.QueryApi;
 import io.lazuli.api.database.ReportApi;
 import io.lazuli.database.model.Databases;
 import io.lazuli.database.query.Queries;
+import io.lazuli.database.query.QueryErrors;
 import io.lazuli.database.routes.DatabaseOperations.Named;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Clock;
@@ -22,6 +24,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** What the API does with reports, pages and schedules. */
@@ -39,12 +42,13 @@ public record ReportRoutes(Shelf shelf, Queries queries, AccountBlobs blobs, Pro
         });
         serve(routes, ReportApi.RUN, (request, call) -> {
             Book book = book(request.database(), call);
-            return queries.run(named(book), book.get(request.report()).query(request.values().values()), request.maxRows());
+            QueryApi.Query query = book.get(request.report()).query(request.values().values());
+            return runFor(call.caller(), book, () -> queries.run(named(book), query, request.maxRows()));
         });
         serve(routes, ReportApi.DOWNLOAD, (request, call) -> {
             Book book = book(request.database(), call);
-            return queries.download(
-                    named(book), book.get(request.report()).query(request.values().values()), request.format(), request.report());
+            QueryApi.Query query = book.get(request.report()).query(request.values().values());
+            return runFor(call.caller(), book, () -> queries.download(named(book), query, request.format(), request.report()));
         });
         serve(routes, ReportApi.SCHEDULE, this::schedule);
         serve(routes, ReportApi.UNSCHEDULE, (request, call) -> Replies.saved(shelf.change(
@@ -64,6 +68,11 @@ public record ReportRoutes(Shelf shelf, Queries queries, AccountBlobs blobs, Pro
     private static <Q extends Record, R> void serve(Routes routes, Endpoint<Q, R> endpoint, BiFunction<Q, Call, R> work) {
         routes.serve(endpoint,
                 (request, call) -> CompletableFuture.supplyAsync(() -> work.apply(request, call), Thread::startVirtualThread));
+    }
+
+    private static <T> T runFor(Caller caller, Book book, Supplier<T> query) {
+        return caller.may(QueryApi.DATA, Resource.database(book.database()), book.project()) ? query.get()
+                : QueryErrors.withoutData(query);
     }
 
     /** Only a project that the request names narrows it. The caller's own would hide the reports of others that it may run. */

@@ -2,7 +2,6 @@ package io.lazuli.database.report;
 
 import io.lazuli.api.ApiException;
 import io.lazuli.api.Download;
-import io.lazuli.api.database.QueryApi;
 import io.lazuli.database.query.Queries;
 import io.lazuli.database.report.Schedule.Fault;
 import io.lazuli.kernel.Clock;
@@ -27,7 +26,7 @@ import org.slf4j.LoggerFactory;
 final class Scheduler {
 
     /** On a node. Each is for another database, so the slow reports of one do not hold up all others. */
-    private static final int MAX_RUNNING = 2;
+    private static final int MAX_RUNNING = Queries.MAX_SCHEDULED;
 
     private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
 
@@ -102,8 +101,7 @@ final class Scheduler {
             Optional<String> dated = blobs.etagOf(container, schedule.datedBlob());
             Optional<String> latest = blobs.etagOf(container, schedule.latestBlob());
             step = Fault.QUERY;
-            try (Download file = queries.download(
-                    ReportRoutes.named(book), report.query(schedule.values()), QueryApi.Format.CSV, report.name())) {
+            try (Download file = queries.scheduled(ReportRoutes.named(book), report.query(schedule.values()), report.name())) {
                 if (!file.cutOff().isEmpty()) {
                     return failure(Fault.CUT_OFF, file.cutOff());
                 }

@@ -77,7 +77,6 @@ class BoundSqlTest {
         }
         refused("has :b, but no such parameter", "select :b");
         refused("as :name", "select $1");
-        refused("pg_roles", "select * from pg_catalog.PG_AUTHID");
         refused("has no end", "select /*");
         refused("NUL", "select '\0'");
     }

@@ -2,8 +2,10 @@ package io.lazuli.database.query;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.api.Csv;
 import io.lazuli.api.Download;
 import io.lazuli.api.database.QueryApi.Column;
 import io.lazuli.api.database.QueryApi.Format;
@@ -13,11 +15,13 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CountDownLatch;
 import java.util.zip.ZipFile;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
@@ -43,6 +47,26 @@ class SheetsTest {
         sheet.finish("Cut off, alas.");
         assertEquals("\uFEFF'=name,n\r\n\"\",\r\n'=1+1,-12345678901234567890.10\r\n\"é,\"\"\n;'@x\",1\r\n\"Cut off, alas.\",\r\n",
                 out.toString(StandardCharsets.UTF_8));
+    }
+
+    @Test
+    void csvRunsNoFormulaBehindALineBreakAndGetsThroughLongRunsOfBlanks() {
+        assertEquals("a\n'=1\r\n' \"@b\r'+c;\t'-d", Csv.withoutFormulas("a\n=1\r\n \"@b\r+c;\t-d"));
+        for (String blank : List.of("\t", "\n", " ", "\"", "; \"")) {
+            String text = "a;" + blank.repeat(1_000_000) + "b";
+            assertTrue(text.equals(Csv.withoutFormulas(text)));
+        }
+    }
+
+    @Test
+    void aFileThatIsNotSentInTimeGivesBackItsPlaceAndCannotBeRead() throws Exception {
+        CountDownLatch givenBack = new CountDownLatch(1);
+        ResultFile file = new ResultFile(directory, Format.CSV, givenBack::countDown);
+        file.begin(List.of(TEXT));
+        Download download = file.finish("late", "");
+        file.closeAfter(Duration.ofMillis(1));
+        givenBack.await();
+        assertThrows(IOException.class, () -> download.writeTo(OutputStream.nullOutputStream()));
     }
 
     @Test

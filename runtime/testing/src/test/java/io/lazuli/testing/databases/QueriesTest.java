@@ -21,6 +21,7 @@ import io.lazuli.api.database.QueryApi.Tables;
 import io.lazuli.database.engine.NeedsPostgres;
 import io.lazuli.testing.Await;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The routes for queries on a cloud of three nodes, of which each runs two queries of a database at once. */
+/** The routes for queries on a cloud of three nodes, of which each runs two queries of a project at once. */
 @NeedsPostgres
 class QueriesTest {
 
@@ -124,6 +125,31 @@ class QueriesTest {
     }
 
     @Test
+    void smallCellsAndEscapesCountAsTheMemoryThatTheyTake() {
+        Result cells = QueriedDatabase.read(shop.post(
+                "query?maxRows=10000", "select " + "1, ".repeat(83) + "1 from generate_series(1, 10000)"), Result.class);
+        assertEquals((4 << 20) / (85 * 48 + 84), cells.rows().size());
+        assertEquals("bytes", cells.cutOff().reason());
+        for (String character : List.of("chr(1)", "'\"'", "'😀'")) {
+            String json = shop.post("query", "select repeat(" + character + ", 10000) from generate_series(1, 1000)").body();
+            int bytes = json.getBytes(StandardCharsets.UTF_8).length;
+            assertTrue(bytes > 1 << 20 && bytes <= 4 << 20, character + ": " + bytes);
+        }
+    }
+
+    @Test
+    void onlyTheOwnerWritesMessagesToTheWalAndNoDumpSaysSo() {
+        String emit = "select pg_logical_emit_message(false, 'mine', 'x'::%s) from on_primary";
+        for (String type : List.of("text", "bytea")) {
+            assertRefused(400, "permission denied for function", shop.post("query", emit.formatted(type)));
+            assertTrue(shop.own(emit.formatted(type)).contains("/"));
+        }
+        assertEquals("dumped\nf", shop.own("""
+                select bool_or(proacl is distinct from initprivs) as dumped from pg_proc left join pg_init_privs on objoid = oid
+                where proname = 'pg_logical_emit_message'"""));
+    }
+
+    @Test
     void tablesColumnsAndRowsAreShownWhateverTheirNames() {
         shop.change("""
                 create schema "odd one";
@@ -190,11 +216,14 @@ class QueriesTest {
     }
 
     @Test
-    void furtherQueriesAreBusyAndASwitchoverEndsThoseThatRun() {
+    void furtherQueriesOfTheProjectAreBusyAndASwitchoverEndsThoseThatRun() {
+        shop.cloud().command("database", "create", "twin");
         List<CompletableFuture<HttpResponse<String>>> queries =
                 Stream.generate(() -> sleeping("select pg_sleep(600) as lasting")).limit(2).toList();
         awaitSleepers("lasting", 2);
         assertRefused(503, "too many queries", shop.post("query", "select"));
+        assertRefused(503, "too many queries",
+                shop.cloud().http("node-1", "POST", "/api/v1/databases/twin/query", "{\"sql\": \"select\"}"));
         shop.cloud().command("database", "switchover", "shop");
         queries.forEach(query -> assertRefused(503, "changes its primary", query.join()));
         shop.awaitReady();

@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AutoClose;
@@ -112,6 +113,36 @@ class ReportsTest {
         cloud.command("grant", "neighbour", "runner", "--scope", "project/blue");
         assertTrue(cloud.command("report", "list", "--token", neighbour).text().contains("sales"));
         assertEquals("green", cloud.command("whoami", "--json", "--token", neighbour).json().path("project").asText());
+    }
+
+    @Test
+    void aRunnerGetsNoRowThroughAnError() {
+        String runner = token("curious", "runner", "database/shop");
+        cloud.command("report", "save", "shop", "cast", "select name::integer from orders where total = :total",
+                "--param", "total:numeric=5");
+        for (String format : List.of("--json", "--csv")) {
+            assertRefused("ann", "report", "run", "shop", "cast", format);
+            Output hidden = cloud.run("report", "run", "shop", "cast", format, "--token", runner);
+            assertRefused("SQLSTATE 22P02", hidden);
+            assertFalse(hidden.toString().contains("ann"), hidden::toString);
+            assertRefused("the parameter 'total'",
+                    "report", "run", "shop", "cast", format, "--param", "total=many", "--token", runner);
+        }
+    }
+
+    @Test
+    void aGrantWarnsWhenRunnerAndReaderReplaceEachOther() {
+        token("both", "reader", "database/shop");
+        Await.until("the cloud knows identities", () -> cloud.run("group", "create", "both").status() == 0);
+        cloud.command("grant", "group/both", "reader", "--scope", "database/shop");
+        for (String principal : List.of("token/both", "group/both")) {
+            Function<String, String> warning =
+                    role -> cloud.command("grant", principal, role, "--scope", "database/shop").error();
+            assertTrue(warning.apply("runner").contains(principal + " is no longer reader on database/shop"));
+            assertFalse(warning.apply("runner").contains("no longer"));
+            assertTrue(warning.apply("reader").contains("no longer runner"));
+            assertFalse(warning.apply("operator").contains("no longer"));
+        }
     }
 
     @Test

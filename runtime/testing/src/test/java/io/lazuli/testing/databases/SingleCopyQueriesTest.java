@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.lazuli.api.ApiException;
+import io.lazuli.api.Download;
+import io.lazuli.api.database.QueryApi.Format;
 import io.lazuli.api.database.QueryApi.Parameter;
 import io.lazuli.api.database.QueryApi.Query;
 import io.lazuli.database.engine.NeedsPostgres;
@@ -86,6 +88,16 @@ class SingleCopyQueriesTest {
             assertEquals("HTTP/1.1 200", new String(client.getInputStream().readNBytes(12), UTF_8));
         }
         assertEquals(200, shop.post("query/download", "select 1").statusCode());
+    }
+
+    @Test
+    void aScheduleNeedsNoPlaceOfDownloads() throws IOException {
+        Named database = new Named("shop", Optional.empty());
+        Query query = new Query("select 1", List.of());
+        try (Download unsent = queries.download(database, query, Format.CSV, "unsent");
+                Download scheduled = queries.scheduled(database, query, "scheduled")) {
+            assertEquals(unsent.sizeBytes(), scheduled.sizeBytes());
+        }
     }
 
     @Test
