@@ -4,7 +4,7 @@ import java.io.IOException;
 
 /**
  * {@code pg_logical_emit_message} writes WAL even in a read-only transaction, and everybody may call it. The first query on a
- * primary takes that right from all but the owner. So it also happens in old and restored databases, and no failover waits for it.
+ * primary takes that right from all but the owner. So old and restored databases get it too, and no failover waits for it.
  */
 final class WalMessages {
 
