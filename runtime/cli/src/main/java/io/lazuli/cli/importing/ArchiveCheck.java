@@ -44,7 +44,7 @@ final class ArchiveCheck {
     }
 
     static void ofDirectory(Path directory, Console console) throws IOException {
-        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.{dat,toc}{,.gz,.lz4,.zst}")) {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, DirectoryView.FILES)) {
             for (Path file : files) {
                 console.progress("checking the files");
                 if (!isWhole(file)) {

@@ -21,12 +21,14 @@ final class ArchiveScript extends FilterInputStream {
     private final CompletableFuture<Optional<IOException>> feeding;
     /** The size of a directory says little about that of its script. */
     private final Optional<Console> counting;
+    private final Optional<DirectoryView> view;
     private long doneBytes;
 
-    private ArchiveScript(PostgresProgram.Run run, InputStream archive, Optional<Console> counting) {
+    private ArchiveScript(PostgresProgram.Run run, InputStream archive, Optional<Console> counting, Optional<DirectoryView> view) {
         super(run.process().getInputStream());
         this.run = run;
         this.counting = counting;
+        this.view = view;
         feeding = CompletableFuture.supplyAsync(() -> feed(archive, run.process().getOutputStream()), PostgresProgram::inThread);
     }
 
@@ -35,9 +37,15 @@ final class ArchiveScript extends FilterInputStream {
         PostgresProgram program = PostgresProgram.newest("pg_restore", environment);
         String format = "--format=" + file.format().label();
         if (file.format() == ImportFile.Format.DIRECTORY) {
-            ArchiveCheck.ofDirectory(file.path(), console);
-            List<String> arguments = List.of("--create", "--file=-", format, file.path().toAbsolutePath().toString());
-            return new ArchiveScript(program.start(arguments, environment), nullInputStream(), Optional.of(console));
+            DirectoryView view = DirectoryView.of(file.path());
+            try {
+                ArchiveCheck.ofDirectory(file.path(), console);
+                return new ArchiveScript(program.start(List.of("--create", "--file=-", format, view.path().toString()),
+                        environment), nullInputStream(), Optional.of(console), Optional.of(view));
+            } catch (IOException | RuntimeException e) {
+                view.close();
+                throw e;
+            }
         }
         if (file.format() == ImportFile.Format.TAR) {
             try (InputStream tar = file.open(console, "checking")) {
@@ -45,7 +53,8 @@ final class ArchiveScript extends FilterInputStream {
             }
         }
         InputStream archive = file.open(console, "importing");
-        return new ArchiveScript(program.start(List.of("--create", "--file=-", format), environment), archive, Optional.empty());
+        return new ArchiveScript(program.start(List.of("--create", "--file=-", format), environment), archive,
+                Optional.empty(), Optional.empty());
     }
 
     /** Returns why the file could not be read. */
@@ -85,7 +94,7 @@ final class ArchiveScript extends FilterInputStream {
     }
 
     private void requireSuccess() throws IOException {
-        Optional<String> failure = run.failure();
+        Optional<String> failure = run.failure().map(text -> view.map(files -> files.withoutPath(text)).orElse(text));
         if (failure.isPresent() && failure.get().contains("unsupported version")) {
             throw new CliException("it needs the pg_restore of the version that made it, and " + run.program().file()
                     + " is only " + run.program().version() + "; " + PostgresProgram.howToInstall("-VERSION"));
@@ -100,7 +109,10 @@ final class ArchiveScript extends FilterInputStream {
     }
 
     @Override
-    public void close() {
+    public void close() throws IOException {
         run.process().destroyForcibly();
+        if (view.isPresent()) {
+            view.get().close();
+        }
     }
 }

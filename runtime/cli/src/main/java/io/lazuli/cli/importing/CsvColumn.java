@@ -5,14 +5,23 @@ import java.util.EnumSet;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 
 /** Learns the type of a column from all its cells, and then writes them for that type. */
 final class CsvColumn {
 
     private static final int MIN_FIGURES_PER_WORD = 3;
+    private static final Pattern DATE_TYPE = Pattern.compile("(?i)\\b(date|timestamp(tz)?|(date|ts|tstz)(multi)?range)\\b");
+    private static final Pattern FRACTION_TYPE = Pattern.compile("(?i)\\b(numeric|dec(imal)?|real|float[48]?|double|money)\\b");
+    /** The server reads it the same in each order of day and month: the year is first, or it is a word such as infinity. */
+    private static final Pattern ONE_READING = Pattern.compile("\\W*\\d{4}|\\D*$");
 
     private final Set<CellForm> forms = EnumSet.allOf(CellForm.class);
     private final boolean partedByCommas;
+    private final CsvOptions options;
+    /** The lines of the first such cells; 0 if there is none. */
+    private long notIsoLine;
+    private long notCommaLine;
     private boolean hasValue;
     private long figures;
     private long words;
@@ -22,6 +31,7 @@ final class CsvColumn {
     private String givenType = "";
 
     CsvColumn(CsvOptions options, char delimiter) {
+        this.options = options;
         partedByCommas = delimiter == ',';
         options.decimal.ifPresent(mark -> forms.remove(mark == CsvOptions.DecimalMark.POINT ? CellForm.COMMA : CellForm.POINT));
         options.dates.ifPresent(
@@ -39,11 +49,17 @@ final class CsvColumn {
         } else if (words++ == 0) {
             firstWordLine = line;
         }
+        if (notIsoLine == 0 && !ONE_READING.matcher(value).lookingAt()) {
+            notIsoLine = line;
+        }
         if (forms.isEmpty()) {
             return;
         }
         boolean wasInteger = forms.contains(CellForm.INTEGER);
         forms.removeIf(form -> !form.fits(value));
+        if (notCommaLine == 0 && !forms.contains(CellForm.COMMA)) {
+            notCommaLine = line;
+        }
         example = wasInteger && !forms.isEmpty() ? value : example;
         hasComma |= value.indexOf(',') >= 0;
         hasValue = true;
@@ -82,9 +98,21 @@ final class CsvColumn {
         if (isText()) {
             forms.clear();
         }
-        doubt().ifPresent(doubt -> {
+        doubt().or(this::misreading).ifPresent(doubt -> {
             throw new CliException("in the column " + name + ", " + doubt);
         });
+    }
+
+    /** Cells without a common form go to the server as they are. It knows the order of --dates, but no decimal comma. */
+    private Optional<String> misreading() {
+        if (DATE_TYPE.matcher(givenType).find() && notIsoLine > 0 && options.dates.isEmpty()
+                && form().filter(form -> form.type.equals("date")).isEmpty()) {
+            return Optional.of("the cell in line " + notIsoLine + " is no ISO date, so it needs --dates dmy or --dates mdy");
+        }
+        return FRACTION_TYPE.matcher(givenType).find() && notCommaLine > 0
+                && options.decimal.equals(Optional.of(CsvOptions.DecimalMark.COMMA))
+                ? Optional.of("the cell in line " + notCommaLine + " is no number like -1.234,5, as --decimal comma needs it")
+                : Optional.empty();
     }
 
     String type() {

@@ -29,6 +29,10 @@ public record CsvLoad(Target target, Console console, CsvOptions options) {
         List<Imported.Column> columns = IntStream.range(0, table.columns().size())
                 .mapToObj(i -> new Imported.Column(table.names().get(i), table.columns().get(i).type())).toList();
         create(name, columns, table.headers());
+        if (options.dates.isPresent()) {
+            // The driver needs ISO as the style of output.
+            target.execute("set datestyle = 'ISO, " + options.dates.get() + "'");
+        }
         long rows;
         try (InputStream in = file.open(console, "importing")) {
             CsvTable.Values values = table.values(layout.read(ImportText.of(in, layout.charset())), options);

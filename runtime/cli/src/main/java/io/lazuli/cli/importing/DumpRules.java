@@ -79,9 +79,9 @@ final class DumpRules {
                     sql -> new Step.Try(sql.text(), NO_EXTENSION, "Extensions that are not installed or need a superuser")),
             rule("CREATE SCHEMA ", sql -> sql.name(2).equals("public")
                     ? new Step.Try(sql.text(), Set.of("42P06"), "") : new Step.Run(sql.text())),
-            rule("DROP EXTENSION ", sql -> new Step.Try(sql.text(), Set.of(DENIED, NO_OBJECT), "")),
-            // A dump that was made with --clean drops what a new database does not have.
-            rule("DROP |ALTER (FOREIGN )?TABLE .* DROP (CONSTRAINT \\S+|DEFAULT)$|SELECT PG_CATALOG \\. LO_UNLINK ",
+            rule("(?!.*,)DROP EXTENSION ", sql -> new Step.Try(sql.text(), Set.of(DENIED, NO_OBJECT), "")),
+            // A dump that was made with --clean drops what a new database does not have, one thing in each statement.
+            rule("(?!.*,)(DROP |ALTER (FOREIGN )?TABLE .* DROP (CONSTRAINT \\S+|DEFAULT)$|SELECT PG_CATALOG \\. LO_UNLINK )",
                     sql -> new Step.Try(sql.text(), MISSING, "")),
             // Only a superuser can switch off the triggers of foreign keys.
             rule("ALTER TABLE .* (DIS|EN)ABLE TRIGGER ALL$",

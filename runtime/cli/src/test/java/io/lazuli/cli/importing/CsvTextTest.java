@@ -100,6 +100,20 @@ class CsvTextTest {
     }
 
     @Test
+    void aGivenTypeLeavesTheServerNothingToGuess() throws IOException {
+        for (String cell : List.of("01.02.2026 10:30", "01/02/26")) {
+            String file = "at;n\n2026-01-02;1\n" + cell + ";2";
+            assertRefused("line 3 is no ISO date, so it needs --dates", () -> read(file, "--type=at=timestamp(0)"));
+            assertEquals(cell, read(file, "--type=at=timestamp", "--dates=DMY").getLast().getFirst());
+        }
+        assertEquals("[[a timestamptz, b date, c time], [2026-01-02 10:00+01, 2026-12-31, 10:30], [infinity, null, null]]",
+                read("a;b;c\n2026-01-02 10:00+01;31.12.2026;10:30\ninfinity;;",
+                        "--type=a=timestamptz", "--type=b=date", "--type=c=time").toString());
+        assertRefused("line 3 is no number", () -> read("x;n\n1.234;1\n+5;2", "--type=x=numeric", "--decimal=COMMA"));
+        assertEquals("1234", read("x;n\n5;1\n1.234;2", "--type=x=numeric", "--decimal=COMMA").getLast().getFirst());
+    }
+
+    @Test
     void rowsThatDoNotFitAreFilledOrNamed() throws IOException {
         assertEquals("[[a bigint, b bigint], [1, null], [2, 3]]", read("\na,b,\n1\n\n,,\n2,3,,\n,,\n").toString());
         assertEquals("[[a numeric], [1.5], [null], [2]]", read("a\n1,5\n\n2\n\n").toString());

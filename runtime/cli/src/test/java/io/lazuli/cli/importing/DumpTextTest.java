@@ -110,6 +110,17 @@ class DumpTextTest {
     }
 
     @Test
+    void onlyAStatementThatDropsOneThingMayMissIt() throws IOException {
+        for (String sql : List.of("alter table t add column c int, drop constraint gone", "drop table a, missing",
+                "alter table t add c int, alter gone drop default", "drop extension citext, missing")) {
+            assertEquals(List.of(new Step.Run(sql)), steps(sql + ";"));
+        }
+        for (String sql : List.of("drop function f(int, text)", "drop table \"a,b\"", "alter table only t drop constraint c")) {
+            assertInstanceOf(Step.Try.class, steps(sql + ";").getFirst(), sql);
+        }
+    }
+
+    @Test
     void aPolicyKeepsTheRolesThatExistAndTheOwner() throws IOException {
         List<Step> steps = steps("""
                 alter table t owner to "App";

@@ -109,6 +109,33 @@ class DatabaseImportTest {
     }
 
     @Test
+    void aDirectoryBringsNoFileFromOutside() throws Exception {
+        Path dump = dump("-Fd -Z0");
+        Path outside = Files.writeString(files.resolve("outside"), "private");
+        Path list;
+        try (Stream<Path> all = Files.list(dump)) {
+            list = all.filter(file -> file.toString().endsWith(".toc")).findAny().orElseThrow();
+        }
+        String[] oidAndName = Files.readString(list).strip().split(" ");
+        for (String name : List.of("..//outside", "../".repeat(100) + outside, "../".repeat(300) + outside)) {
+            Files.writeString(list, oidAndName[0] + " " + name + "\n");
+            assertNothingImported("pg_restore: error: could not", dump);
+        }
+        Files.writeString(list, String.join(" ", oidAndName) + "\n");
+        Files.delete(dump.resolve(oidAndName[1]));
+        Files.createSymbolicLink(dump.resolve(oidAndName[1]), outside);
+        assertNothingImported(oidAndName[1] + " is a symbolic link", dump);
+    }
+
+    @Test
+    void theServerReadsDatesInTheGivenOrder() throws Exception {
+        Path file = Files.writeString(files.resolve("times.csv"), "at;n\n01.02.2026 10:30;1\n01/02/26;2\n");
+        lazuli("import", "shop", file.toString(), "--type", "at=timestamp", "--dates", "dmy");
+        assertEquals("2026-02-01 10:30:00,2026-02-01 00:00:00",
+                ask(shop, "select string_agg(at::text, ',' order by n) from times"));
+    }
+
+    @Test
     void anArchiveOfALaterVersionTellsWhatToInstall() throws Exception {
         byte[] archive = Files.readAllBytes(dump("-Fc"));
         archive["PGDMP".length()]++;
