@@ -43,7 +43,7 @@ record DatabaseBinder(FabricActors actors, Optional<DatabaseBindings> bindings) 
             DatabasePins.requireInUse(state, named, project);
         }
         return actors.reached(checked.formatLevel(), checked.feature()).thenCompose(level -> of(project)).thenCompose(before -> {
-            List<String> wanted = create && operatesProject ? DatabasePins.missing(named, before) : List.of();
+            List<String> wanted = create && operatesProject ? DatabasePins.toCreate(named, before, project) : List.of();
             CompletionStage<List<Database>> now = wanted.isEmpty() ? CompletableFuture.completedStage(before)
                     : checkAdmission(state, cause, checked).thenCompose(admitted -> create(project, wanted));
             return now.thenApply(own -> {

@@ -34,9 +34,16 @@ final class DatabasePins {
                 .toList();
     }
 
-    static List<String> missing(List<DatabaseRef> named, List<Database> own) {
+    private static List<String> missing(List<DatabaseRef> named, List<Database> own) {
         return named.stream().map(DatabaseRef::name).filter(name -> own.stream().map(Database::name).noneMatch(name::equals))
                 .distinct().toList();
+    }
+
+    /** The missing ones that may be created. A binding leads to data that exist, so its name is mistyped if they do not. */
+    static List<String> toCreate(List<DatabaseRef> named, List<Database> own, String project) {
+        List<String> wanted = missing(named.stream().filter(ref -> !ref.isBound()).toList(), own);
+        requireAll(named.stream().filter(ref -> !wanted.contains(ref.name())).toList(), own, project, false);
+        return wanted;
     }
 
     /** Of the live version, of the staged one and of an update. */
@@ -51,9 +58,10 @@ final class DatabasePins {
      */
     static void requireAll(List<DatabaseRef> named, List<Database> own, String project, boolean deploying) {
         missing(named, own).stream().findFirst().ifPresent(name -> {
+            boolean creatable = deploying && named.stream().anyMatch(ref -> ref.name().equals(name) && !ref.isBound());
             throw new FabricException(FabricErrorCode.DATABASE_NOT_FOUND, "project '" + project + "' has no database '" + name
                     + "'; make it with 'lazuli database create " + name + " --project " + project + "'"
-                    + (deploying ? ", or add --create-databases" : "")
+                    + (creatable ? ", or add --create-databases" : "")
                     + Spelling.hint(Spelling.nearest(name, own.stream().map(Database::name).toList())));
         });
     }

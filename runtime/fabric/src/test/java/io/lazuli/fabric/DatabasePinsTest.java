@@ -3,6 +3,7 @@ package io.lazuli.fabric;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.fabric.api.FabricException;
@@ -52,6 +53,19 @@ class DatabasePinsTest {
 
     private static DeployablePackage pinned(int passwordVersion) {
         return running("$(PGHOST)", Map.of()).withDatabases(DatabasePins.newest(NAMED, shop(passwordVersion)));
+    }
+
+    @Test
+    void aBoundDatabaseIsNeverCreated() {
+        List<Database> own = List.of(new Database("shop-before", "default", "id", 1));
+        DatabaseRef audit = DatabaseRef.unpinned("audit");
+        assertEquals(List.of("audit"),
+                DatabasePins.toCreate(List.of(new DatabaseRef("shop-before", "", 0, "shop"), audit), own, "default"));
+        List<DatabaseRef> mistyped = List.of(new DatabaseRef("shop-befor", "", 0, "shop"), audit);
+        String refusal = assertThrows(FabricException.class, () -> DatabasePins.toCreate(mistyped, own, "default")).getMessage();
+        assertTrue(refusal.matches(".*has no database 'shop-befor'.*shop-before.*"), refusal);
+        assertEquals(refusal,
+                assertThrows(FabricException.class, () -> DatabasePins.requireAll(mistyped, own, "default", true)).getMessage());
     }
 
     /** The state goes through its stored form, as after a crash. */

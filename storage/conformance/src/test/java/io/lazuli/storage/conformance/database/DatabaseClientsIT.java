@@ -176,10 +176,11 @@ class DatabaseClientsIT {
 
     @Test
     void aBoundDatabaseStandsInForTheNameThatTheCodeKnows() {
-        assertRefused("has no database 'spare'", "deploy", tools, "--name=bound", "--database=shop=spare");
+        assertRefused("has no database 'spare'", "deploy", tools, "--name=bound", "--database=shop=spare", "--create-databases");
         assertRefused("databases are [shop]", "deploy", tools, "--name=bound", "--database=shpo=spare");
         assertRefused("NAME=DATABASE", "deploy", tools, "--name=bound", "--database=spare");
-        cloud.command("deploy", tools, "--name=bound", "--database=shop=spare", "--create-databases", "--count=inside=0");
+        cloud.command("database", "create", "spare");
+        cloud.command("deploy", tools, "--name=bound", "--database=shop=spare", "--count=inside=0");
         assertEquals("role\nmigrate\n", cloud.command("database", "query", "spare", "table visits", "--csv").text());
         assertEquals("spare spare_a/spare spare_a/spare none", cloud.command("run", "bound/shell", "--",
                 "echo $PGDATABASE $DATABASE_URL $SHOP_DATABASE_URL ${SPARE_DATABASE_URL:-none}").text()
@@ -208,8 +209,9 @@ class DatabaseClientsIT {
     void aStagedVersionSaysWhichDatabaseItWorksOn() throws IOException {
         String site = Files.writeString(Files.createDirectory(files.resolve("site")).resolve("index.html"), "").getParent() + "";
         cloud.command("deploy", site, "--key=databases=shop");
+        cloud.command("database", "create", "trial");
         assertWarned("a swap takes production from 'shop' to that",
-                "deploy", site, "--staged", "--database=shop=trial", "--create-databases", "--min-ready=0");
+                "deploy", site, "--staged", "--database=shop=trial", "--min-ready=0");
         assertRefused("deployments: site;", "database", "delete", "trial", "--yes");
         assertWarned("as in production, and no longer to 'trial'", "deploy", site, "--staged", "--set=A=1", "--min-ready=0");
         cloud.command("rm", "site", "--purge");
