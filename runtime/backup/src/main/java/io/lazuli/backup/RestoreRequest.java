@@ -23,7 +23,7 @@ public record RestoreRequest(Optional<String> generation, Optional<String> cloud
         Optional<String> as, List<ItemName> items, List<String> except, boolean replace, Optional<String> passphrase,
         boolean withoutSecrets, long rateBytesPerSecond) {
 
-    /** A project stands for all that it owns. Archives go by the name of their database, and come with it. */
+    /** A project stands for all that it owns. Archives go by the name of their database. */
     public record ItemName(ItemKind kind, String name) {}
 
     public RestoreRequest {
@@ -34,8 +34,8 @@ public record RestoreRequest(Optional<String> generation, Optional<String> cloud
 
     /** The name of the database, if it or its archives are all that is asked for. */
     Optional<String> onlyDatabase() {
-        return items.stream().filter(item -> accounts.isEmpty() && items.size() == 1 && item.kind().isOfDatabase())
-                .map(ItemName::name).findAny();
+        return items.stream().map(ItemName::name).findFirst().filter(name -> accounts.isEmpty()
+                && items.stream().allMatch(item -> item.kind().isOfDatabase() && item.name().equals(name)));
     }
 
     @Override

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 
@@ -76,6 +77,7 @@ final class RestoreRun {
     private final List<String> hubs = new ArrayList<>();
     private final Set<String> archives = new TreeSet<>();
     private final Set<String> keptArchives = new TreeSet<>();
+    private final Map<String, String> leftOutArchives = new ConcurrentSkipListMap<>();
     private int surveyedItems;
     private int passedItems;
     private long skippedItems;
@@ -148,7 +150,7 @@ final class RestoreRun {
         }
         return new RestoreResult(generation.generation(), restored, skippedItems, keptAccounts.stream().sorted().toList(),
                 withoutSecrets.stream().sorted().toList(), deployments.stream().sorted().toList(),
-                hubs.stream().sorted().toList(), List.copyOf(archives), List.copyOf(keptArchives));
+                hubs.stream().sorted().toList(), List.copyOf(archives), List.copyOf(keptArchives), leftOutArchives);
     }
 
     private void forEachWanted(ItemKind kind, Consumer<StoredItem> consumer) {
@@ -167,7 +169,7 @@ final class RestoreRun {
             for (ItemKind kind : generation.manifest().kinds()) {
                 forEachWanted(kind, stored -> {
                     int place = passedItems++;
-                    if (toRestore.get(place)) {
+                    if (toRestore.get(place) && !isLeftOut(stored.item())) {
                         workers.run(() -> work.on(stored, toReplace.get(place)));
                     }
                 });
@@ -233,7 +235,20 @@ final class RestoreRun {
         check.thorough(stored, item, optionsOf(item)).ifPresent(obstacle -> noteObstacle(stored, item, obstacle));
     }
 
+    /** An archive that nobody has asked for fails no restore. */
+    private boolean isDispensable(Item item) {
+        return item.kind().equals(ItemKind.ARCHIVE) && selection.comesAlong(item);
+    }
+
+    private boolean isLeftOut(Item item) {
+        return isDispensable(item) && leftOutArchives.containsKey(item.name());
+    }
+
     private synchronized void noteObstacle(StoredItem stored, Item item, String obstacle) {
+        if (isDispensable(item)) {
+            leftOutArchives.put(item.name(), obstacle);
+            return;
+        }
         obstacles.add(StoredItem.describe(item) + " (" + obstacle + ")");
         String deployment = StoredItem.deploymentOf(item);
         obstructed.add(replacedDeployments.contains(deployment) ? "deployment:" + deployment : Exclusions.nameOf(stored.item()));
@@ -260,7 +275,7 @@ final class RestoreRun {
             if (answer.state() == State.PRESENT && item.kind().equals(ItemKind.DEPLOYMENT)) {
                 replacedDeployments.add(item.name());
             }
-            totalBytes += answer.stored().totals().bytes();
+            totalBytes += answer.obstacle().isEmpty() ? answer.stored().totals().bytes() : 0;
             if (!answer.stored().encryptedSecrets().isEmpty() && box.isEmpty() && !request.withoutSecrets() && !isRenamed(item)) {
                 needingPassphrase.add(StoredItem.describe(item));
             }
@@ -285,7 +300,11 @@ final class RestoreRun {
                 restored.merge(item.kind(), stored.totals(), Totals::plus);
             }
         } catch (DamageException e) {
-            damaged.add(StoredItem.describe(item) + " (" + e.getMessage() + ")");
+            if (isDispensable(item)) {
+                noteObstacle(stored, item, "the backup is damaged: " + e.getMessage());
+            } else {
+                damaged.add(StoredItem.describe(item) + " (" + e.getMessage() + ")");
+            }
         } catch (BackupException e) {
             if (e.reason() != Reason.EXISTS || !item.kind().equals(ItemKind.ACCOUNT)) {
                 throw new BackupException(e.reason(), StoredItem.describe(item) + ": " + e.getMessage(), e);

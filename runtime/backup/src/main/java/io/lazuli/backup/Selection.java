@@ -26,8 +26,6 @@ final class Selection {
     private final Catalog catalog;
     private final Manifests.Found generation;
     private final Set<String> askedAccounts;
-    /** Whether the one database that is asked for gets a new name. */
-    private final boolean isRenamed;
     /** The accounts in which each name was found. Empty unless single items are asked for. */
     private final Map<ItemName, Set<String>> named = new LinkedHashMap<>();
     private final Set<String> accountsOfNamed = new TreeSet<>();
@@ -40,7 +38,6 @@ final class Selection {
     Selection(Catalog catalog, Manifests.Found generation, RestoreRequest request) {
         this.catalog = catalog;
         this.generation = generation;
-        this.isRenamed = request.as().isPresent() && request.onlyDatabase().isPresent();
         this.askedAccounts = new TreeSet<>(request.accounts());
         List<ItemName> singles = request.items().stream().filter(name -> !name.kind().equals(ItemKind.PROJECT)).toList();
         request.items().stream().filter(name -> !singles.contains(name)).forEach(name -> askedProjects.add(name.name()));
@@ -71,8 +68,7 @@ final class Selection {
     /** Whether the item only comes along with others. Such a one is never replaced. */
     boolean comesAlong(Item item) {
         if (item.kind().equals(ItemKind.ARCHIVE)) {
-            return named.keySet().stream().noneMatch(name -> name.kind().equals(ItemKind.ARCHIVE)
-                    && (isRenamed || name.name().equals(item.archivedDatabase())));
+            return named.isEmpty();
         }
         return isNeeded(item) || (item.kind().equals(ItemKind.ACCOUNT) && !named.isEmpty());
     }
@@ -141,7 +137,7 @@ final class Selection {
         }
         return kind.equals(ItemKind.ACCOUNT) || kind.equals(ItemKind.HUB)
                 || named.keySet().stream().map(ItemName::kind).anyMatch(asked -> asked.equals(kind)
-                        || (asked.equals(ItemKind.DATABASE) && kind.isOfDatabase()));
+                        || (asked.equals(ItemKind.DATABASE) && kind.equals(ItemKind.REPORTS)));
     }
 
     private boolean includes(Item item) {
@@ -155,7 +151,7 @@ final class Selection {
             return false;
         }
         return named.isEmpty() || named.containsKey(nameOf(item))
-                || (item.kind().isOfDatabase() && named.containsKey(new ItemName(ItemKind.DATABASE, nameOf(item).name())))
+                || (item.kind().equals(ItemKind.REPORTS) && named.containsKey(new ItemName(ItemKind.DATABASE, item.name())))
                 || (item.kind().equals(ItemKind.ACCOUNT) && accountsOfNamed.contains(item.account()));
     }
 

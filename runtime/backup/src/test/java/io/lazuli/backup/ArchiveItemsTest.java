@@ -35,13 +35,15 @@ class ArchiveItemsTest extends RepositoryFixture {
     }
 
     @Test
-    void archivesComeWithTheirDatabaseOrProjectButNotWithADeployment() {
+    void archivesComeWithTheirProjectButWithTheirDatabaseOnlyIfAskedFor() {
         assertEquals(cloud.data(), wish.data());
-        assertEquals(OF_BOOKS, archivesWith(ItemKind.DATABASE, "books"));
+        assertEquals(Set.of(), archivesWith(ItemKind.DATABASE, "books"));
         assertEquals(OF_BOOKS, archivesWith(ItemKind.PROJECT, "team"));
         assertEquals(Set.of(), archivesWith(ItemKind.DEPLOYMENT, "web"));
         wish.as = "old";
-        assertEquals(Set.of("ARCHIVE//old/1f", "ARCHIVE//old/2e"), archivesWith(ItemKind.DATABASE, "books"));
+        assertEquals(Set.of(), archivesWith(ItemKind.DATABASE, "books"));
+        wish.items = List.of(new ItemName(ItemKind.DATABASE, "books"), new ItemName(ItemKind.ARCHIVE, "books"));
+        assertEquals(Set.of("PROJECT//team", "DATABASE//old", "ARCHIVE//old/1f", "ARCHIVE//old/2e"), wish.data().keySet());
     }
 
     @Test
@@ -72,10 +74,10 @@ class ArchiveItemsTest extends RepositoryFixture {
     @Test
     void anArchiveThatTheCloudHasIsNoObstacleAndIsRestoredAgainOnlyByName() {
         cloud.items.remove("DATABASE//books");
-        wish.items = List.of(new ItemName(ItemKind.DATABASE, "books"));
+        wish.items = List.of(new ItemName(ItemKind.PROJECT, "team"));
         assertEquals(List.of("books"), wish.into(cloud).keptArchives());
         wish.replace = true;
-        assertEquals(Set.of(ItemKind.DATABASE), wish.into(cloud).restored().keySet());
+        assertEquals(List.of(), wish.into(cloud).archives());
         wish.items = List.of(new ItemName(ItemKind.ARCHIVE, "books"));
         assertEquals(List.of("books"), wish.into(cloud).archives());
     }
@@ -90,9 +92,20 @@ class ArchiveItemsTest extends RepositoryFixture {
         };
         assertEquals(Map.of("archive gone/3d", "no copy is left"), backup().generation().gaps());
         assertWhole(destination);
-        assertRefused("--except archive:gone/3d", wish::data);
-        wish.except = List.of("archive:gone/3d");
         assertEquals(OF_BOOKS, archives());
+        assertRefused("this generation lacks its data", () -> archivesWith(ItemKind.ARCHIVE, "gone"));
+    }
+
+    @Test
+    void anArchiveWithAnObstacleIsLeftOutAndNamedUnlessItWasAskedFor() {
+        List.of("DATABASE//books", "ARCHIVE//books/1f", "ARCHIVE//books/2e").forEach(cloud.items::remove);
+        cloud.obstacles.put("books/1f", "no archives here");
+        wish.items = List.of(new ItemName(ItemKind.ARCHIVE, "books"));
+        assertRefused("no archives here", () -> wish.into(cloud));
+        wish.items = List.of(new ItemName(ItemKind.PROJECT, "team"));
+        assertEquals(Map.of("books/1f", "no archives here"), wish.into(cloud).leftOutArchives());
+        assertEquals(List.of("ARCHIVE//books/2e", "DATABASE//books"),
+                cloud.items.keySet().stream().filter(key -> key.contains("books")).sorted().toList());
     }
 
     private Set<String> archivesWith(ItemKind kind, String name) {

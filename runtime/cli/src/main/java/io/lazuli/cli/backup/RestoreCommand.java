@@ -61,10 +61,10 @@ public final class RestoreCommand extends RepositoryCommand {
     private List<String> hubs = List.of();
 
     @Option(names = "--database", paramLabel = "NAME",
-            description = "Only this SQL database, with its reports and archives; may be repeated.")
+            description = "Only this SQL database, with its reports; may be repeated.")
     private List<String> databases = List.of();
 
-    @Option(names = "--archive", paramLabel = "NAME", description = "Only the archives of this SQL database; may be repeated.")
+    @Option(names = "--archive", paramLabel = "NAME", description = "The archives of this SQL database; may be repeated.")
     private List<String> archives = List.of();
 
     @Option(names = "--reports", paramLabel = "NAME", description = "Only the reports of this SQL database; may be repeated.")
@@ -160,6 +160,7 @@ public final class RestoreCommand extends RepositoryCommand {
             text.add("Archives were left out, because the cloud has all their times, of: "
                     + String.join(", ", result.keptArchives()) + ".");
         }
+        result.leftOutArchives().forEach((name, why) -> text.add("The archive " + name + " was left out: " + why + "."));
         if (!result.deployments().isEmpty()) {
             text.add("Deployments and their schedules are stopped. This starts them: lazuli start "
                     + String.join(" ", result.deployments()));

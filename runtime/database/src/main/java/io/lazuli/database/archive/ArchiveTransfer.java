@@ -37,8 +37,6 @@ import java.util.Optional;
 record ArchiveTransfer(ServiceContext node, ContainerItems containers, ArchiveStore store, boolean keepsArchives)
         implements ItemTransfer {
 
-    private static final String LEAVE_OUT = "; --except archive leaves out all archives";
-
     /** An archive in the checkpoints. */
     private record Frozen(Item container, CarriedArchive archive, long headMillis) {}
 
@@ -111,10 +109,11 @@ record ArchiveTransfer(ServiceContext node, ContainerItems containers, ArchiveSt
     public void check(Item item, RestoreOptions options) {
         if (!node.formatLevel().hasReached(FormatLevel.REPORTS)) {
             throw new BackupException(Reason.BUSY, "archives need format level " + FormatLevel.REPORTS
-                    + ": not all nodes run this version of Lazuli yet, or the cloud has just started" + LEAVE_OUT);
+                    + ": not all nodes run this version of Lazuli yet, or the cloud has just started"
+                    + "; --except archive leaves out all archives");
         }
         if (!keepsArchives) {
-            throw new BackupException(Reason.FAILED, "lazuli.database.archive.retention is 0 in this cloud" + LEAVE_OUT);
+            throw new BackupException(Reason.FAILED, "lazuli.database.archive.retention is 0 in this cloud");
         }
         try {
             Name.DATABASE.checked(item.name().substring(0, Math.max(0, item.name().lastIndexOf('/'))));

@@ -248,9 +248,9 @@ class ReportsTest {
         assertTrue(cloud.command("report", "list", "shop").text().contains("kept"));
 
         cloud.command("report", "save", "shop", "newer", "select 1");
-        cloud.command("restore", backup, "--database", "shop", "--replace", "--except", "archive");
+        cloud.command("restore", backup, "--database", "shop", "--replace");
         cloud.command("report", "run", "shop", "newer");
-        cloud.command("restore", backup, "--database", "shop", "--as", "copy", "--except", "archive");
+        cloud.command("restore", backup, "--database", "shop", "--as", "copy");
         assertEquals(3, cloud.command("report", "run", "copy", "sales", "--json").json().path("rows").size());
         assertTrue(cloud.command("report", "show", "copy", "sales", "--json").json().path("schedule").isNull());
 
