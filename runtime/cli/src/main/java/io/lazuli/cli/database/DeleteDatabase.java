@@ -1,13 +1,15 @@
 package io.lazuli.cli.database;
 
 import io.lazuli.api.ApiJson;
+import io.lazuli.api.Empty;
 import io.lazuli.api.database.ArchiveApi.Archive;
+import io.lazuli.api.database.DatabaseApi;
 import io.lazuli.api.database.DatabaseApi.Database;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Keyboard;
-import java.util.Optional;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -16,9 +18,12 @@ import picocli.CommandLine.Option;
 @Command(name = "delete", description = "Deletes a database. No deployment may name it. Its archive stays until that expires.")
 final class DeleteDatabase extends OneDatabase {
 
-    @Option(names = "--purge", description = "Also erase its archive, and those of the project's deleted databases of this name. "
-            + "The database may be deleted already.")
+    @Option(names = "--purge", description = "Also erase its archive. The database may be deleted already.")
     private boolean purge;
+
+    @Option(names = "--deleted", description = "Only erase the archives of the project's deleted databases of this name. "
+            + "A database that has the name now stays.")
+    private boolean onlyDeleted;
 
     @Option(names = {"-y", "--yes"}, description = "Do not ask. It is needed where there is no terminal.")
     private boolean yes;
@@ -26,14 +31,16 @@ final class DeleteDatabase extends OneDatabase {
     @Override
     public Integer call() {
         ArchiveClient archives = archives();
-        Optional<Archive> deleted = purge ? ArchiveClient.ofDeleted(Reply.values(archives.list(name()))) : Optional.empty();
-        if (deleted.isPresent()) {
-            confirm("Erase the archive of the deleted database " + name() + " of project " + deleted.get().project()
-                    + " for good?", "erases the archive of " + name());
-            archives.purge(deleted.get().project(), name());
-            return report("Erased the archive of " + name() + ".");
+        List<Archive> deleted = !purge && !onlyDeleted ? List.of()
+                : Reply.values(archives.list(name())).stream().filter(archive -> archive.deletedAtMillis() != 0).toList();
+        if (onlyDeleted) {
+            return erase(archives, deleted);
         }
         DatabaseClient client = new DatabaseClient(this);
+        if (!deleted.isEmpty()) {
+            requireNoLiveOne(client);
+            return erase(archives, deleted);
+        }
         Database database = client.show(name()).value();
         boolean stays = !purge && archives.of(database).isPresent();
         confirm("Delete database " + name() + " of project " + database.project() + " with all data"
@@ -45,7 +52,27 @@ final class DeleteDatabase extends OneDatabase {
         }
         return report("Deleted " + name() + (purge ? " and its archive." : ".") + (!stays ? ""
                 : "\nIts archive stays until it expires. 'lazuli database restore " + name() + "' brings it back, and "
-                        + "'lazuli database delete " + name() + " --purge' erases it."));
+                        + "'lazuli database delete " + name() + " --deleted' erases it."));
+    }
+
+    /** The archives do not tell, because a live database may have none. */
+    private void requireNoLiveOne(DatabaseClient client) {
+        if (client.repeat(DatabaseApi.LIST, Empty.INSTANCE).value().databases().stream()
+                .anyMatch(database -> database.name().equals(name()))) {
+            String command = "'lazuli database delete " + name();
+            throw new CliException("nothing was deleted: " + name() + " is the name of a live database and of a deleted one; "
+                    + command + " --deleted' erases only the archives of deleted ones; to erase the live one too, run "
+                    + command + "' before that");
+        }
+    }
+
+    private int erase(ArchiveClient archives, List<Archive> deleted) {
+        String project = ArchiveClient.ofDeleted(deleted)
+                .orElseThrow(() -> new CliException("there is no archive of a deleted database '" + name() + "'")).project();
+        confirm("Erase the archive of each deleted database " + name() + " of project " + project + " for good?",
+                "erases the archive of the deleted " + name());
+        archives.purge(project, name());
+        return report("Erased the archive of the deleted " + name() + ".");
     }
 
     private void confirm(String question, String effect) {
@@ -60,7 +87,7 @@ final class DeleteDatabase extends OneDatabase {
 
     private int report(String text) {
         if (json()) {
-            printJson(ApiJson.object().put("deleted", name()).put("purged", purge));
+            printJson(ApiJson.object().put("deleted", name()).put("purged", purge || onlyDeleted));
         } else {
             console().print(text);
         }

@@ -97,6 +97,10 @@ class DatabaseCommandsTest {
         assertTrue(cloud.command("database", "list", "--deleted").text().contains("twin  blue"));
         cloud.command("database", "restore", "twin");
         assertEquals("n\n1\n", cloud.command("database", "query", "twin", "table copied", "--csv").text());
+        assertRefused("'lazuli database delete twin --deleted' erases only", "database", "delete", "twin", "--purge", "--yes");
+        cloud.command("database", "delete", "twin", "--deleted", "--yes");
+        assertRefused("no archive of a deleted database", "database", "delete", "twin", "--deleted", "--yes");
+        assertEquals("n\n1\n", cloud.command("database", "query", "twin", "table copied", "--csv").text());
         cloud.command("database", "delete", "twin", "--purge", "--yes");
         assertRefused("there is no database 'twin'", "database", "restore", "twin");
     }
