@@ -24,7 +24,8 @@ final class ArchiveScript extends FilterInputStream {
     private final Optional<DirectoryView> view;
     private long doneBytes;
 
-    private ArchiveScript(PostgresProgram.Run run, InputStream archive, Optional<Console> counting, Optional<DirectoryView> view) {
+    private ArchiveScript(PostgresProgram.Run run, InputStream archive, Optional<Console> counting,
+            Optional<DirectoryView> view) {
         super(run.process().getInputStream());
         this.run = run;
         this.counting = counting;

@@ -9,8 +9,8 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 
 /**
- * The files of a directory dump, in a place that {@code pg_restore} cannot leave. That program opens any name that the dump gives,
- * also one with "../", but its paths have at most 1,024 bytes. The view lies deeper in a private folder than such a path can climb.
+ * The files of a directory dump, in a place that {@code pg_restore} cannot leave. It opens any name that the dump gives, also
+ * one with "../", but its paths have at most 1,024 bytes. The view lies deeper in a private folder than such a path can climb.
  *
  * @param root the private folder
  */
