@@ -8,6 +8,9 @@ import com.alipay.sofa.jraft.storage.SnapshotThrottle;
  */
 public final class RoomThrottle implements SnapshotThrottle {
 
+    /** The library asks for so much when it fetches the description of a snapshot, which is small and goes to memory. */
+    private static final long UNLIMITED = Integer.MAX_VALUE;
+
     private final SnapshotThrottle pace;
     private final LogRoom room;
 
@@ -18,6 +21,6 @@ public final class RoomThrottle implements SnapshotThrottle {
 
     @Override
     public long throttledByThroughput(long bytes) {
-        return room.hasRoomFor(bytes) ? pace.throttledByThroughput(bytes) : 0;
+        return room.hasRoomFor(bytes == UNLIMITED ? 0 : bytes) ? pace.throttledByThroughput(bytes) : 0;
     }
 }
