@@ -46,6 +46,8 @@
     <module>runtime/audit</module>
     <module>runtime/monitor</module>
     <module>storage/service</module>
+    <module>storage/webdav</module>
+    <module>runtime/sync</module>
     <module>runtime/cli</module>
     <module>samples/word-count</module>
     <module>samples/guestbook</module>
@@ -129,6 +131,8 @@
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-partition</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-protocol</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-workflow</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-webdav</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-sync</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-host</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-meter</artifactId><version>${project.version}</version></dependency>

@@ -24,6 +24,7 @@
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-backup</artifactId>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-client</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-sync</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-packing</artifactId></dependency>
     <dependency><groupId>de.siegmar</groupId><artifactId>fastcsv</artifactId></dependency>
     <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId></dependency>

@@ -40,6 +40,7 @@
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-monitor</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-storage-service</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-workflow</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-webdav</artifactId></dependency>
     <!-- Not needed by the node: they make samples, testkit and servlet containers be built before, which are part of the distribution. -->
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-sample-word-count</artifactId><scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>

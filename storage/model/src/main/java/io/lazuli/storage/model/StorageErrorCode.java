@@ -178,7 +178,15 @@ public enum StorageErrorCode {
     OPERATION_TIMED_OUT("OperationTimedOut", 500, "The operation could not be completed within the permitted time."),
     INTERNAL_ERROR("InternalError", 500, "The server encountered an internal error. Please retry the request."),
     KEY_BASED_AUTHENTICATION_NOT_PERMITTED(
-            "KeyBasedAuthenticationNotPermitted", 403, "Key based authentication is not permitted on this storage account.");
+            "KeyBasedAuthenticationNotPermitted", 403, "Key based authentication is not permitted on this storage account."),
+
+    // The change log of a container, which Azure does not have
+    CURSOR_EXPIRED("CursorExpired", 410, "Changes after the cursor are no longer kept. Take a new cursor, then list the blobs."),
+    CURSOR_OF_OTHER_HISTORY("CursorOfOtherHistory", 409,
+            "The cursor belongs to another history of the container, which was restored, recovered or created again."),
+    INVALID_CURSOR("InvalidCursor", 400, "The cursor is not one that the service has given."),
+    CHANGES_NOT_RECORDED("ChangesNotRecorded", 409, "The container records no changes. A request with credentials switches that on."),
+    UPGRADE_NOT_FINISHED("UpgradeNotFinished", 409, "The request needs a newer version of Lazuli on every node of the cloud.");
 
     private final String code;
     private final int status;

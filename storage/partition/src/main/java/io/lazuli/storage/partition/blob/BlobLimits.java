@@ -29,5 +29,8 @@ public final class BlobLimits {
     /** After which an archived blob that is to be rehydrated can be read. */
     public static final long REHYDRATION_MILLIS = 60_000;
 
+    /** How long a container keeps former versions if it is told to and its account has no versioning. */
+    public static final int KEPT_VERSION_DAYS = 30;
+
     private BlobLimits() {}
 }

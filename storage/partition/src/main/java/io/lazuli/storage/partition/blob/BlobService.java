@@ -94,6 +94,22 @@ public interface BlobService {
     /** Find Blobs by Tags; {@code container} null for the whole account. */
     CompletionStage<TagListing> findByTags(String account, String container, TagExpression where, String marker, int maxResults);
 
+    // The change log
+
+    /**
+     * The changes after a cursor. None is left out, and those of one name come in order. A waiting query ends with the first change
+     * that it matches, or with an empty page; cancelling the result ends the wait. Fails with CursorExpired, CursorOfOtherHistory,
+     * InvalidCursor, ChangesNotRecorded and UpgradeNotFinished.
+     */
+    CompletionStage<ChangePage> changes(String account, String container, ChangeQuery query);
+
+    /**
+     * From its completion on, the container keeps what is overwritten or deleted as a version for
+     * {@value BlobLimits#KEPT_VERSION_DAYS} days, also without versioning. It costs one read of each range if that is so
+     * already. Fails with UpgradeNotFinished.
+     */
+    CompletionStage<Void> keepVersions(String account, String container);
+
     // Bytes
 
     /** Takes in bytes that a command for the blob will name. @param lengthBytes as announced, -1 if unknown

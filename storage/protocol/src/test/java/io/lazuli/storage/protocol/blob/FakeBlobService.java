@@ -17,6 +17,8 @@ import io.lazuli.storage.partition.blob.BlobSource;
 import io.lazuli.storage.partition.blob.BlobState;
 import io.lazuli.storage.partition.blob.BlobTarget;
 import io.lazuli.storage.partition.blob.BlockRef;
+import io.lazuli.storage.partition.blob.ChangePage;
+import io.lazuli.storage.partition.blob.ChangeQuery;
 import io.lazuli.storage.partition.blob.ContainerCommand;
 import io.lazuli.storage.partition.blob.ContainerState;
 import io.lazuli.storage.partition.blob.CopyAttempt;
@@ -34,6 +36,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
@@ -297,6 +300,16 @@ public final class FakeBlobService extends FakeService implements BlobService {
             containersOf(account).get(container);
             return contents.upload(clock.epochMillis(), inlineAllowed, md5Wanted);
         });
+    }
+
+    @Override
+    public CompletionStage<ChangePage> changes(String account, String container, ChangeQuery query) {
+        return CompletableFuture.failedStage(new StorageException(StorageErrorCode.UPGRADE_NOT_FINISHED));
+    }
+
+    @Override
+    public CompletionStage<Void> keepVersions(String account, String container) {
+        return CompletableFuture.failedStage(new StorageException(StorageErrorCode.UPGRADE_NOT_FINISHED));
     }
 
     @Override

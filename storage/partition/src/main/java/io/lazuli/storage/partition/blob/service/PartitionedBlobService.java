@@ -18,6 +18,8 @@ import io.lazuli.storage.partition.blob.BlobSource;
 import io.lazuli.storage.partition.blob.BlobState;
 import io.lazuli.storage.partition.blob.BlobTarget;
 import io.lazuli.storage.partition.blob.BlockRef;
+import io.lazuli.storage.partition.blob.ChangePage;
+import io.lazuli.storage.partition.blob.ChangeQuery;
 import io.lazuli.storage.partition.blob.ContainerCommand;
 import io.lazuli.storage.partition.blob.ContainerState;
 import io.lazuli.storage.partition.blob.CopyOrigin;
@@ -323,6 +325,16 @@ public final class PartitionedBlobService implements BlobService {
         return ranges(account, container)
                 .on(BlobKeys.ofBlob(blob), (range, timeout) -> CompletableFuture.completedStage(Optional.of(range.partition().group())))
                 .thenApply(group -> new ContentUpload(needs.chunks, group, lengthBytes, inlineAllowed, md5Wanted, needs.digesting));
+    }
+
+    @Override
+    public CompletionStage<ChangePage> changes(String account, String container, ChangeQuery query) {
+        return CompletableFuture.failedStage(new StorageException(StorageErrorCode.UPGRADE_NOT_FINISHED));
+    }
+
+    @Override
+    public CompletionStage<Void> keepVersions(String account, String container) {
+        return CompletableFuture.failedStage(new StorageException(StorageErrorCode.UPGRADE_NOT_FINISHED));
     }
 
     @Override

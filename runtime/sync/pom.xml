@@ -1,0 +1,17 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.lazuli</groupId>
+    <artifactId>lazuli</artifactId>
+    <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+  <artifactId>lazuli-sync</artifactId>
+  <name>Lazuli sync</name>
+  <description>Keeps a folder and a container the same.</description>
+
+  <dependencies>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-client</artifactId></dependency>
+  </dependencies>
+</project>
