@@ -3,6 +3,9 @@ package io.lazuli.storage.client;
 import java.net.HttpURLConnection;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpResponse;
+import java.util.HashMap;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
@@ -27,6 +30,18 @@ public final class StorageAnswer {
 
     public Optional<String> header(String name) {
         return headers.firstValue(name);
+    }
+
+    /** The headers whose names begin so, by the rest of their names. All names are in lower case. */
+    Map<String, String> headersAfter(String prefix) {
+        Map<String, String> found = new HashMap<>();
+        headers.map().forEach((name, values) -> {
+            String lower = name.toLowerCase(Locale.ROOT);
+            if (lower.startsWith(prefix)) {
+                found.put(lower.substring(prefix.length()), values.getFirst());
+            }
+        });
+        return found;
     }
 
     public byte[] body() {

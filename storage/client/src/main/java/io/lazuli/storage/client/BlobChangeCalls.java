@@ -1,0 +1,173 @@
+package io.lazuli.storage.client;
+
+import io.lazuli.security.PercentCoding;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/**
+ * The two requests that Lazuli adds to the blob service: the changes of a container, and that it keeps versions. Each can be
+ * repeated. A {@code path} is what {@link BlobCalls#path} gives, or empty for the container that the endpoint names.
+ */
+public final class BlobChangeCalls {
+
+    public static final Duration MAX_WAIT = Duration.ofSeconds(60);
+
+    /** No answer has more changes. */
+    public static final int MAX_RESULTS = 1_000;
+
+    /** No answer is longer, so a client must accept so much. */
+    public static final int MAX_ANSWER_BYTES = 4 << 20;
+
+    private static final int FIELDS = 5;
+
+    /**
+     * Which changes are wanted.
+     *
+     * @param prefix of the names; empty for all
+     * @param cursor of the last page; empty asks only for a cursor that stands behind all changes so far
+     * @param maxWait for the first change; whole seconds up to {@link #MAX_WAIT}
+     */
+    public record Query(String path, String prefix, String cursor, Duration maxWait, int maxResults) {
+
+        /** To be asked before the blobs are listed. A signature for a directory needs the prefix here too. */
+        public static Query now(String path, String prefix) {
+            return after(path, prefix, "", Duration.ZERO);
+        }
+
+        public static Query after(String path, String prefix, String cursor, Duration maxWait) {
+            return new Query(path, prefix, cursor, maxWait, MAX_RESULTS);
+        }
+
+        /** For callers that send it themselves. Their time limit must allow for the wait. */
+        public StorageRequest request() {
+            long seconds = Math.min(maxWait.toSeconds(), MAX_WAIT.toSeconds());
+            return StorageRequest.of("GET", path + "?restype=container&comp=changes"
+                    + (prefix.isEmpty() ? "" : "&prefix=" + PercentCoding.encode(prefix))
+                    + (cursor.isEmpty() ? "" : "&cursor=" + PercentCoding.encode(cursor))
+                    + (seconds == 0 ? "" : "&wait=" + seconds) + (maxResults == MAX_RESULTS ? "" : "&maxresults=" + maxResults));
+        }
+    }
+
+    /** What has happened to a blob. */
+    public enum Kind {
+        /** It is new, or has other bytes. */
+        WRITTEN,
+        /** Only its metadata, headers or seal have changed. */
+        PROPERTIES,
+        /** It is the destination of a copy that is pending or has failed, so its bytes are not usable. */
+        INCOMPLETE,
+        DELETED
+    }
+
+    /**
+     * One change of a blob.
+     *
+     * @param etag after the change, in quotation marks as in headers; empty if the blob was deleted
+     */
+    public record Change(String name, Kind kind, String etag, long lengthBytes, Instant date) {}
+
+    /** What the service has said to a query. */
+    public sealed interface Outcome {}
+
+    /**
+     * Changes, of which those of one name are in order.
+     *
+     * @param more whether further changes are known already; the page may be empty all the same
+     */
+    public record Page(List<Change> changes, String cursor, boolean more) implements Outcome {}
+
+    /** The changes after the cursor are kept no longer. The caller takes a new cursor and lists the blobs. */
+    public record Expired() implements Outcome {}
+
+    /** The container was restored, recovered or created again. It may lack what it had, although nobody has deleted that. */
+    public record OtherHistory() implements Outcome {}
+
+    /** Any other answer, such as 403, ContainerNotFound, InvalidCursor, UpgradeNotFinished, or the last busy one. */
+    public record Refused(StorageAnswer answer) implements Outcome {}
+
+    private BlobChangeCalls() {}
+
+    /**
+     * Asks for changes.
+     *
+     * @param timeout as for any request. The wait is added to it, and to the time for retries.
+     * @return empty if {@code givenUp} is completed before there is an answer
+     * @throws IOException if the last try got no answer, or one of another form
+     */
+    public static Optional<Outcome> changes(
+            StorageClient client, Query query, Duration timeout, Retries retries, CompletableFuture<?> givenUp)
+            throws IOException, InterruptedException {
+        Retries patient =
+                new Retries(retries.repeated(), retries.backoff(), retries.maxTries(), retries.maxTime().plus(query.maxWait()));
+        Optional<StorageAnswer> answer = client.send(query.request(), timeout.plus(query.maxWait()), patient, givenUp);
+        return answer.isEmpty() ? Optional.empty() : Optional.of(outcome(answer.get()));
+    }
+
+    /** The same for a caller that never gives up, or is interrupted to do so. */
+    public static Outcome changes(StorageClient client, Query query, Duration timeout, Retries retries)
+            throws IOException, InterruptedException {
+        return changes(client, query, timeout, retries, new CompletableFuture<>()).orElseThrow();
+    }
+
+    /** From its answer on, the container keeps what is overwritten or deleted as a version for 30 days. */
+    public static StorageRequest keepVersions(String path) {
+        return StorageRequest.of("PUT", path + "?restype=container&comp=keepversions");
+    }
+
+    /** The same for the whole container, with the prefix that a signature for a directory needs. */
+    public static StorageRequest keepVersions(String path, String prefix) {
+        return prefix.isEmpty() ? keepVersions(path)
+                : StorageRequest.of("PUT", keepVersions(path).resource() + "&prefix=" + PercentCoding.encode(prefix));
+    }
+
+    /** Reads the answer to {@link Query#request}. */
+    public static Outcome outcome(StorageAnswer answer) throws IOException {
+        if (answer.isOk()) {
+            return page(answer.body());
+        }
+        return switch (answer.code()) {
+            case "CursorExpired" -> new Expired();
+            case "CursorOfOtherHistory" -> new OtherHistory();
+            default -> new Refused(answer);
+        };
+    }
+
+    /** The last line has the cursor, so an answer that was cut off is never taken for a page. */
+    static Page page(byte[] body) throws IOException {
+        String[] lines = new String(body, StandardCharsets.UTF_8).split("\n", -1);
+        String[] last = lines[Math.max(0, lines.length - 2)].split(" ", -1);
+        if (!lines[lines.length - 1].isEmpty() || last.length != 2 || !last[0].matches("more|end") || last[1].isEmpty()) {
+            throw new IOException("the answer is no list of changes");
+        }
+        List<Change> changes = new ArrayList<>();
+        for (int i = 0; i < lines.length - 2; i++) {
+            changes.add(change(lines[i].split(" ", FIELDS)));
+        }
+        return new Page(List.copyOf(changes), last[1], last[0].equals("more"));
+    }
+
+    private static Change change(String[] fields) throws IOException {
+        if (fields.length != FIELDS || fields[4].isEmpty()) {
+            throw new IOException("a change lacks a field");
+        }
+        Kind kind = switch (fields[0]) {
+            case "W" -> Kind.WRITTEN;
+            case "P" -> Kind.PROPERTIES;
+            case "I" -> Kind.INCOMPLETE;
+            case "D" -> Kind.DELETED;
+            default -> throw new IOException("a change is of an unknown kind");
+        };
+        try {
+            return new Change(PercentCoding.decode(fields[4]), kind, kind == Kind.DELETED ? "" : '"' + fields[1] + '"',
+                    Long.parseLong(fields[2]), Instant.ofEpochMilli(Long.parseLong(fields[3])));
+        } catch (IllegalArgumentException e) {
+            throw new IOException("a change cannot be read: " + e.getMessage(), e);
+        }
+    }
+}
