@@ -1,5 +1,7 @@
 package io.lazuli.security;
 
+import java.util.Set;
+
 /**
  * A service signature for a container, for one blob, snapshot or version, or for a directory, which in an account without hierarchical
  * namespace is what the names of its blobs begin with. Source: "Create a service SAS" of the Azure Storage REST reference.
@@ -22,6 +24,8 @@ public record BlobSas(
     /** From this version on the kind and the snapshot are signed. */
     private static final String KIND_SINCE = "2018-11-09";
     static final String ENCRYPTION_SCOPE_SINCE = "2020-12-06";
+    /** The requests to a container whose prefix tells which directory they are for. */
+    private static final Set<String> WITH_PREFIX = Set.of("list", "changes", "keepversions");
 
     /** What answers to reads say instead of what the blob says; empty for what it says. {@code rscc}, {@code rscd}, {@code rsce}, {@code rscl}, {@code rsct}. */
     public record ResponseHeaders(
@@ -50,7 +54,8 @@ public record BlobSas(
         String kind = SharedAccessSignature.field(query, "sr");
         String version = SharedAccessSignature.field(query, "sv");
         String depth = SharedAccessSignature.field(query, "sdd");
-        String asked = blob != null ? blob : "list".equals(query.first("comp")) ? SharedAccessSignature.field(query, "prefix") : "";
+        boolean byPrefix = query.first("comp") instanceof String comp && WITH_PREFIX.contains(comp);
+        String asked = blob != null ? blob : byPrefix ? SharedAccessSignature.field(query, "prefix") : "";
         String path = switch (kind) {
             case "c" -> "";
             case "d" -> directory(asked, depth);
@@ -72,13 +77,14 @@ public record BlobSas(
                 SharedAccessSignature.field(query, "ses"), depth, headers);
     }
 
-    /** The first so many names of a path; something that is no directory's if nothing follows them: the path is not within one. */
+    /** The first so many names of a path. A slash must follow them, or the prefix {@code dir} would open {@code dir2} too. */
     private static String directory(String path, String depth) {
         int end = -1;
         for (int names = depthOf(depth); names > 0; names--) {
             end = path.indexOf('/', end + 1);
             if (end < 0) {
-                return path + "/";
+                throw RefusedException.failed("The signature is for a directory. The blob's name or the prefix must begin"
+                        + " with that directory and a slash.");
             }
         }
         return path.substring(0, Math.max(0, end));

@@ -32,11 +32,12 @@ public final class DelegationVerifier {
     public SasGrant claimedBy(DelegatedSas sas, Supplier<String> sourceIp, boolean https) {
         long nowMillis = clock.epochMillis();
         DelegationKey key = sas.key();
-        if (nowMillis < SasTerms.millis("skt", key.start()) || nowMillis >= SasTerms.millis("ske", key.expiry())) {
+        long keyEndMillis = SasTerms.millis("ske", key.expiry());
+        if (nowMillis < SasTerms.millis("skt", key.start()) || nowMillis >= keyEndMillis) {
             throw RefusedException.failed("The user delegation key is not valid at " + HttpDates.format(nowMillis) + ".");
         }
         SasTerms terms = SasTerms.of(sas.terms());
-        SasGrant grant = new SasGrant(terms, service, null).inTimeAt(nowMillis);
+        SasGrant grant = new SasGrant(terms, service, null).inTimeAt(nowMillis).endingBy(keyEndMillis);
         terms.requireOrigin(sourceIp, https);
         return grant;
     }

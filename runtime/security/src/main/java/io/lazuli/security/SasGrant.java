@@ -97,7 +97,17 @@ public final class SasGrant {
         return ofPolicy;
     }
 
-    SasGrant inTimeAt(long nowMillis) {
+    /** The same, but for no longer than until then. */
+    SasGrant endingBy(long endMillis) {
+        return new SasGrant(terms, service, signer, startMillis, Math.min(expiryMillis, endMillis), letters, complete);
+    }
+
+    /**
+     * For a grant that is complete.
+     *
+     * @throws RefusedException if it has not begun, or has ended
+     */
+    public SasGrant inTimeAt(long nowMillis) {
         if (startMillis != null && nowMillis < startMillis || nowMillis >= expiryMillis) {
             throw RefusedException.failed("Signature not valid in the specified time frame: Start ["
                     + (startMillis == null ? "" : HttpDates.format(startMillis))

@@ -58,27 +58,31 @@ final class RequestCounts implements RequestListener, TrafficListener {
         return drained;
     }
 
-    /** Strangers cost nothing unless they were let in. Nor does a queue role that waits in vain. */
+    /** Strangers cost nothing unless they were let in. Nor does a wait in vain, for a message or for a change. */
     static boolean isMetered(FinishedRequest request) {
         int status = request.status();
         if (status >= FIRST_ERROR) {
             return status < FinishedRequest.NO_ANSWER && request.credentials().areOfAccount() && !FREE_ERRORS.contains(status);
         }
-        boolean emptyPoll = request.times().pollNanos() >= MIN_FREE_POLL_NANOS && request.bytesOut() < EMPTY_LIST_BYTES;
+        boolean emptyPoll = request.times().pollNanos() >= MIN_FREE_POLL_NANOS && isEmpty(request);
         return !emptyPoll && !request.operation().equals("PREFLIGHT");
+    }
+
+    private static boolean isEmpty(FinishedRequest poll) {
+        return poll.operation().equals("LIST_CHANGES") ? poll.head().isInVain() : poll.bytesOut() < EMPTY_LIST_BYTES;
     }
 
     /** Empty if a partition has counted it. */
     private static Optional<String> kind(FinishedRequest request) {
         String operation = request.operation();
-        if (request.write() && !operation.equals("GET_MESSAGES")) {
+        if (request.write() && !operation.equals("GET_MESSAGES") && !operation.equals("KEEP_VERSIONS")) {
             boolean existed = operation.equals("CREATE_QUEUE") && request.status() == NO_CONTENT;
             return request.status() >= FIRST_ERROR || existed ? Optional.of("other") : Optional.empty();
         }
         return Optional.of(switch (operation) {
             case "LIST_CONTAINERS", "LIST_BLOBS", "LIST_QUEUES", "QUERY_TABLES", "QUERY_ENTITIES", "FIND_BLOBS_BY_TAGS",
-                    "FIND_IN_CONTAINER" -> "list";
-            case "BATCH", "BATCH_IN_CONTAINER" -> "other";
+                    "FIND_IN_CONTAINER", "LIST_CHANGES" -> "list";
+            case "BATCH", "BATCH_IN_CONTAINER", "KEEP_VERSIONS" -> "other";
             default -> "read";
         });
     }

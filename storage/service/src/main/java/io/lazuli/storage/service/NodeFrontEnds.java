@@ -55,21 +55,24 @@ public final class NodeFrontEnds implements Service {
         Partitions.Services services = node.require(Partitions.Services.class);
         Vertx vertx = node.require(Vertx.class);
         String host = node.place().bindHost();
-        listen(node, BLOB, (edge, port) -> BlobFrontEnd.start(
+        HttpEdge blobs = listen(node, BLOB, (edge, port) -> BlobFrontEnd.start(
                 vertx, edge, host, port, services.blobs(), accounts, identities, node.require(RemoteSources.class), clock,
                 listeners));
+        node.metrics("front-ends", samples ->
+                samples.gauge("lazuli.storage.watchers", "Requests that wait for changes of containers", blobs.watching()));
         listen(node, QUEUE, (edge, port) ->
                 QueueFrontEnd.start(vertx, edge, host, port, services.queues(), accounts, identities, clock, listeners));
         listen(node, TABLE, (edge, port) ->
                 TableFrontEnd.start(vertx, edge, host, port, services.tables(), accounts, identities, clock, listeners));
     }
 
-    private static void listen(ServiceContext node, Port port,
+    private static HttpEdge listen(ServiceContext node, Port port,
             BiFunction<HttpEdgeSettings, Integer, CompletionStage<HttpEdge>> start) {
         int number = port.number(node.config());
         HttpEdgeSettings settings = HttpEdgeSettings.of(node.config(), node.require(ClientPorts.class).of(port.name()));
         HttpEdge edge = Steps.await(
                 start.apply(settings, number), BIND_TIMEOUT_MILLIS, "the " + port.name() + " service at port " + number);
         node.onStop(StopStage.UNBIND, edge::stop);
+        return edge;
     }
 }

@@ -47,6 +47,11 @@ public enum BlobOperation {
     FIND_IN_CONTAINER(CONTAINER, false, "f"),
     BATCH_IN_CONTAINER(CONTAINER, false, ""),
 
+    // Of containers, and not of Azure
+    LIST_CHANGES(CONTAINER, false, "l"),
+    /** For whoever may write blobs. */
+    KEEP_VERSIONS(OBJECT, true, "w", "c"),
+
     // Of whole blobs
     PUT_BLOB(OBJECT, true, "w", "c"),
     PUT_BLOB_FROM_URL(OBJECT, true, "w", "c"),
@@ -150,13 +155,13 @@ public enum BlobOperation {
         return switch (this) {
             case GET_SERVICE_PROPERTIES, SET_SERVICE_PROPERTIES, GET_SERVICE_STATS -> DataAction.NONE;
             case GET_USER_DELEGATION_KEY -> DataAction.DELEGATE_BLOBS;
-            case LIST_CONTAINERS, GET_ACCOUNT_INFORMATION, GET_CONTAINER_PROPERTIES, LIST_BLOBS, GET_BLOB, QUERY_BLOB,
+            case LIST_CONTAINERS, GET_ACCOUNT_INFORMATION, GET_CONTAINER_PROPERTIES, LIST_BLOBS, LIST_CHANGES, GET_BLOB, QUERY_BLOB,
                     GET_BLOCK_LIST, GET_PAGE_RANGES, GET_BLOB_PROPERTIES, GET_BLOB_METADATA -> DataAction.READ_BLOBS;
             case BATCH, BATCH_IN_CONTAINER, CREATE_CONTAINER, SET_CONTAINER_METADATA, LEASE_CONTAINER, DELETE_CONTAINER,
                     RESTORE_CONTAINER, PUT_BLOB, PUT_BLOB_FROM_URL, COPY_BLOB, COPY_BLOB_FROM_URL, ABORT_COPY, INCREMENTAL_COPY,
                     SNAPSHOT_BLOB, DELETE_BLOB, UNDELETE_BLOB, LEASE_BLOB, PUT_BLOCK, PUT_BLOCK_FROM_URL, PUT_BLOCK_LIST,
                     APPEND_BLOCK, APPEND_BLOCK_FROM_URL, SEAL_BLOB, PUT_PAGE, PUT_PAGE_FROM_URL, SET_BLOB_PROPERTIES,
-                    SET_BLOB_METADATA, SET_BLOB_TIER, SET_LEGAL_HOLD, SET_EXPIRY -> DataAction.WRITE_BLOBS;
+                    SET_BLOB_METADATA, SET_BLOB_TIER, SET_LEGAL_HOLD, SET_EXPIRY, KEEP_VERSIONS -> DataAction.WRITE_BLOBS;
             case FIND_BLOBS_BY_TAGS, FIND_IN_CONTAINER, GET_BLOB_TAGS, SET_BLOB_TAGS, GET_CONTAINER_ACL, SET_CONTAINER_ACL,
                     DELETE_VERSION, DELETE_PERMANENTLY, SET_IMMUTABILITY_POLICY, DELETE_IMMUTABILITY_POLICY ->
                     DataAction.OWN_BLOBS;
@@ -189,7 +194,7 @@ public enum BlobOperation {
     /** Containers themselves are the account's to read and change; their signatures are for blobs. */
     private boolean isOfServiceSignatures() {
         return switch (this) {
-            case LIST_BLOBS, FIND_IN_CONTAINER, BATCH_IN_CONTAINER, GET_ACCOUNT_INFORMATION -> true;
+            case LIST_BLOBS, LIST_CHANGES, FIND_IN_CONTAINER, BATCH_IN_CONTAINER, GET_ACCOUNT_INFORMATION -> true;
             case FIND_BLOBS_BY_TAGS -> false;
             default -> resourceType == OBJECT;
         };
@@ -199,7 +204,7 @@ public enum BlobOperation {
     private PublicAccess publicAccess() {
         return switch (this) {
             case GET_BLOB, GET_BLOB_PROPERTIES, GET_BLOB_METADATA, GET_BLOCK_LIST, GET_PAGE_RANGES -> PublicAccess.BLOB;
-            case LIST_BLOBS, GET_CONTAINER_PROPERTIES -> PublicAccess.CONTAINER;
+            case LIST_BLOBS, LIST_CHANGES, GET_CONTAINER_PROPERTIES -> PublicAccess.CONTAINER;
             default -> PublicAccess.NONE;
         };
     }
@@ -281,6 +286,8 @@ public enum BlobOperation {
             case "lease" -> only(request, "PUT", LEASE_CONTAINER);
             case "undelete" -> only(request, "PUT", RESTORE_CONTAINER);
             case "list" -> only(request, "GET", LIST_BLOBS);
+            case "changes" -> only(request, "GET", LIST_CHANGES);
+            case "keepversions" -> only(request, "PUT", KEEP_VERSIONS);
             case "blobs" -> only(request, "GET", FIND_IN_CONTAINER);
             case "batch" -> only(request, "POST", BATCH_IN_CONTAINER);
             default -> unknown("comp", comp);

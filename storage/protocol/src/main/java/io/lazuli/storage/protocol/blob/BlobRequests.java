@@ -72,7 +72,8 @@ final class BlobRequests {
             case GET_SERVICE_PROPERTIES, SET_SERVICE_PROPERTIES, GET_SERVICE_STATS, LIST_CONTAINERS, FIND_BLOBS_BY_TAGS,
                     GET_USER_DELEGATION_KEY, BATCH, GET_ACCOUNT_INFORMATION, CREATE_CONTAINER, GET_CONTAINER_PROPERTIES,
                     SET_CONTAINER_METADATA, GET_CONTAINER_ACL, SET_CONTAINER_ACL, LEASE_CONTAINER, DELETE_CONTAINER, RESTORE_CONTAINER,
-                    LIST_BLOBS, FIND_IN_CONTAINER, BATCH_IN_CONTAINER -> throw new IllegalArgumentException(operation + " is of no blob");
+                    LIST_BLOBS, LIST_CHANGES, KEEP_VERSIONS, FIND_IN_CONTAINER, BATCH_IN_CONTAINER ->
+                    throw new IllegalArgumentException(operation + " is of no blob");
         };
     }
 }

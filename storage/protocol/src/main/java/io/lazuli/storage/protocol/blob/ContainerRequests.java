@@ -60,6 +60,9 @@ final class ContainerRequests {
             case DELETE_CONTAINER -> delete(request, container);
             case RESTORE_CONTAINER -> restore(request, container);
             case LIST_BLOBS -> listRequests.listBlobs(request, container);
+            case LIST_CHANGES -> new ChangeRequest(blobs, request, container, access, clock).plan();
+            case KEEP_VERSIONS -> new PlannedRequest(
+                    0, body -> blobs.keepVersions(request.account(), container).thenApply(done -> Reply.empty(200)));
             case FIND_IN_CONTAINER -> listRequests.findByTags(request, container);
             case BATCH_IN_CONTAINER -> batchRequests.run(request, container, access);
             default -> throw new IllegalArgumentException(operation + " is no operation on a container");

@@ -25,7 +25,7 @@ record ListParameters(ServiceVersion version, String prefix, String delimiter, S
     /** Longer than any that we gave. */
     static final int MAX_MARKER_CHARS = 8 * 1024;
 
-    private static final int MAX_PREFIX_CHARS = 1_024;
+    static final int MAX_PREFIX_CHARS = 1_024;
 
     static ListParameters read(ServiceRequest request) {
         String delimiter = Parameters.optional(request, "delimiter", MAX_PREFIX_CHARS);

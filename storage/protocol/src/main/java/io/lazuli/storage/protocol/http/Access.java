@@ -7,6 +7,7 @@ import io.lazuli.security.GrantedKeys;
 import io.lazuli.security.RefusedException;
 import io.lazuli.security.SasGrant;
 import io.lazuli.security.StoredPolicy;
+import io.lazuli.security.identity.IdentityException;
 import io.lazuli.security.identity.Login;
 import io.lazuli.security.identity.Principal;
 import io.lazuli.security.identity.SecondLook;
@@ -111,6 +112,26 @@ public final class Access {
         } else if (sender instanceof Signed signed) {
             signed.keyCheck().run();
         }
+    }
+
+    /**
+     * To be asked after a wait. The times of a stored access policy are checked when it is read.
+     *
+     * @throws RefusedException if the signature or its delegation key has expired
+     * @throws IdentityException if the token has
+     */
+    public void requireUnexpired(long nowMillis) {
+        if (grant() != null && grant().isComplete()) {
+            grant().inTimeAt(nowMillis);
+        }
+        if (login().filter(token -> token.expiresAtMillis() <= nowMillis).isPresent()) {
+            throw IdentityException.refused("the token has expired");
+        }
+    }
+
+    /** Whether the request has brought no credentials. */
+    public boolean isAnonymous() {
+        return sender instanceof Anonymous;
     }
 
     /**

@@ -173,9 +173,9 @@ final class EdgeLoop extends VerticleBase {
         underWay.add(exchange);
     }
 
-    void closed(Exchange exchange) {
+    void closed(Exchange exchange, boolean watched) {
         underWay.remove(exchange);
-        edge.requests().leave();
+        (watched ? edge.watchers() : edge.requests()).leave();
     }
 
     /** Takes a place for one more request. @throws StorageException ServerBusy if there is none */
@@ -191,6 +191,20 @@ final class EdgeLoop extends VerticleBase {
      */
     boolean beginWait(long maxMillis) {
         return !stopping() && maxMillis + IDLE_MARGIN_MILLIS < settings().idleTimeoutMillis() && edge.waits().enter();
+    }
+
+    /** Trades a request's place for one of the watchers'. False if there is none; then nothing is waited for. */
+    boolean beginWatch() {
+        if (stopping() || !edge.watchers().enter()) {
+            return false;
+        }
+        edge.requests().leave();
+        return true;
+    }
+
+    /** A watcher is answered before its connection would be taken for idle. */
+    long maxWatchMillis() {
+        return Math.max(settings().idleTimeoutMillis() / 2, settings().idleTimeoutMillis() - IDLE_MARGIN_MILLIS);
     }
 
     void endedWait() {

@@ -59,6 +59,8 @@ final class Exchange {
     private boolean begun;
     private boolean admitted;
     private boolean waits;
+    /** Whether its place is one of the watchers', and not one among the requests under way. */
+    private boolean watches;
     private boolean reviewing;
     private long reviewedNanos;
     private byte[] heldBody;
@@ -291,19 +293,28 @@ final class Exchange {
 
     /** The body has come whole. */
     void whole(byte[] bytes) {
-        if (plan.awaited() == null || !loop.beginWait(plan.awaited().maxMillis())) {
+        if (plan.awaited() == null || !beginWait(plan.awaited())) {
             execute(bytes);
             return;
         }
         waits = true;
         enter(State.PATIENT);
         heldBody = bytes;
-        times.endIn(plan.awaited().maxMillis() + loop.settings().requestTimeoutMillis());
+        long maxMillis = plan.awaited().maxMillis() + loop.settings().requestTimeoutMillis();
+        times.endIn(watches ? Math.min(maxMillis, loop.maxWatchMillis()) : maxMillis);
         try {
             plan.awaited().event().get().whenComplete((done, failure) -> onLoop(this::endWait));
         } catch (RuntimeException failure) {
             endWait();
         }
+    }
+
+    private boolean beginWait(StorageProtocol.Wait wait) {
+        if (wait.afterWatch() == null) {
+            return loop.beginWait(wait.maxMillis());
+        }
+        watches = loop.beginWatch();
+        return watches;
     }
 
     /** What it waits for has come, or is not waited for any longer. Does nothing if it does not wait. */
@@ -327,7 +338,11 @@ final class Exchange {
     private void leaveWait() {
         if (waits) {
             waits = false;
-            loop.endedWait();
+            if (watches) {
+                plan.awaited().afterWatch().run();
+            } else {
+                loop.endedWait();
+            }
         }
     }
 
@@ -499,7 +514,7 @@ final class Exchange {
         closeStreams();
         if (admitted) {
             admitted = false;
-            loop.closed(this);
+            loop.closed(this, watches);
         }
         if (begun) {
             begun = false;

@@ -34,6 +34,7 @@ public final class HttpEdge {
     private final ClientAcceptor acceptor;
     private final ClientAcceptor loopbackAcceptor;
     private final Admission waits;
+    private final Admission watchers;
     private final List<EdgeLoop> loops = new CopyOnWriteArrayList<>();
     private volatile int port;
     private volatile boolean stopping;
@@ -54,6 +55,7 @@ public final class HttpEdge {
                 "storage (" + port + ")", settings.security(), settings.maxConnections(), settings.trustedProxies(), busy);
         this.loopbackAcceptor = ClientAcceptor.ofLoopback(settings.security(), settings.maxConnections());
         this.waits = new Admission(settings.maxInFlight() / 2);
+        this.watchers = new Admission(settings.maxWatchers());
     }
 
     /** {@link #start} of protocols that have nothing to give back. */
@@ -98,6 +100,11 @@ public final class HttpEdge {
     /** Requests under way now. */
     public int inFlight() {
         return requests.inside();
+    }
+
+    /** Requests that wait for changes now. They are not among those under way. */
+    public int watching() {
+        return watchers.inside();
     }
 
     /**
@@ -160,6 +167,10 @@ public final class HttpEdge {
     /** Requests that wait for an event: at most half of all, so that there is room for those that make it happen. */
     Admission waits() {
         return waits;
+    }
+
+    Admission watchers() {
+        return watchers;
     }
 
     boolean stopping() {

@@ -13,7 +13,8 @@ import java.util.Map;
  * @param eventLoops at least 1
  */
 public record HttpEdgeSettings(
-        int eventLoops, int maxInFlight, long retryAfterMillis, int maxConnections, int maxUriBytes, int maxHeaderBytes,
+        int eventLoops, int maxInFlight, int maxWatchers, long retryAfterMillis, int maxConnections, int maxUriBytes,
+        int maxHeaderBytes,
         long maxBufferedBytes, long idleTimeoutMillis, long headTimeoutMillis, long bodyTimeoutMillis, long requestTimeoutMillis, long writeMillisPerMib,
         long readMillisPerMib, long slowMillis, long stopTimeoutMillis, Map<String, HostAccount> customDomains,
         List<AddressRange> trustedProxies, PortSecurity security) {
@@ -34,6 +35,7 @@ public record HttpEdgeSettings(
         HttpEdgeSettings settings = new HttpEdgeSettings(
                 eventLoops == 0 ? Runtime.getRuntime().availableProcessors() : eventLoops,
                 reader.intIn("max-in-flight", 1, 1_000_000),
+                reader.intIn("max-watchers", 0, 1_000_000),
                 reader.millisIn("retry-after", SECOND_MILLIS, HOUR_MILLIS),
                 reader.intIn("max-connections", 1, 1_000_000),
                 (int) reader.bytesIn("max-uri", 1024, 1 << 20),

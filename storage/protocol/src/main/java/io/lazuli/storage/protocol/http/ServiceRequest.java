@@ -35,6 +35,7 @@ public final class ServiceRequest implements SignableRequest {
     private boolean literal;
     private String operation = FinishedRequest.UNKNOWN_OPERATION;
     private boolean write;
+    private volatile boolean inVain;
     private StorageException growthRefusal;
     private Access byRoles;
     private FinishedRequest.Credentials credentials = FinishedRequest.Credentials.UNVERIFIED;
@@ -168,6 +169,16 @@ public final class ServiceRequest implements SignableRequest {
     public void identified(String operationName, boolean isWrite) {
         operation = operationName;
         write = isWrite;
+    }
+
+    /** Its answer says only that nothing has happened. Any thread. */
+    public void foundNothing() {
+        inVain = true;
+    }
+
+    /** Whether it has {@linkplain #foundNothing found nothing}. */
+    public boolean isInVain() {
+        return inVain;
     }
 
     void authenticated(FinishedRequest.Credentials verified) {

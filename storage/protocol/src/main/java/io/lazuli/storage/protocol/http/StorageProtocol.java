@@ -90,7 +90,18 @@ public interface StorageProtocol {
          */
         public PlannedRequest after(long maxWaitMillis, Supplier<CompletionStage<Void>> event) {
             return new PlannedRequest(
-                    maxBodyBytes, expectedAnswerBytes, execution, null, null, new Wait(maxWaitMillis, event), null);
+                    maxBodyBytes, expectedAnswerBytes, execution, null, null, new Wait(maxWaitMillis, event, null), null);
+        }
+
+        /**
+         * As {@link #after}, for requests of which thousands may wait. Such a request gives back its place among those under way,
+         * and holds one of {@code max-watchers} until it is answered.
+         *
+         * @param afterWait runs once the event is waited for no longer, for whatever reason
+         */
+        public PlannedRequest watching(long maxWaitMillis, Supplier<CompletionStage<Void>> event, Runnable afterWait) {
+            return new PlannedRequest(
+                    maxBodyBytes, expectedAnswerBytes, execution, null, null, new Wait(maxWaitMillis, event, afterWait), null);
         }
 
         /** This one, run only after {@code access} has been found good still, and been completed. */
@@ -110,7 +121,9 @@ public interface StorageProtocol {
                     execution == null ? null : body -> allowed(access, completed, () -> execution.run(body)),
                     streamingExecution == null ? null : body -> allowed(access, completed, () -> streamingExecution.run(body)),
                     lastingExecution == null ? null : progress -> allowed(access, completed, () -> lastingExecution.run(progress)),
-                    awaited == null ? null : new Wait(awaited.maxMillis, () -> allowed(access, completed, awaited.event)), null);
+                    awaited == null ? null
+                            : new Wait(awaited.maxMillis, () -> allowed(access, completed, awaited.event), awaited.afterWatch),
+                    null);
         }
 
         private static <T> CompletionStage<T> allowed(
@@ -123,7 +136,8 @@ public interface StorageProtocol {
         }
     }
 
-    record Wait(long maxMillis, Supplier<CompletionStage<Void>> event) {}
+    /** @param afterWatch null unless the request is {@linkplain PlannedRequest#watching watching} */
+    record Wait(long maxMillis, Supplier<CompletionStage<Void>> event, Runnable afterWatch) {}
 
     @FunctionalInterface
     interface Execution {

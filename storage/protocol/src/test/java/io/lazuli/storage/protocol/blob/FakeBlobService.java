@@ -36,9 +36,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
+import java.util.concurrent.LinkedBlockingQueue;
 
 /**
  * The blob service in memory: containers and blobs are decided as the real ones are, everything else is as simple as it can be. Answers on
@@ -46,6 +50,11 @@ import java.util.concurrent.Executor;
  */
 public final class FakeBlobService extends FakeService implements BlobService {
 
+    /** It has no change log. A test answers each query itself. */
+    record ChangesAsked(ChangeQuery query, CompletableFuture<ChangePage> answer) {}
+
+    final BlockingQueue<ChangesAsked> changesAsked = new LinkedBlockingQueue<>();
+    final Set<String> keepingVersions = ConcurrentHashMap.newKeySet();
     private final Clock clock;
     private final int maxPageEntries;
     private final FakeContents contents = new FakeContents();
@@ -304,12 +313,14 @@ public final class FakeBlobService extends FakeService implements BlobService {
 
     @Override
     public CompletionStage<ChangePage> changes(String account, String container, ChangeQuery query) {
-        return CompletableFuture.failedStage(new StorageException(StorageErrorCode.UPGRADE_NOT_FINISHED));
+        ChangesAsked asked = new ChangesAsked(query, new CompletableFuture<>());
+        changesAsked.add(asked);
+        return asked.answer();
     }
 
     @Override
     public CompletionStage<Void> keepVersions(String account, String container) {
-        return CompletableFuture.failedStage(new StorageException(StorageErrorCode.UPGRADE_NOT_FINISHED));
+        return container(account, container).thenAccept(found -> keepingVersions.add(container));
     }
 
     @Override
