@@ -44,6 +44,11 @@ public interface Caller {
         return Optional.empty();
     }
 
+    /** Whether it has signed in at the console or the command line, and no application acts for it with narrower rights. */
+    default boolean isInPerson() {
+        return false;
+    }
+
     /** As an operator of the account, or by a data role. The project owns the account. */
     default boolean mayWriteBlobs(String account, String container, String project) {
         return may(Permission.OPERATE, Resource.account(account), project);

@@ -23,6 +23,7 @@ import io.lazuli.kernel.FormatRange;
 import io.lazuli.kernel.IdentityPorts;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.SettingsException;
+import io.lazuli.kernel.WebDavPorts;
 import io.lazuli.kernel.WorkflowPorts;
 import java.util.List;
 import java.util.Timer;
@@ -80,7 +81,7 @@ class ArchitectureTest {
     void commandLineSpeaksOnlyTheAdminApiAndKnowsWhereANodeKeepsItsData() {
         check(noClasses().that().resideInAPackage("io.lazuli.cli..").should().dependOnClassesThat(resideInAPackage(OURS)
                 .and(not(belongToAnyOf(FormatLevel.class, FormatRange.class, NodeId.class, SettingsException.class,
-                        WorkflowPorts.class, DatabasePorts.class, IdentityPorts.class)))
+                        WorkflowPorts.class, DatabasePorts.class, IdentityPorts.class, WebDavPorts.class)))
                 .and(not(resideInAnyPackage("io.lazuli.cli..", "io.lazuli.kernel.files..", "io.lazuli.kernel.config..",
                         "io.lazuli.kernel.pacing..", "io.lazuli.backup..", "io.lazuli.api..", "io.lazuli.packing..",
                         CLIENT, NET)))));

@@ -117,7 +117,7 @@ class NodeConfigurationTest {
         assertTrue(settings.isBetweenNodes());
         assertEquals(Map.of("storage", TlsMode.REQUIRED, "admin", TlsMode.REQUIRED, "metrics", TlsMode.REQUIRED,
                 "workflow", TlsMode.REQUIRED, "database", TlsMode.REQUIRED, "identity", TlsMode.REQUIRED,
-                "gateway", TlsMode.OPTIONAL), settings.modes());
+                "webdav", TlsMode.REQUIRED, "gateway", TlsMode.OPTIONAL), settings.modes());
     }
 
     private static String shipped(String file) throws IOException {

@@ -57,7 +57,7 @@ public record Port(String name, int usualNumber, String scheme, Optional<ToIntFu
 
     /** Where others reach it. */
     public String address(String host, Config config) {
-        String used = scheme.equals("http://") ? TlsMode.ofPort(config, name).scheme() + "://" : scheme;
+        String used = scheme.equals("http://") ? TlsMode.schemeOf(config, name) + "://" : scheme;
         return used + new HostPort(host, number(config));
     }
 }

@@ -173,6 +173,11 @@ public interface Cloud extends AutoCloseable {
         return endpoint(nodeId, "workflow");
     }
 
+    /** A node's own port for WebDAV. All nodes share that of the first. */
+    default String webDavEndpoint(String nodeId) {
+        return endpoint(nodeId, "webdav");
+    }
+
     /** A node's own port for SQL databases. All nodes share that of the first. */
     default HostPort databaseAddress(String nodeId, DatabasePorts port) {
         LocalNode node = localNode(nodeId);

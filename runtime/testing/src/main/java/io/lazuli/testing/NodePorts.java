@@ -76,6 +76,11 @@ final class NodePorts implements AutoCloseable {
         return workflow() - 3;
     }
 
+    /** The one before that of sign-ins. */
+    int webDav() {
+        return identity() - 1;
+    }
+
     boolean contains(int port) {
         return port > claim.getLocalPort() && port < claim.getLocalPort() + BLOCK_PORTS;
     }

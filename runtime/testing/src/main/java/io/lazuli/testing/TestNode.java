@@ -65,6 +65,8 @@ final class TestNode {
         lines.add("lazuli.ports.shared-workflow = " + first.orElse(this).ports.workflow());
         lines.add("lazuli.ports.identity = " + ports.identity());
         lines.add("lazuli.ports.shared-identity = " + first.orElse(this).ports.identity());
+        lines.add("lazuli.ports.webdav = " + ports.webDav());
+        lines.add("lazuli.ports.shared-webdav = " + first.orElse(this).ports.webDav());
         for (DatabasePorts port : DatabasePorts.values()) {
             lines.add("lazuli.ports." + port.key() + " = " + ports.database(port));
             lines.add("lazuli.ports.shared-" + port.key() + " = " + first.orElse(this).ports.database(port));

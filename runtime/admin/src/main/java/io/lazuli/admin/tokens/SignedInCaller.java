@@ -78,6 +78,11 @@ public record SignedInCaller(Login login, Principal who, String principal, List<
         return Optional.of(new SignIn(who.id(), login.issuedAtMillis()));
     }
 
+    @Override
+    public boolean isInPerson() {
+        return who.kind() == Principal.Kind.USER && login.isInPerson();
+    }
+
     /** A deployment counts for the project whose data it has without a grant. */
     @Override
     public String share() {

@@ -87,8 +87,8 @@ public final class StatusApi {
             Map<String, String> endpoints, List<String> warnings, @Omittable Room room) {
 
         private static final String EDGE = "edge";
-        private static final Set<String> FOR_CLIENTS = Set.of(
-                "blob", "queue", "table", "workflow", "database", "database-read", "admin", "console", "gateway", "identity");
+        private static final Set<String> FOR_CLIENTS = Set.of("blob", "queue", "table", "workflow", "database", "database-read",
+                "admin", "console", "gateway", "identity", "webdav");
 
         private Node forClients() {
             Map<String, String> open = new TreeMap<>(endpoints);

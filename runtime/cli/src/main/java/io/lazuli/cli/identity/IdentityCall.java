@@ -12,7 +12,11 @@ import java.util.function.Function;
 abstract class IdentityCall extends ServiceCall {
 
     IdentityCall() {
-        super("identities");
+        this("identities");
+    }
+
+    IdentityCall(String subject) {
+        super(subject);
     }
 
     /** Sends the request, and prints its reply as text or JSON. */

@@ -7,6 +7,7 @@ import io.lazuli.cli.terminal.CliException;
 import io.lazuli.kernel.DatabasePorts;
 import io.lazuli.kernel.IdentityPorts;
 import io.lazuli.kernel.SettingsException;
+import io.lazuli.kernel.WebDavPorts;
 import io.lazuli.kernel.WorkflowPorts;
 import io.lazuli.kernel.config.ConfigFile;
 import io.lazuli.kernel.config.ConsolePort;
@@ -38,6 +39,7 @@ import java.util.stream.Stream;
  * @param sharedWorkflowPort that the nodes of this machine have together; 0 if they have none
  * @param databasePort that clients are told
  * @param signIn the ports of the issuer, and its address if one is set
+ * @param drives the port of WebDAV
  * @param sharedGatewayPort that the nodes of this machine have together; 0 if this node has none
  * @param adminToken what requests to the management API must carry
  * @param moved the entries of {@code lazuli.cloud.moved}
@@ -46,7 +48,7 @@ import java.util.stream.Stream;
 public record NodeConf(
         String id, String dataDirectory, String host, List<String> roles, List<String> join, Map<String, Integer> ports,
         int sharedGatewayPort, Optional<String> adminToken, List<String> moved, boolean development, Tls tls,
-        int workflowPort, int sharedWorkflowPort, int databasePort, SignIn signIn) {
+        int workflowPort, int sharedWorkflowPort, int databasePort, SignIn signIn, Drives drives) {
 
     /** Beside the files of a recovered cloud's nodes, which include it: the cloud's name, accounts and settings. */
     public static final String CLOUD_FILE = "cloud.conf";
@@ -54,6 +56,7 @@ public record NodeConf(
     static final String FILE = "node.conf";
     private static final String SHARED_GATEWAY = "lazuli.ports.shared-gateway";
     private static final String IDENTITY_URL = "lazuli.identity.url";
+    private static final String WEBDAV_URL = "lazuli.webdav.url";
     /** Up to so many nodes {@code lazuli.cluster.expected-nodes} changes nothing. */
     private static final int FEW_NODES = 8;
     /** Ports that speak no HTTP. */
@@ -83,6 +86,15 @@ public record NodeConf(
         }
     }
 
+    /** @param url the address that devices are told, if one is set */
+    public record Drives(String scheme, int port, int advertisedPort, String url) {
+
+        static Drives of(Config config) {
+            return new Drives(TlsMode.schemeOf(config, "webdav"), WebDavPorts.own(config), WebDavPorts.advertised(config),
+                    config.getString(WEBDAV_URL));
+        }
+    }
+
     public NodeConf {
         roles = List.copyOf(roles);
         join = List.copyOf(join);
@@ -109,7 +121,13 @@ public record NodeConf(
         }
         endpoints.put("workflow", scheme("workflow") + "://" + host + ":" + workflowPort);
         endpoints.put("identity", scheme("identity") + "://" + host + ":" + signIn.port());
+        endpoints.put("webdav", drives.scheme() + "://" + host + ":" + drives.port());
         return endpoints;
+    }
+
+    /** Where devices mount containers. */
+    public String webDavUrl() {
+        return !drives.url().isEmpty() ? drives.url() : drives.scheme() + "://" + host + ":" + drives.advertisedPort();
     }
 
     /** Where people and programs sign in. */
@@ -142,6 +160,7 @@ public record NodeConf(
             defaults.put("lazuli.node.host", "127.0.0.1");
             defaults.put("lazuli.admin.token", "");
             defaults.put(IDENTITY_URL, "");
+            defaults.put(WEBDAV_URL, "");
             defaults.put("lazuli.mode", "development");
             defaults.put("lazuli.node.roles", List.of("storage", "compute", "edge"));
             defaults.put("lazuli.node.data-dir", directory.toString());
@@ -161,7 +180,7 @@ public record NodeConf(
                     Optional.of(config.getString("lazuli.admin.token")).filter(token -> !token.isBlank()),
                     config.getStringList(MovedAddresses.KEY), config.getString("lazuli.mode").equals("development"),
                     Tls.of(config), WorkflowPorts.own(config), WorkflowPorts.shared(config),
-                    DatabasePorts.WRITE.advertised(config), SignIn.of(config));
+                    DatabasePorts.WRITE.advertised(config), SignIn.of(config), Drives.of(config));
         } catch (ConfigException | SettingsException e) {
             throw new CliException("cannot use " + file + ": " + e.getMessage());
         }

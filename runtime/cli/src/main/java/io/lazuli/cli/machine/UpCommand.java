@@ -106,6 +106,8 @@ public final class UpCommand extends CloudCommand {
                 + "; 'lazuli database create NAME' makes one");
         console().print("Sign-in: " + result.nodes().getFirst().conf().signInUrl()
                 + "; 'lazuli user create NAME' invites a user");
+        console().print("Drives: " + result.nodes().getFirst().conf().webDavUrl()
+                + " (WebDAV); 'lazuli device add NAME' makes a password");
         NodeConf.Tls secured = result.nodes().getFirst().conf().tls();
         if (cloud.certificates().exists() && secured.modes().values().stream().anyMatch(mode -> mode != TlsMode.OFF)) {
             console().print("HTTPS: on the same ports; 'lazuli certs trust' tells how to trust the cloud's CA.");

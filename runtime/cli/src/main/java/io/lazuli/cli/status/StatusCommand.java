@@ -177,13 +177,14 @@ public final class StatusCommand extends CloudCommand {
         // The last columns, because scripts count the others. Nodes of earlier releases have no such ports.
         boolean workflows = status.nodes().stream().anyMatch(node -> node.endpoints().containsKey("workflow"));
         boolean signIn = status.nodes().stream().anyMatch(node -> node.endpoints().containsKey("identity"));
+        boolean webDav = status.nodes().stream().anyMatch(node -> node.endpoints().containsKey("webdav"));
         Table nodes = new Table("NODE", "PID", "STATE", "ROLES", "BLOBS", "QUEUES", "TABLES", "ADMIN API", "CLUSTER",
-                workflows ? "WORKFLOWS" : "", signIn ? "SIGN-IN" : "");
+                workflows ? "WORKFLOWS" : "", signIn ? "SIGN-IN" : "", webDav ? "WEBDAV" : "");
         for (StatusApi.Node node : status.nodes()) {
             Map<String, String> endpoints = node.endpoints();
             nodes.row(node.id(), node.pid() == 0 ? "-" : node.pid(), node.state(), String.join(",", node.roles()),
                     endpoints.get("blob"), endpoints.get("queue"), endpoints.get("table"), endpoints.get("admin"),
-                    endpoints.get("cluster"), endpoints.get("workflow"), endpoints.get("identity"));
+                    endpoints.get("cluster"), endpoints.get("workflow"), endpoints.get("identity"), endpoints.get("webdav"));
         }
         console().print(nodes.toString());
         for (StatusApi.Node node : status.nodes()) {

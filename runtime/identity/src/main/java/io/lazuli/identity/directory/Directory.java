@@ -90,6 +90,11 @@ public final class Directory {
         return (table.byName().isEmpty() ? table.byId() : table.byName()).values().stream().map(kind::cast);
     }
 
+    /** Those whose ids begin with the text. */
+    public <T extends Fact> Stream<T> withIdFrom(Class<T> kind, String start) {
+        return table(kind).byId().subMap(start, start + Character.MAX_VALUE).values().stream().map(kind::cast);
+    }
+
     public int count(Class<? extends Fact> kind) {
         return table(kind).byId().size();
     }

@@ -142,6 +142,11 @@ public final class DirectoryRows {
         return all;
     }
 
+    /** Whether anybody has a secret of this kind. It may read all rows of secrets. */
+    public boolean hasAny(Secret kind) {
+        return rows.scan("s/", "s0").anyMatch(row -> nameOf(row).endsWith(kind.of("")));
+    }
+
     /** The names of those that were stored while the cloud had no master key. */
     public List<String> clearSecrets() {
         return rows.scan("s/", "s0").filter(row -> !Keyring.isSealed(FencedRows.text(row.value()))).map(DirectoryRows::nameOf)

@@ -69,6 +69,8 @@ public final class Draft {
 
     /** Deletes a principal, a group or a provider with all that has its id. */
     public void deleteAll(String id) {
+        // Outside users go this way, and have no other secret.
+        directory.find(User.class, id).ifPresent(user -> deleteSecret(Secret.DEVICES, id));
         Fact.KINDS.forEach(kind -> delete(kind, id));
         directory.grantsOf(id).forEach(grant -> delete(Grant.class, grant.id()));
     }

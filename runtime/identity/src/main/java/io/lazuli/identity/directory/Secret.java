@@ -13,7 +13,9 @@ public enum Secret {
     /** The secret that an outside provider has given us. */
     PROVIDER,
     /** The private parts of a generation of keys. */
-    KEY;
+    KEY,
+    /** The names and hashes of a user's device passwords. */
+    DEVICES;
 
     /** Names one secret, also in a backup. */
     public String of(String ownerId) {

@@ -29,7 +29,7 @@ public final class Management {
         });
     }
 
-    <Q extends Record, R> void serve(Routes routes, Endpoint<Q, R> endpoint, BiFunction<Q, Call, R> blocking) {
+    public <Q extends Record, R> void serve(Routes routes, Endpoint<Q, R> endpoint, BiFunction<Q, Call, R> blocking) {
         routes.serve(endpoint, (request, call) -> run(() -> blocking.apply(request, call)));
     }
 }

@@ -129,6 +129,11 @@ record DirectoryTransfer(DirectoryLease lease, Keyring keyring, RowStore store, 
             throw new BackupException(BackupException.Reason.BUSY,
                     "not all nodes know identities; finish the upgrade, or add --except identity");
         }
+        if (!store.formatLevel().hasReached(FormatLevel.SYNC)
+                && item.secrets().propertyStream().anyMatch(secret -> secret.getKey().endsWith(Secret.DEVICES.of("")))) {
+            throw new BackupException(BackupException.Reason.BUSY,
+                    "not all nodes know device passwords; finish the upgrade, or add --except identity");
+        }
     }
 
     /** The handle lists the projects that only share their names with those of the backup. */

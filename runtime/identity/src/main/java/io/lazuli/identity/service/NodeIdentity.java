@@ -3,6 +3,10 @@ package io.lazuli.identity.service;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.identity.credential.Credentials;
 import io.lazuli.identity.credential.Passwords;
+import io.lazuli.identity.device.Developer;
+import io.lazuli.identity.device.DeviceChecks;
+import io.lazuli.identity.device.DeviceRoutes;
+import io.lazuli.identity.device.DeviceRows;
 import io.lazuli.identity.directory.Directory;
 import io.lazuli.identity.directory.DirectoryRows;
 import io.lazuli.identity.directory.Fact.Discovery;
@@ -35,6 +39,7 @@ import io.lazuli.net.client.OutsideClient;
 import io.lazuli.security.identity.Authenticator;
 import io.lazuli.security.identity.BrowserSignIn;
 import io.lazuli.security.identity.Delegations;
+import io.lazuli.security.identity.DevicePasswords;
 import io.lazuli.security.identity.ManagedIdentities;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Salvage;
@@ -42,6 +47,7 @@ import io.lazuli.service.Samples;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.audit.AuditTrail;
+import io.lazuli.service.blobs.DriveAddress;
 import io.lazuli.service.identity.IdentityGrants;
 import io.lazuli.service.identity.LivingDeployments;
 import io.lazuli.service.keys.Keyring;
@@ -84,8 +90,11 @@ public final class NodeIdentity implements Service {
         Holders holders = new Holders(keys, workloads);
         StoredGrants grants = new StoredGrants(management, holders);
         Trail trail = new Trail(() -> node.require(AuditTrail.class));
+        DeviceRows devices = new DeviceRows(lease.rows(), tickets);
+        DeviceChecks deviceChecks = new DeviceChecks(lease, devices, () -> node.require(AuditTrail.class), node.clock());
 
         node.provide(Authenticator.class, tokens);
+        node.provide(DevicePasswords.class, deviceChecks);
         node.provide(BrowserSignIn.class, sites);
         node.provide(ManagedIdentities.class, workloads);
         node.provide(Delegations.class, new DelegationSecrets(keys, projects));
@@ -99,6 +108,8 @@ public final class NodeIdentity implements Service {
             new GroupRoutes(management, holders).addTo(routes);
             new ClientRoutes(management, keys, address).addTo(routes);
             new IssuerRoutes(management, keys, calls, address).addTo(routes);
+            new DeviceRoutes(management, keys, devices, new Developer(node.place().development(), keys, projects),
+                    node.require(DriveAddress.class), node.formatLevel()).addTo(routes);
         });
 
         Upkeep upkeep = new Upkeep(keys, tickets, workloads, providers, projects, keyring, settings.keyLifetimeMillis());
@@ -108,6 +119,7 @@ public final class NodeIdentity implements Service {
                 "identity-providers", PROVIDERS_INTERVAL, FormatLevel.IDENTITIES, upkeep::refreshProviders));
         node.metrics("identity", samples -> {
             trail.addTo(samples);
+            deviceChecks.addTo(samples);
             if (node.leadsStore()) {
                 sample(lease.last().directory(), samples);
             }
@@ -126,7 +138,8 @@ public final class NodeIdentity implements Service {
     public void recover(Salvage salvage) {
         if (salvage.store().get(DirectoryRows.PARTITION, FencedRows.bytes(DirectoryRows.REVISION)).isPresent()) {
             salvage.findings().item("identities are kept; a user or client that was disabled just before the loss may be active"
-                    + " again, so check 'lazuli user list', 'lazuli client list' and 'lazuli grant list'");
+                    + " again, so check 'lazuli user list', 'lazuli client list' and 'lazuli grant list'; the same holds for"
+                    + " revoked device passwords, which 'lazuli device list --user NAME' shows");
         }
     }
 }

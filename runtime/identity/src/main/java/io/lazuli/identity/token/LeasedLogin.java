@@ -86,6 +86,11 @@ public final class LeasedLogin implements Login {
     }
 
     @Override
+    public boolean isInPerson() {
+        return session.filter(own -> own.clientId().isEmpty()).isPresent();
+    }
+
+    @Override
     public long issuedAtMillis() {
         return issuedAtMillis;
     }

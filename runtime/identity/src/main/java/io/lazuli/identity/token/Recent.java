@@ -5,23 +5,23 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
 /** A cache that forgets all when it is full, so that a hit takes no lock. Any thread. */
-final class Recent<V> {
+public final class Recent<V> {
 
     private final long maxCharacters;
     private final Map<String, V> values = new ConcurrentHashMap<>();
     private final AtomicLong characters = new AtomicLong();
 
-    Recent(long maxCharacters) {
+    public Recent(long maxCharacters) {
         this.maxCharacters = maxCharacters;
     }
 
     /** Null if it is not there. */
-    V get(String key) {
+    public V get(String key) {
         return values.get(key);
     }
 
     /** @param valueCharacters about the size of the value */
-    V put(String key, V value, int valueCharacters) {
+    public V put(String key, V value, int valueCharacters) {
         if (characters.addAndGet((long) key.length() + valueCharacters) > maxCharacters) {
             characters.set(0);
             values.clear();

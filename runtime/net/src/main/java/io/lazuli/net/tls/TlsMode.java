@@ -32,6 +32,12 @@ public enum TlsMode {
         return read(config, key).or(() -> read(config, "clients")).orElse(OFF);
     }
 
+    /** Of the addresses of a port. Outside development mode WebDAV takes no plain requests, whatever its mode. */
+    public static String schemeOf(Config config, String port) {
+        boolean production = config.hasPath("lazuli.mode") && !config.getString("lazuli.mode").equals("development");
+        return (port.equals("webdav") && production ? REQUIRED : ofPort(config, port)).scheme();
+    }
+
     /** Empty if the key says nothing. */
     static Optional<TlsMode> read(Config config, String key) {
         String word = config.hasPath(PREFIX + key) ? new SettingsReader(config).stringOrEmpty(PREFIX + key).strip() : "";

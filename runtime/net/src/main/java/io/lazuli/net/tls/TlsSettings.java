@@ -32,7 +32,7 @@ public record TlsSettings(
         SettingsReader keys = new SettingsReader(config).under("lazuli.tls");
         Optional<Path> directory = path(config, "lazuli.tls.directory");
         Map<String, TlsMode> modes = new LinkedHashMap<>();
-        List.of("storage", "admin", "metrics", "gateway", "workflow", "database", "identity")
+        List.of("storage", "admin", "metrics", "gateway", "workflow", "database", "identity", "webdav")
                 .forEach(key -> modes.put(key, TlsMode.ofPort(config, key)));
         TlsSettings settings = new TlsSettings(modes, TlsMode.read(config, "nodes"), authoritiesOf(config),
                 identity(config, config, "lazuli.tls.node.")
@@ -50,7 +50,7 @@ public record TlsSettings(
         modes.forEach((key, mode) -> {
             boolean ordered = key.equals("gateway") && !text(config, "lazuli.tls.acme.directory").isBlank();
             // A file that has switched off all other ports one by one stays valid.
-            boolean inherited = key.equals("database") && TlsMode.read(config, key).isEmpty();
+            boolean inherited = (key.equals("database") || key.equals("webdav")) && TlsMode.read(config, key).isEmpty();
             if (mode != TlsMode.OFF && !hasCertificates && !ordered && !inherited) {
                 throw keys.wrong(key,
                         "is " + mode.word() + ", but neither lazuli.tls.directory nor lazuli.tls.certificates is set");

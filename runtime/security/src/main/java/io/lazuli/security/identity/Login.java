@@ -15,6 +15,11 @@ public interface Login {
     /** As {@link #current}, with every change that was acknowledged. Ask this before a refusal for lack of rights. */
     CompletableFuture<Principal> newest();
 
+    /** Whether it is a session at the cloud's own issuer that no registered client holds. */
+    default boolean isInPerson() {
+        return false;
+    }
+
     long issuedAtMillis();
 
     long expiresAtMillis();
