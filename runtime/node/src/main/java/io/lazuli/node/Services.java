@@ -38,6 +38,7 @@ import io.lazuli.service.Service;
 import io.lazuli.storage.service.NodeAccounts;
 import io.lazuli.storage.service.NodeFrontEnds;
 import io.lazuli.storage.service.NodeStorage;
+import io.lazuli.storage.webdav.service.NodeWebDav;
 import io.lazuli.storage.workflow.service.NodeWorkflowPort;
 import io.lazuli.storage.workflow.service.NodeWorkflowRoutes;
 import io.lazuli.storage.workflow.service.NodeWorkflows;
@@ -91,6 +92,7 @@ public final class Services {
                 new NodeGateway(),
                 new NodeAcme(),
                 new NodeFrontEnds(),
+                new NodeWebDav(),
                 new NodeDatabasePorts(),
                 new NodeWorkflowPort(),
                 new NodeWorkflowRoutes(),

@@ -80,12 +80,15 @@ final class EdgeLoop extends VerticleBase {
                 .setIdleTimeout((int) settings.idleTimeoutMillis())
                 .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
                 .setTcpNoDelay(true)
+                .setReusePort(settings.entrance().shared())
                 .setHttp2ClearTextEnabled(false)
                 .setHandle100ContinueAutomatically(false);
         return Listeners.http(vertx, new HostPort(host, port), options, acceptor, new Listeners.HttpHandlers() {
             @Override
             public void request(HttpServerRequest http) {
-                new Exchange(EdgeLoop.this, http, requestIds.next()).begin(acceptor.security().requiresTls());
+                if (!settings.entrance().answers().test(http)) {
+                    new Exchange(EdgeLoop.this, http, requestIds.next()).begin(acceptor.security().requiresTls());
+                }
             }
 
             @Override

@@ -17,7 +17,7 @@ public record HttpEdgeSettings(
         int maxHeaderBytes,
         long maxBufferedBytes, long idleTimeoutMillis, long headTimeoutMillis, long bodyTimeoutMillis, long requestTimeoutMillis, long writeMillisPerMib,
         long readMillisPerMib, long slowMillis, long stopTimeoutMillis, Map<String, HostAccount> customDomains,
-        List<AddressRange> trustedProxies, PortSecurity security) {
+        List<AddressRange> trustedProxies, PortSecurity security, Entrance entrance) {
 
     private static final int MAX_EVENT_LOOPS = 256;
     private static final long SECOND_MILLIS = 1_000;
@@ -30,6 +30,10 @@ public record HttpEdgeSettings(
 
     /** The same for a port that may have TLS. */
     public static HttpEdgeSettings of(Config config, PortSecurity security) {
+        return of(config, security, Entrance.DIRECT);
+    }
+
+    public static HttpEdgeSettings of(Config config, PortSecurity security, Entrance entrance) {
         SettingsReader reader = new SettingsReader(config).under("lazuli.http");
         int eventLoops = reader.intIn("event-loops", 0, MAX_EVENT_LOOPS);
         HttpEdgeSettings settings = new HttpEdgeSettings(
@@ -50,7 +54,7 @@ public record HttpEdgeSettings(
                 reader.millisIn("slow-after", 10, HOUR_MILLIS),
                 reader.millisIn("stop-timeout", 0, HOUR_MILLIS),
                 HostAccount.customDomains(reader),
-                AddressRange.listOf(reader, "trusted-proxies"), security);
+                AddressRange.listOf(reader, "trusted-proxies"), security, entrance);
         if (settings.idleTimeoutMillis <= settings.requestTimeoutMillis) {
             throw reader.wrong("idle-timeout", "must be longer than request-timeout");
         }
