@@ -258,6 +258,7 @@ class StorageProxyTest extends AdminTest {
         }
         assertEquals(503, head(ask("GET shop/blob/c/b")).status());
         assertEquals(200, call("GET", "/status").statusCode());
+        passed("GET shop/blob/c?restype=container&comp=changes&cursor=AQ&wait=60");
         client.close();
         assertEquals(-1, served.getInputStream().read());
         ask("GET shop/blob/c/next");

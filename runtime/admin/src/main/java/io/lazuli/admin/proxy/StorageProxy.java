@@ -37,6 +37,8 @@ import java.util.Set;
 public final class StorageProxy {
 
     public static final int MAX_TRANSFERS = 64;
+    /** Requests that wait for changes of a container. They are not among the transfers. */
+    private static final int MAX_WATCHERS = 256;
 
     private static final String LOOPBACK = "127.0.0.1";
     private static final int CONNECT_TIMEOUT_MILLIS = 10_000;
@@ -52,6 +54,8 @@ public final class StorageProxy {
     private final String host;
     private final Places transfers =
             new Places(MAX_TRANSFERS, count -> "this node is already passing on " + count + " requests to storage");
+    private final Places watchers =
+            new Places(MAX_WATCHERS, count -> count + " requests are already waiting for changes at this node");
     private HttpClient client;
 
     public StorageProxy(Vertx vertx, ConsoleSetup setup, String bindHost) {
@@ -76,7 +80,7 @@ public final class StorageProxy {
                     + " /api/v1/accounts/ACCOUNT/queues/QUEUE/receive");
         }
         RequestOptions signed = sign(request, target);
-        transfers.hold(context);
+        (target.waitsForChanges() ? watchers : transfers).hold(context);
         StorageTransfer transfer = new StorageTransfer(request, target);
         context.addEndHandler(end -> transfer.close());
         return transfer.run(client().request(signed), answer -> recorder.record(
@@ -119,7 +123,7 @@ public final class StorageProxy {
             client = HttpClients.OnEventLoops.of(vertx,
                     new HttpClientOptions().setKeepAliveTimeout(KEEP_ALIVE_SECONDS).setMaxHeaderSize(MAX_ANSWER_HEADER_BYTES)
                             .setMaxChunkSize(MAX_PART_BYTES),
-                    new PoolOptions().setHttp1MaxSize(MAX_TRANSFERS), Trust.PUBLIC_ROOTS);
+                    new PoolOptions().setHttp1MaxSize(MAX_TRANSFERS + MAX_WATCHERS), Trust.PUBLIC_ROOTS);
         }
         return client;
     }

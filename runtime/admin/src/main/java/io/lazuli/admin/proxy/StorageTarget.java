@@ -78,6 +78,11 @@ public record StorageTarget(String account, StorageService service, String rest,
                 && !"true".equalsIgnoreCase(QueryString.parse(query).first("peekonly"));
     }
 
+    boolean waitsForChanges() {
+        QueryString parameters = QueryString.parse(query);
+        return service == StorageService.BLOB && "changes".equals(parameters.first("comp")) && parameters.first("wait") != null;
+    }
+
     /** Whether it is about a container, queue or table as a whole or about the service, and not about the data in them. */
     public boolean isOfWhole() {
         QueryString parameters = QueryString.parse(query);

@@ -11,6 +11,7 @@ import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.net.client.Trust;
 import io.lazuli.storage.client.AccountSignature;
 import io.lazuli.storage.client.BlobCalls;
+import io.lazuli.storage.client.BlobChangeCalls;
 import io.lazuli.storage.client.BlobXml;
 import io.lazuli.storage.client.Credential;
 import io.lazuli.storage.client.Retries;
@@ -56,11 +57,9 @@ final class BlobClient {
 
     /** Each endpoint has the account, as in {@code http://127.0.0.1:10000/devstoreaccount1}. */
     BlobClient(List<String> endpoints, AccountSignature signature, Trust trust) {
-        this(endpoints, signature, signature.ofEverything(), trust);
-    }
-
-    private BlobClient(List<String> endpoints, AccountSignature signature, String query, Trust trust) {
-        this(endpoints, Optional.of(signature), "?" + query, Credential.signature(() -> query), trust);
+        // Each request gets a new signature, because a command that follows changes outlasts any one.
+        this(endpoints, Optional.of(signature), "?" + signature.ofEverything(), Credential.signature(signature::ofEverything),
+                trust);
     }
 
     /** For a caller that may use the account's data, but not read its keys. The management API signs the requests. */
@@ -96,6 +95,11 @@ final class BlobClient {
     /** Whether the cloud has stopped answering altogether. */
     boolean hasGivenUp() {
         return givenUpRequests.get() >= MAX_GIVEN_UP_REQUESTS;
+    }
+
+    /** Whether the last request has failed because the cloud did not answer it. */
+    boolean isCloudAway() {
+        return givenUpRequests.get() > 0;
     }
 
     /** The address without a signature. */
@@ -147,6 +151,14 @@ final class BlobClient {
         BlobAddress container = new BlobAddress(prefix.container(), "");
         StorageRequest request = BlobCalls.list(container.path(), prefix.name(), delimiter, marker, OptionalInt.empty());
         return parse(require(send(container, request), prefix), BlobXml::page);
+    }
+
+    /** The cursor is empty for the one of now. */
+    BlobChangeCalls.Page changes(BlobAddress prefix, String cursor, Duration maxWait) {
+        BlobAddress container = new BlobAddress(prefix.container(), "");
+        StorageAnswer answer = send(
+                container, BlobChangeCalls.Query.after(container.path(), prefix.name(), cursor, maxWait).request());
+        return parse(require(answer, prefix), BlobChangeCalls::page);
     }
 
     /** False if it was not there. */

@@ -50,7 +50,7 @@ import picocli.CommandLine.Spec;
             "A blob is named CONTAINER/NAME. A name that ends with a slash stands for all blobs whose names begin with it."},
         subcommands = {
             BlobCommand.Put.class, BlobCommand.Get.class, BlobCommand.ListBlobs.class, BlobCommand.Remove.class, BlobCommand.Copy.class,
-            BlobCommand.Url.class
+            BlobCommand.Url.class, BlobChanges.class
         })
 public final class BlobCommand implements Runnable {
 

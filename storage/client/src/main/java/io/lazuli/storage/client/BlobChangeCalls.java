@@ -18,7 +18,7 @@ public final class BlobChangeCalls {
 
     public static final Duration MAX_WAIT = Duration.ofSeconds(60);
 
-    /** No answer has more changes. */
+    /** No answer has more changes. One to a query that may wait has at most a quarter of them. */
     public static final int MAX_RESULTS = 1_000;
 
     /** No answer is longer, so a client must accept so much. */
@@ -138,8 +138,8 @@ public final class BlobChangeCalls {
         };
     }
 
-    /** The last line has the cursor, so an answer that was cut off is never taken for a page. */
-    static Page page(byte[] body) throws IOException {
+    /** Reads the body of a good answer. Its last line has the cursor, so one that was cut off is never taken for a page. */
+    public static Page page(byte[] body) throws IOException {
         String[] lines = new String(body, StandardCharsets.UTF_8).split("\n", -1);
         String[] last = lines[Math.max(0, lines.length - 2)].split(" ", -1);
         if (!lines[lines.length - 1].isEmpty() || last.length != 2 || !last[0].matches("more|end") || last[1].isEmpty()) {
