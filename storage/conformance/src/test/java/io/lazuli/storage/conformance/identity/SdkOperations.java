@@ -2,6 +2,11 @@ package io.lazuli.storage.conformance.identity;
 
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 
+import com.azure.core.exception.HttpResponseException;
+import com.azure.core.http.HttpHeaderName;
+import com.azure.core.http.HttpMethod;
+import com.azure.core.http.HttpRequest;
+import com.azure.core.http.HttpResponse;
 import com.azure.core.util.BinaryData;
 import com.azure.core.util.Context;
 import com.azure.data.tables.TableClient;
@@ -127,6 +132,8 @@ final class SdkOperations {
         add("list blobs with tags", NOTHING, at -> at.container().listBlobs(
                 new ListBlobsOptions().setDetails(new BlobListDetails().setRetrieveTags(true)), null)
                 .forEach(SdkOperations::found));
+        add("list changes", NOTHING, at -> send(at.container(), HttpMethod.GET, "changes"));
+        add("keep versions", NOTHING, at -> send(at.container(), HttpMethod.PUT, "keepversions"));
         add("get blob", BLOB, at -> at.blob().downloadContent());
         add("blob properties", BLOB, at -> at.blob().getProperties());
         add("get block list", BLOB, at -> at.blocks().listBlocks(BlockListType.ALL));
@@ -161,6 +168,17 @@ final class SdkOperations {
         add("delete immutability policy", BLOB, at -> at.blob().deleteImmutabilityPolicy());
         add("put immutable blob", NOTHING,
                 at -> at.put(new BlockBlobSimpleUploadOptions(DATA).setImmutabilityPolicy(immutable())));
+    }
+
+    /** A request that the SDK does not know. */
+    private static void send(BlobContainerClient container, HttpMethod method, String comp) {
+        HttpRequest request = new HttpRequest(method, container.getBlobContainerUrl() + "?restype=container&comp=" + comp)
+                .setHeader(HttpHeaderName.fromString("x-ms-version"), container.getServiceVersion().getVersion());
+        try (HttpResponse answer = container.getHttpPipeline().sendSync(request, Context.NONE)) {
+            if (answer.getStatusCode() != 200) {
+                throw new HttpResponseException(comp + " got " + answer.getStatusCode(), answer);
+            }
+        }
     }
 
     private void addQueues() {

@@ -51,10 +51,10 @@ import java.util.concurrent.LinkedBlockingQueue;
 public final class FakeBlobService extends FakeService implements BlobService {
 
     /** It has no change log. A test answers each query itself. */
-    record ChangesAsked(ChangeQuery query, CompletableFuture<ChangePage> answer) {}
+    public record ChangesAsked(ChangeQuery query, CompletableFuture<ChangePage> answer) {}
 
-    final BlockingQueue<ChangesAsked> changesAsked = new LinkedBlockingQueue<>();
-    final Set<String> keepingVersions = ConcurrentHashMap.newKeySet();
+    public final BlockingQueue<ChangesAsked> changesAsked = new LinkedBlockingQueue<>();
+    public final Set<String> keepingVersions = ConcurrentHashMap.newKeySet();
     private final Clock clock;
     private final int maxPageEntries;
     private final FakeContents contents = new FakeContents();

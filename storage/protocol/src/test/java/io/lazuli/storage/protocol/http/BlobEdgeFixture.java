@@ -31,10 +31,13 @@ abstract class BlobEdgeFixture {
     static final String ALL = sas("sco", "rwdlc");
 
     final ManualClock clock = new ManualClock(1_800_000_000_000L);
+    final FakeBlobService blobs = new FakeBlobService(clock, Runnable::run, Integer.MAX_VALUE);
     volatile boolean accountsKnown = true;
+    volatile SigningKey key = KEY;
 
     private final Vertx vertx = Listeners.vertx();
     private final RemoteSources remote = new RemoteSources(vertx, new CopySourceSettings(OutsideHosts.NONE, 20_000), clock);
+    HttpEdge edge;
     int port;
 
     static String sas(String resourceTypes, String permissions) {
@@ -50,9 +53,9 @@ abstract class BlobEdgeFixture {
     }
 
     void start(String settings, Optional<StorageIdentities> identities) throws IOException {
-        FakeBlobService blobs = new FakeBlobService(clock, Runnable::run, Integer.MAX_VALUE);
-        port = BlobFrontEnd.start(vertx, settings(settings), "127.0.0.1", 0, blobs, this::keysOf, identities, remote, clock)
-                .toCompletableFuture().join().port();
+        edge = BlobFrontEnd.start(vertx, settings(settings), "127.0.0.1", 0, blobs, this::keysOf, identities, remote, clock)
+                .toCompletableFuture().join();
+        port = edge.port();
         expect(201, "PUT /shop/box?restype=container&" + ALL);
         put("box/a");
     }
@@ -67,7 +70,7 @@ abstract class BlobEdgeFixture {
         if (!accountsKnown && !account.equals("shop")) {
             throw new KeysUnknownException("not yet");
         }
-        return account.equals("shop") ? List.of(KEY) : List.of();
+        return account.equals("shop") ? List.of(key) : List.of();
     }
 
     /** The content of the blob is its path. */

@@ -22,6 +22,7 @@ final class FakeDirectory implements Authenticator, Delegations, Login {
     volatile CompletableFuture<Principal> current = alice();
     volatile CompletableFuture<Principal> newest = current;
     volatile SigningKey secret = SigningKey.random(new SecureRandom());
+    volatile long expiresAtMillis = Long.MAX_VALUE;
     /** Gets a permit for each question. */
     final Semaphore asked = new Semaphore(0);
 
@@ -98,6 +99,6 @@ final class FakeDirectory implements Authenticator, Delegations, Login {
 
     @Override
     public long expiresAtMillis() {
-        return Long.MAX_VALUE;
+        return expiresAtMillis;
     }
 }
