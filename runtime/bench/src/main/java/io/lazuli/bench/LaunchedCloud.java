@@ -158,8 +158,8 @@ final class LaunchedCloud {
         return ProcessHandle.of(Long.parseLong(pid)).orElseThrow();
     }
 
-    /** Runs a command of the distribution on this cloud. */
-    void lazuli(String... arguments) throws IOException, InterruptedException {
+    /** Runs a command of the distribution on this cloud, and returns its output. */
+    String lazuli(String... arguments) throws IOException, InterruptedException {
         List<String> line = new ArrayList<>(List.of(distribution.resolve("bin/lazuli").toString()));
         line.addAll(List.of(arguments));
         line.add("--data=" + data);
@@ -175,5 +175,6 @@ final class LaunchedCloud {
             process.destroy();
             throw new IOException(String.join(" ", line) + " failed:\n" + Files.readString(log));
         }
+        return Files.readString(log);
     }
 }

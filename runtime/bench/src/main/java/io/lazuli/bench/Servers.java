@@ -74,7 +74,7 @@ final class Servers implements AutoCloseable {
         }
     }
 
-    private Path log(String name) {
+    Path log(String name) {
         return directory.resolve(name + ".out");
     }
 }
