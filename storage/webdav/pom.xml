@@ -16,6 +16,7 @@
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-partition</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-protocol</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-security</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-client</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -45,6 +45,7 @@ class ArchitectureTest {
     private static final String SERVICE = "io.lazuli.service..";
     private static final String STORAGE_SERVICE = "io.lazuli.storage.service..";
     private static final String WORKFLOW_SERVICE = "io.lazuli.storage.workflow.service..";
+    private static final String WEBDAV_SERVICE = "io.lazuli.storage.webdav.service..";
     private static final String BACKUP_SERVICE = "io.lazuli.backup.service..";
     /** What every service may import. */
     private static final List<String> BASE =
@@ -183,9 +184,10 @@ class ArchitectureTest {
 
     @Test
     void storageBelowItsServiceImportsOfTheRuntimeOnlyKernelNetAndSecurity() {
-        check(noClasses().that(resideInAPackage(STORAGE).and(not(resideInAnyPackage(STORAGE_SERVICE, WORKFLOW_SERVICE))))
+        check(noClasses().that(resideInAPackage(STORAGE)
+                        .and(not(resideInAnyPackage(STORAGE_SERVICE, WORKFLOW_SERVICE, WEBDAV_SERVICE))))
                 .should().dependOnClassesThat(oursExcept(STORAGE, NET, "io.lazuli.kernel..", "io.lazuli.security..")
-                        .or(resideInAnyPackage(STORAGE_SERVICE, WORKFLOW_SERVICE))));
+                        .or(resideInAnyPackage(STORAGE_SERVICE, WORKFLOW_SERVICE, WEBDAV_SERVICE))));
     }
 
     @Test
@@ -255,7 +257,7 @@ class ArchitectureTest {
                         "io.lazuli.storage.store.raft..", "io.lazuli.monitor.metrics..", "io.lazuli.storage.workflow.grpc..",
                         "io.lazuli.database.proxy..", "io.lazuli.database.tunnel..", "io.lazuli.identity.web..",
                         "io.lazuli.identity.service..",
-                        STORAGE_SERVICE, WORKFLOW_SERVICE, NET, NODE)))
+                        "io.lazuli.storage.webdav..", STORAGE_SERVICE, WORKFLOW_SERVICE, NET, NODE)))
                 .should().dependOnClassesThat().resideInAPackage("io.vertx.."));
     }
 

@@ -81,7 +81,7 @@ final class RequestCounts implements RequestListener, TrafficListener {
         }
         return Optional.of(switch (operation) {
             case "LIST_CONTAINERS", "LIST_BLOBS", "LIST_QUEUES", "QUERY_TABLES", "QUERY_ENTITIES", "FIND_BLOBS_BY_TAGS",
-                    "FIND_IN_CONTAINER", "LIST_CHANGES" -> "list";
+                    "FIND_IN_CONTAINER", "LIST_CHANGES", "PROPFIND_WEBDAV" -> "list";
             case "BATCH", "BATCH_IN_CONTAINER", "KEEP_VERSIONS" -> "other";
             default -> "read";
         });

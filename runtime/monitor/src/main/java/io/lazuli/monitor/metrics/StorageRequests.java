@@ -71,7 +71,7 @@ final class StorageRequests implements RequestListener {
     /** Anybody can make up names. */
     private static boolean accountExists(FinishedRequest request) {
         return switch (request.credentials()) {
-            case SAS, SHARED_KEY, TOKEN, DELEGATION_SAS -> true;
+            case SAS, SHARED_KEY, TOKEN, DELEGATION_SAS, PASSWORD -> true;
             case ANONYMOUS, UNVERIFIED -> request.status() < HttpURLConnection.HTTP_MULT_CHOICE;
         };
     }

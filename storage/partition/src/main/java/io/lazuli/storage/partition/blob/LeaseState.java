@@ -21,11 +21,19 @@ public record LeaseState(String id, int durationSeconds, long endsMillis, boolea
 
     public static final LeaseState NONE = new LeaseState(null, 0, 0, false);
 
+    /** With this begin the ids of leases that WebDAV locks hold. */
+    public static final String LOCK_ID_PREFIX = "da710c4e-";
+
     public enum Phase { AVAILABLE, LEASED, EXPIRED, BREAKING, BROKEN }
 
     /** Whether its id is known, though it may have ended. */
     public boolean present() {
         return id != null;
+    }
+
+    /** Such a lease is released only when its lock ends. So it must not be restored without it. */
+    public boolean isOfLock() {
+        return id != null && id.startsWith(LOCK_ID_PREFIX);
     }
 
     public Phase phase(long nowMillis) {

@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.CompletionStage;
 
 /** A blob's bytes as an answer's body. */
-record DownloadBody(Download download) implements ReplyBody {
+public record DownloadBody(Download download) implements ReplyBody {
 
     private record BufferPart(ChunkBuffer buffer) implements Part {
 

@@ -17,6 +17,9 @@ final class AccountHosts implements RequestTarget.Hosts {
     private static final Pattern HOST = Pattern.compile(
             "(" + AccountName.REGEX + "(?:-secondary)?)\\.(?:(blob|queue|table)|(?:z[0-9]{1,3}\\.)?web)\\..+");
 
+    /** No host names an account. */
+    static final AccountHosts NONE = new AccountHosts(null, Map.of(), account -> false);
+
     private final StorageService service;
     private final Map<String, HostAccount> customDomains;
     private final Predicate<String> isAccount;
@@ -31,6 +34,9 @@ final class AccountHosts implements RequestTarget.Hosts {
     /** If neither account exists, the host's is chosen. Clients of a deleted account then get 403, not an error of the path. */
     @Override
     public HostAccount accountOf(String authority, String firstSegment) {
+        if (service == null) {
+            return null;
+        }
         String name = name(authority);
         HostAccount custom = customDomains.get(name);
         if (custom != null) {

@@ -5,14 +5,18 @@ import io.lazuli.security.AccountKeys;
 import io.lazuli.security.BearerToken;
 import io.lazuli.security.DelegatedSas;
 import io.lazuli.security.DelegationVerifier;
+import io.lazuli.security.Permission;
 import io.lazuli.security.QueryString;
 import io.lazuli.security.RefusedException;
+import io.lazuli.security.ResourceType;
 import io.lazuli.security.SasGrant;
 import io.lazuli.security.SasVerifier;
 import io.lazuli.security.SharedKeyVerifier;
 import io.lazuli.security.SigningKey;
 import io.lazuli.security.StorageService;
 import io.lazuli.security.identity.Audiences;
+import io.lazuli.security.identity.DataAction;
+import io.lazuli.security.identity.Login;
 import io.lazuli.storage.partition.blob.ContainerState.PublicAccess;
 import io.lazuli.storage.protocol.http.StorageProtocol.PlannedRequest;
 import java.util.Optional;
@@ -98,6 +102,15 @@ public final class Authorizer {
         }));
     }
 
+    /** The same for a user whose password the protocol has verified. */
+    public PlannedRequest plan(ServiceRequest request, Login login, DataAction.Need need, Supplier<PlannedRequest> planner) {
+        Requirement requirement = new Requirement(ResourceType.OBJECT, need.name(), Permission.NONE, Permission.NONE, need);
+        return planned(byLogin(login, request.account(), requirement), access -> {
+            request.authorized(FinishedRequest.Credentials.PASSWORD, access);
+            return planner.get();
+        });
+    }
+
     private static PlannedRequest planned(CompletableFuture<Access> access, Function<Access, PlannedRequest> planner) {
         return access.isDone() ? planner.apply(access.join())
                 : PlannedRequest.postponed(access.thenApply(allowed -> () -> planner.apply(allowed)));
@@ -105,8 +118,11 @@ public final class Authorizer {
 
     private CompletableFuture<Access> byToken(String token, String account, Requirement requirement) {
         return identities.orElseThrow().tokens().verify(token, AUDIENCES)
-                .thenCompose(login -> RoleHolder.meeting(
-                        requirement.ofRoles(), new RoleHolder.Source(login), accounts, account))
+                .thenCompose(login -> byLogin(login, account, requirement));
+    }
+
+    private CompletableFuture<Access> byLogin(Login login, String account, Requirement requirement) {
+        return RoleHolder.meeting(requirement.ofRoles(), new RoleHolder.Source(login), accounts, account)
                 .thenApply(holder -> Access.ofBearer(holder, requirement));
     }
 

@@ -56,7 +56,9 @@ final class EdgeLoop extends VerticleBase {
     EdgeLoop(HttpEdge edge, StorageProtocol protocol, int listenPort) {
         this.edge = edge;
         this.protocol = protocol;
-        this.hosts = new AccountHosts(protocol.service(), edge.settings().customDomains(), protocol.authorizer()::isAccount);
+        this.hosts = protocol.hostsNameAccounts()
+                ? new AccountHosts(protocol.service(), edge.settings().customDomains(), protocol.authorizer()::isAccount)
+                : AccountHosts.NONE;
         this.listenPort = listenPort;
         this.buffers = new BufferBudget(edge.settings().maxBufferedBytes() / edge.settings().eventLoops());
     }

@@ -54,7 +54,7 @@ public final class ErrorReplies {
             reply.header("Retry-After", Long.toString(Math.max(1, retryAfterMillis / 1000)));
         }
         if (error.status() == 401) {
-            reply.header("WWW-Authenticate", protocol.authorizer().challenge());
+            reply.header("WWW-Authenticate", protocol.challenge());
         }
         return reply;
     }

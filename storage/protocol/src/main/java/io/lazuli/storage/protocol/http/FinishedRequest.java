@@ -25,7 +25,7 @@ public record FinishedRequest(
     /** The client left before there was an answer. The number is the one that nginx logs. */
     public static final int NO_ANSWER = 499;
 
-    /** How the sender was authenticated. Only with the last four is the account known to exist. */
+    /** How the sender was authenticated. Only with the last five is the account known to exist. */
     public enum Credentials {
         /** They were refused, or not looked at. */
         UNVERIFIED,
@@ -35,7 +35,9 @@ public record FinishedRequest(
         /** A bearer token, whose principal has a role that allows the request. */
         TOKEN,
         /** A signature by a user delegation key, whose owner has such a role. */
-        DELEGATION_SAS;
+        DELEGATION_SAS,
+        /** The password of a device, whose user has such a role. */
+        PASSWORD;
 
         /** Whether the account has let the sender in by a key or a role. */
         public boolean areOfAccount() {

@@ -29,6 +29,16 @@ public interface StorageProtocol {
      */
     PlannedRequest plan(ServiceRequest request);
 
+    /** The value of {@code WWW-Authenticate}. */
+    default String challenge() {
+        return authorizer().challenge();
+    }
+
+    /** Whether the name of the host may say which account is meant. Otherwise the path always begins with it. */
+    default boolean hostsNameAccounts() {
+        return true;
+    }
+
     /** Whether what is streamed waits for memory that slow clients may hold. Any thread. */
     default boolean isShortOfMemory() {
         return false;
@@ -73,7 +83,7 @@ public interface StorageProtocol {
         }
 
         /** One that can be planned only when its sender is known. Its body is not read until then. */
-        static PlannedRequest postponed(CompletionStage<Supplier<PlannedRequest>> later) {
+        public static PlannedRequest postponed(CompletionStage<Supplier<PlannedRequest>> later) {
             return new PlannedRequest(0, 0, null, null, null, null, later);
         }
 

@@ -73,7 +73,7 @@ final class BlobFields {
     }
 
     static void putLease(ObjectNode to, LeaseState lease) {
-        if (lease.present()) {
+        if (lease.present() && !lease.isOfLock()) {
             ObjectNode json = to.putObject("lease").put("id", lease.id()).put("durationSeconds", lease.durationSeconds());
             putMillis(json, "ends", lease.endsMillis());
             putFlag(json, "breaking", lease.breaking());

@@ -2,11 +2,21 @@ package io.lazuli.storage.webdav.service;
 
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.WebDavPorts;
+import io.lazuli.net.listen.ClientPorts;
+import io.lazuli.net.listen.PortSecurity;
+import io.lazuli.security.identity.DevicePasswords;
 import io.lazuli.service.Descriptor;
+import io.lazuli.service.OptionalPorts;
 import io.lazuli.service.Port;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.blobs.DriveAddress;
+import io.lazuli.storage.protocol.http.Entrance;
+import io.lazuli.storage.protocol.http.HttpEdge;
+import io.lazuli.storage.protocol.http.HttpEdgeSettings;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 
 /** The port at which an edge node serves containers as drives. The nodes of one machine also share one. */
 public final class NodeWebDav implements Service {
@@ -15,12 +25,25 @@ public final class NodeWebDav implements Service {
 
     @Override
     public Descriptor describe() {
-        return Descriptor.named("webdav").onlyOn(MemberFacts.EDGE).at(Descriptor.Stage.FRONT).listeningOn(PORT);
+        return WebDav.declare(Descriptor.named("webdav").onlyOn(MemberFacts.EDGE).at(Descriptor.Stage.FRONT).listeningOn(PORT));
     }
 
     @Override
     public void start(ServiceContext node) {
         PortRules rules = PortRules.of(node.config(), node.place().host());
         node.provide(DriveAddress.class, rules.address());
+        WebDav dav = WebDav.prepare(node);
+        DevicePasswords passwords = node.require(DevicePasswords.class);
+        PortSecurity security = node.require(ClientPorts.class).of(PORT.name());
+        OptionalPorts ports = new OptionalPorts(node, PORT, WebDavPorts.shared(node.config()), "drives",
+                number -> WebDavPorts.isOfAnotherService(node.config(), number));
+        String owner = ports.owner();
+        List<HttpEdge> edges = new CopyOnWriteArrayList<>();
+        ports.open(PortRules.OWNER_PATH, (address, shared) -> {
+            Entrance entrance = new Entrance(shared, request -> rules.answers(request, owner));
+            return dav.listen(HttpEdgeSettings.of(node.config(), security, entrance), address.host(), address.port(), passwords)
+                    .thenAccept(edges::add);
+        }, () -> CompletableFuture.allOf(
+                edges.stream().map(edge -> edge.stop().toCompletableFuture()).toArray(CompletableFuture<?>[]::new)));
     }
 }
