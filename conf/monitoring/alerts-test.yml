@@ -618,3 +618,25 @@ tests:
         exp_alerts:
           - exp_labels: {job: lazuli, severity: warning}
             exp_annotations: {summary: "The issuer refuses over 30 sign-ins a minute. See 'lazuli audit --kind refusal'."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_identity_device_refusals_total{job="lazuli", instance="a"}'
+        values: 0+1x9 10+20x60
+      - series: 'lazuli_webdav_requests_total{job="lazuli", instance="a", status="207"}'
+        values: 0+100x70
+      - series: 'lazuli_webdav_requests_total{job="lazuli", instance="a", status="503"}'
+        values: 0+1x9 10+20x60
+    alert_rule_test:
+      - {alertname: LazuliManyWrongDevicePasswords, eval_time: 15m, exp_alerts: []}
+      - {alertname: LazuliWebDavFails, eval_time: 15m, exp_alerts: []}
+      - alertname: LazuliManyWrongDevicePasswords
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning}
+            exp_annotations: {summary: "WebDAV refuses over 15 passwords a minute. See 'lazuli audit --kind refusal'."}
+      - alertname: LazuliWebDavFails
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, instance: "a"}
+            exp_annotations: {summary: "a fails over 5 % of the requests of drives. See 'lazuli doctor'."}

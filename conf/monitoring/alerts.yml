@@ -323,6 +323,22 @@ groups:
         annotations:
           summary: "The issuer refuses over 30 sign-ins a minute. See 'lazuli audit --kind refusal'."
 
+      - alert: LazuliManyWrongDevicePasswords
+        expr: sum by (job) (rate(lazuli_identity_device_refusals_total[5m])) > 0.25
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "WebDAV refuses over 15 passwords a minute. See 'lazuli audit --kind refusal'."
+
+      - alert: LazuliWebDavFails
+        expr: >
+          sum by (job, instance) (rate(lazuli_webdav_requests_total{status=~"50[0234]"}[5m]))
+          / sum by (job, instance) (rate(lazuli_webdav_requests_total[5m])) > 0.05
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} fails over 5 % of the requests of drives. See 'lazuli doctor'."
+
       - alert: LazuliAuditLogStalled
         expr: lazuli_audit_waiting > 0
         for: 10m

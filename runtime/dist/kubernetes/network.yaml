@@ -28,6 +28,7 @@ spec:
     - {name: console, port: 10081}
     - {name: gateway, port: 10088}
     - {name: identity, port: 10090}
+    - {name: webdav, port: 10091}
 ---
 # Only nodes may reach the ports between nodes. Without the component "tls" these have no authentication.
 # The first rule names no ports, so it also covers the database servers at 9500 to 9899.
@@ -44,4 +45,4 @@ spec:
         - podSelector:
             matchExpressions: [{key: app.kubernetes.io/name, operator: In, values: [lazuli, lazuli-compute]}]
     - ports: [{port: 10000}, {port: 10001}, {port: 10002}, {port: 10003}, {port: 10080}, {port: 10081}, {port: 10088}]
-    - ports: [{port: 10032}, {port: 10033}, {port: 10090}]
+    - ports: [{port: 10032}, {port: 10033}, {port: 10090}, {port: 10091}]

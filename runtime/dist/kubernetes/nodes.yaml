@@ -63,6 +63,7 @@ spec:
             - {name: console, containerPort: 10081}
             - {name: gateway, containerPort: 10088}
             - {name: identity, containerPort: 10090}
+            - {name: webdav, containerPort: 10091}
             - {name: cluster, containerPort: 25520}
           # There is no liveness probe: a node that waits for the others must not be restarted.
           readinessProbe:

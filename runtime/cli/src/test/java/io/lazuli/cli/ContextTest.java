@@ -94,7 +94,7 @@ class ContextTest {
                 "database import", "database password --roll", "database promote", "database delete",
                 "report rm", "report unschedule", "report page rm",
                 "project set --sandbox", "project set --no-sandbox", "project move", "project rm", "token revoke", "grant rm",
-                "user disable", "user reset", "user sign-out", "user rm", "group remove", "group rm",
+                "user disable", "user reset", "user sign-out", "user rm", "device revoke", "group remove", "group rm",
                 "client disable", "client roll-secret", "client rm", "provider rm",
                 "issuer roll-keys --revoke", "issuer revoke-delegations",
                 "secret rm", "key change --lost",

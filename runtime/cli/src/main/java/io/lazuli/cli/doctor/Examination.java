@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import io.lazuli.api.access.AccessApi;
 import io.lazuli.api.certs.CertificateApi;
 import io.lazuli.api.certs.CertificateApi.NodeTlsReport;
+import io.lazuli.api.identity.DeviceApi;
 import io.lazuli.api.identity.IssuerApi;
 import io.lazuli.api.identity.UserApi;
 import io.lazuli.api.monitor.DatabaseFacts;
@@ -196,7 +197,8 @@ final class Examination {
             List<IssuerApi.Provider> providers = admin.call(IssuerApi.PROVIDERS).providers();
             boolean inUse = !providers.isEmpty() || !admin.call(IssuerApi.CLIENTS).clients().isEmpty()
                     || !admin.call(UserApi.USERS, new UserApi.Search(null, null, 1)).users().isEmpty();
-            return new Facts.Identities(admin.call(IssuerApi.ISSUER).url(), inUse, providers, "");
+            return new Facts.Identities(admin.call(IssuerApi.ISSUER).url(), inUse, providers, "",
+                    inUse && allKnow(nodes, FormatLevel.SYNC) ? Optional.of(admin.call(DeviceApi.WEBDAV)) : Optional.empty());
         } catch (AdminException | CliException untold) {
             return Facts.Identities.untold(Contacts.reason(untold));
         }

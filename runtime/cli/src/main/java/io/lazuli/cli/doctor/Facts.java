@@ -2,6 +2,7 @@ package io.lazuli.cli.doctor;
 
 import io.lazuli.api.access.AccessApi;
 import io.lazuli.api.certs.CertificateApi;
+import io.lazuli.api.identity.DeviceApi;
 import io.lazuli.api.identity.IssuerApi;
 import io.lazuli.api.monitor.DatabaseFacts;
 import io.lazuli.api.monitor.HubFacts;
@@ -59,13 +60,15 @@ record Facts(long nowMillis, Optional<Cloud> cloud, String silence, List<Node> n
     /**
      * @param url of the issuer, as one node tells it
      * @param inUse whether the cloud has a user, a client or a provider
+     * @param webDav empty before all nodes know it
      */
-    record Identities(String url, boolean inUse, List<IssuerApi.Provider> providers, String silence) {
+    record Identities(String url, boolean inUse, List<IssuerApi.Provider> providers, String silence,
+            Optional<DeviceApi.WebDav> webDav) {
 
         static final Identities NONE = untold("");
 
         static Identities untold(String silence) {
-            return new Identities("", false, List.of(), silence);
+            return new Identities("", false, List.of(), silence, Optional.empty());
         }
     }
 

@@ -2,6 +2,7 @@ package io.lazuli.cli.doctor;
 
 import static io.lazuli.cli.doctor.Finding.Severity.WARNING;
 
+import io.lazuli.api.identity.DeviceApi;
 import io.lazuli.api.identity.IssuerApi;
 import io.lazuli.kernel.config.AgreedSetting;
 import io.lazuli.kernel.files.MasterKeyFile;
@@ -48,6 +49,19 @@ final class IdentityRules {
                 warn(diagnosis, "the provider " + provider.name() + " cannot be reached: " + Words.oneLine(provider.problem()),
                         "its users cannot sign in anew", "see that the nodes reach " + Words.oneLine(provider.issuer()));
             }
+        }
+        told.webDav().filter(DeviceApi.WebDav::inUse).ifPresent(webDav -> judgeDrives(webDav, diagnosis));
+    }
+
+    private static void judgeDrives(DeviceApi.WebDav webDav, Diagnosis diagnosis) {
+        diagnosis.checked(Check.WEBDAV, "the drives at " + webDav.url());
+        String[] problem = webDav.problem().split("; ", 2);
+        if (problem.length == 2) {
+            diagnosis.add(WARNING, Check.WEBDAV, "", "users have device passwords, but " + problem[0],
+                    "no device can mount a container", problem[1]);
+        } else if (webDav.url().startsWith("http:") && !LOOPBACK.matcher(webDav.url()).matches()) {
+            diagnosis.add(WARNING, Check.WEBDAV, "", "devices mount containers by plain HTTP, at " + webDav.url(),
+                    "whoever listens in gets their passwords and files", "set lazuli.tls.webdav = required");
         }
     }
 

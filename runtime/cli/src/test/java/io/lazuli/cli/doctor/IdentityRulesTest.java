@@ -2,6 +2,7 @@ package io.lazuli.cli.doctor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.lazuli.api.identity.DeviceApi;
 import io.lazuli.api.identity.IssuerApi;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.files.MasterKeyFile;
@@ -19,7 +20,7 @@ class IdentityRulesTest {
     @Test
     void aCloudWithoutIdentitiesGetsNoLine() {
         Diagnosis diagnosis = new Diagnosis();
-        IdentityRules.judge(new Facts.Identities("http://10.0.0.1:10090", false, List.of(), ""),
+        IdentityRules.judge(new Facts.Identities("http://10.0.0.1:10090", false, List.of(), "", Optional.empty()),
                 List.of(node("10.0.0.1:10090", "", NO_KEY), node("10.0.0.2:10090", "")), diagnosis);
 
         assertEquals(new Diagnosis().text(), diagnosis.text());
@@ -53,11 +54,26 @@ class IdentityRulesTest {
     @Test
     void aProviderThatIsAwayIsNamedOnOneLine() {
         assertEquals(List.of("the provider away cannot be reached: refused FAILURE"), problems(
-                new Facts.Identities(URL, true, List.of(provider("well", ""), provider("away", "refused\nFAILURE")), "")));
+                new Facts.Identities(URL, true, List.of(provider("well", ""), provider("away", "refused\nFAILURE")), "",
+                        Optional.empty())));
+    }
+
+    @Test
+    void drivesAreJudgedOnlyOnceADeviceHasAPassword() {
+        assertEquals(List.of(), problems(drives("https://10.0.0.1:10091", "no TLS; add it", false)));
+        assertEquals(List.of("users have device passwords, but no TLS"),
+                problems(drives("https://10.0.0.1:10091", "no TLS; add it", true)));
+        assertEquals(List.of("devices mount containers by plain HTTP, at http://10.0.0.1:10091"),
+                problems(drives("http://10.0.0.1:10091", "", true)));
+        assertEquals(List.of(), problems(drives("http://127.0.0.1:10091", "", true)));
+    }
+
+    private static Facts.Identities drives(String url, String problem, boolean inUse) {
+        return new Facts.Identities(URL, true, List.of(), "", Optional.of(new DeviceApi.WebDav(url, problem, inUse)));
     }
 
     private static Facts.Identities at(String url) {
-        return new Facts.Identities(url, true, List.of(), "");
+        return new Facts.Identities(url, true, List.of(), "", Optional.empty());
     }
 
     private static IssuerApi.Provider provider(String name, String problem) {

@@ -43,7 +43,10 @@ export const mayWithSome = (role, kind) => me.grants.some(grant => includes(gran
 
 export const mayRunReports = () => mayWithSome('operator', 'database') || me.grants.some(({ role }) => role === 'runner');
 
-/** The node refuses such a caller all but reports. */
+/** In development mode the cloud's owner has devices too. */
+export const mayHaveDevices = () => Boolean(me.principal?.startsWith('user/')) || mayInCloud('owner');
+
+/** The node refuses such a caller all but reports and devices. */
 export const onlyRunsReports = () => mayRunReports() && !mayAnywhere('reader');
 
 /** The names of the projects in which the caller has the role. */

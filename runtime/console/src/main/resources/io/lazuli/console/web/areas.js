@@ -11,7 +11,7 @@
  * The first area whose `paths` match owns a path. `found` heads its search results. If `allowed(path)` is false, the view is
  * not built; the search calls it without a path, and leaves the area out then.
  */
-import { may, mayAnywhere, mayInCloud, mayRunReports, mayWithSome, onlyRunsReports } from './access.js';
+import { may, mayAnywhere, mayHaveDevices, mayInCloud, mayRunReports, mayWithSome, onlyRunsReports } from './access.js';
 
 const seesSome = kind => () => mayWithSome('reader', kind);
 const usesData = path => path ? may('operator', `account/${path.split('/')[2]}`) : mayWithSome('operator', 'account');
@@ -41,6 +41,7 @@ export const areas = [
   { name: 'projects', paths: /^\/projects(\/|$)/, found: 'Projects', icon: 'project' },
   { name: 'secrets', paths: /^\/secrets(\/|$)/, found: 'Secrets', icon: 'lock', allowed: usesSecrets },
   { name: 'identities', paths: /^\/identities(\/|$)/, found: 'Identities', icon: 'user', allowed: seesCloud },
+  { name: 'devices', paths: /^\/devices(\/|$)/, found: 'Devices', icon: 'screen', allowed: mayHaveDevices },
   { name: 'tokens', paths: /^\/tokens(\/|$)/, found: 'Tokens', icon: 'key', allowed: ownsAny },
   { name: 'audit', paths: /^\/audit(\/|$)/, found: 'Audit log', icon: 'audit', allowed: ownsAny },
   { name: 'manual', paths: /^\/manual(\/|$)/, found: 'Manual', icon: 'book' },
@@ -73,13 +74,14 @@ const PAGES = [
     title: 'Identities', path: '/identities', icon: 'user', group: 'Teams', allowed: seesCloud,
     words: 'users people groups clients providers issuer sign-in invite',
   },
+  { title: 'Devices', path: '/devices', icon: 'screen', group: 'Teams', words: 'webdav drive mount', allowed: mayHaveDevices },
   { title: 'Tokens', path: '/tokens', icon: 'key', group: 'Teams', words: 'grants rights access', allowed: ownsAny },
   { title: 'Audit log', path: '/audit', icon: 'audit', group: 'Teams', words: 'refusals who', allowed: ownsAny },
   { title: 'Manual', path: '/manual', icon: 'book', group: 'Help', words: 'help documentation' },
 ];
 
 export const isAllowed = (areaOrPage, path) =>
-  onlyRunsReports() ? areaOrPage.allowed === mayRunReports : areaOrPage.allowed?.(path) ?? true;
+  (!onlyRunsReports() || [mayRunReports, mayHaveDevices].includes(areaOrPage.allowed)) && (areaOrPage.allowed?.(path) ?? true);
 
 /** Those that the caller can use. */
 export const pages = () => PAGES.filter(page => isAllowed(page));

@@ -57,7 +57,8 @@ record NewConfig(Optional<Path> oldFile, String cloudName, Config cloud, Map<Str
             Config known = old.withFallback(ConfigFactory.defaultReferenceUnresolved())
                     .resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
             String name = newName(known);
-            Config cloud = second ? old.withoutPath("lazuli.backup").withoutPath("lazuli.identity.url") : old;
+            Config cloud = !second ? old
+                    : old.withoutPath("lazuli.backup").withoutPath("lazuli.identity.url").withoutPath("lazuli.webdav.url");
             // The old nodes' certificates are not those of the new node, and their places may be gone.
             boolean lostTls = !cloud.withoutPath("lazuli.tls").equals(cloud);
             cloud = cloud.withoutPath("lazuli.tls");

@@ -3,6 +3,9 @@ package io.lazuli.testing.api;
 import io.lazuli.api.Routes;
 import io.lazuli.identity.credential.Credentials;
 import io.lazuli.identity.credential.Passwords;
+import io.lazuli.identity.device.Developer;
+import io.lazuli.identity.device.DeviceRoutes;
+import io.lazuli.identity.device.DeviceRows;
 import io.lazuli.identity.directory.DirectoryRows;
 import io.lazuli.identity.directory.Fact;
 import io.lazuli.identity.directory.Randoms;
@@ -19,6 +22,7 @@ import io.lazuli.identity.token.Keys;
 import io.lazuli.identity.token.Workloads;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.service.blobs.DriveAddress;
 import io.lazuli.service.identity.LivingDeployments;
 import io.lazuli.service.keys.Keyring;
 import io.lazuli.service.projects.Projects;
@@ -59,6 +63,9 @@ final class ScriptedIdentities {
         new UserRoutes(management, holders, credentials, address).addTo(routes);
         new GroupRoutes(management, holders).addTo(routes);
         new ClientRoutes(management, keys, address).addTo(routes);
+        new DeviceRoutes(management, keys, new DeviceRows(keys.lease().rows(), new Tickets(store, clock)),
+                new Developer(true, keys, untold.fake(Projects.class, Map.of("of", Optional.of("default")))),
+                new DriveAddress("https://files.example", ""), FormatLevel.at(FormatLevel.SYNC)).addTo(routes);
         // No provider is ever asked.
         new IssuerRoutes(management, keys, null, address).addTo(routes);
     }

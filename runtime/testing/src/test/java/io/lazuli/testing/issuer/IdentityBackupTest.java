@@ -9,7 +9,10 @@ import io.lazuli.api.identity.IssuerApi;
 import io.lazuli.api.identity.UserApi;
 import io.lazuli.identity.credential.Totp;
 import io.lazuli.identity.directory.DirectoryRows;
+import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.security.identity.DevicePasswords;
+import io.lazuli.security.identity.Login;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
@@ -72,6 +75,7 @@ class IdentityBackupTest {
         String whole = files.resolve("whole").toString();
         String seed;
         String secret;
+        String ofDevice;
         List<String> listed;
         Map<String, String> secrets;
         try (TestCloud old = start(); FakeProvider provider = new FakeProvider()) {
@@ -82,11 +86,12 @@ class IdentityBackupTest {
             FormBrowser browser = browser(old).signIn("ada", PASSWORD);
             seed = browser.find(Pattern.compile("secret=([A-Z2-7]+)"));
             browser.submit("code", Totp.code(seed, old.clock(NODE).epochMillis())).shows("You are signed in");
+            ofDevice = old.command("device", "add", "phone", "--user", "ada", "--json").json().path("password").asText();
             listed = lists(old);
             secrets = storedSecrets();
             old.command(PASSPHRASE, "backup", whole);
         }
-        assertEquals(Set.of("CLIENT", "KEY", "PASSWORD", "PROVIDER", "TOTP"),
+        assertEquals(Set.of("CLIENT", "DEVICES", "KEY", "PASSWORD", "PROVIDER", "TOTP"),
                 secrets.keySet().stream().map(name -> name.split("/")[1]).collect(Collectors.toSet()));
         assertTrue(secrets.containsValue(PROVIDER_SECRET));
         assertFalse(new Traces("Ada Lovelace").in(Path.of(whole)).isEmpty());
@@ -104,6 +109,8 @@ class IdentityBackupTest {
             assertEquals(listed, lists(fresh));
             assertTrue(secrets.entrySet().containsAll(storedSecrets().entrySet()));
             assertEquals(secrets.size() - 1, storedSecrets().size(), "all but the password of eve, whom the cloud had");
+            assertEquals("user/ada", Blocking.await(probe.node.require(DevicePasswords.class).verify("ada", ofDevice, "phone")
+                    .thenCompose(Login::current)).text());
             fresh.advance(Duration.ofSeconds(30));
             browser(fresh).signIn("ada", PASSWORD).submit("code", Totp.code(seed, fresh.clock(NODE).epochMillis()))
                     .shows("You are signed in");
@@ -121,6 +128,7 @@ class IdentityBackupTest {
     private static void doctorAndAlertsSeeTheIdentities(TestCloud cloud) throws IOException {
         JsonNode examined = cloud.run("doctor", "--json").json();
         assertTrue(examined.path("checked").toString().contains("1 outside provider"), examined::toString);
+        assertTrue(examined.path("checked").toString().contains("the drives at"), examined::toString);
         List<String> named = Pattern.compile("lazuli_identity_\\w+")
                 .matcher(Files.readString(Path.of("../../conf/monitoring/alerts.yml"))).results().map(MatchResult::group)
                 .toList();
@@ -149,7 +157,7 @@ class IdentityBackupTest {
 
     private TestCloud start() {
         TestCloud cloud = TestCloud.startWith(() -> List.of(probe), 1, "lazuli.store.max-groups = 1");
-        Await.until("the cloud knows identities", () -> cloud.formatLevel(NODE).hasReached(FormatLevel.IDENTITIES));
+        Await.until("the cloud knows identities", () -> cloud.formatLevel(NODE).hasReached(FormatLevel.SYNC));
         return cloud;
     }
 

@@ -11,15 +11,19 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.azure.core.util.BinaryData;
+import com.azure.storage.blob.BlobClient;
 import com.azure.storage.blob.BlobContainerClient;
 import com.azure.storage.blob.BlobServiceClient;
 import com.azure.storage.blob.BlobServiceClientBuilder;
 import com.azure.storage.blob.models.BlobItem;
 import com.azure.storage.blob.models.BlockListType;
+import com.microsoft.playwright.APIResponse;
 import com.microsoft.playwright.Download;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.FilePayload;
+import com.microsoft.playwright.options.RequestOptions;
+import io.lazuli.storage.client.FileBlobs;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.file.Files;
@@ -101,6 +105,44 @@ abstract class BlobTests extends ConsoleTests {
         dialogButton("Delete").click();
         assertThat(page.getByText("This container is empty")).isVisible();
         assertEquals(List.of(), names(container));
+    }
+
+    @Test
+    void anUploadIsAPlainFileAndWhatSyncKeepsOfItComesBack() {
+        BlobContainerClient container = openNewContainer("synced");
+        APIResponse keeps = page.request().put(
+                origin + "/api/v1/storage/devstoreaccount1/blob/synced?restype=container&comp=keepversions",
+                RequestOptions.create().setHeader("Origin", origin));
+        assertTrue(keeps.ok(), keeps::text);
+        upload(text("plan.txt", "first"));
+        assertThat(uploads()).containsText("Uploaded 1 file");
+        button("Close uploads").click();
+        BlobClient plan = container.getBlobClient("plan.txt");
+        assertEquals("text/plain", plan.getProperties().getContentType());
+        assertTrue(FileBlobs.modified(plan.getProperties().getMetadata()).isPresent());
+
+        plan.upload(BinaryData.fromString("second"), true);
+        plan.delete();
+        page.getByLabel("Show deleted").check();
+        button("Restore plan.txt").click();
+        assertThat(toasts()).containsText("Restored 1 blob");
+        assertEquals("second", plan.downloadContent().toString());
+        link("plan.txt").click();
+        link("Versions and snapshots").click();
+        row("5 B").getByText("Restore").click();
+        dialogButton("Restore").click();
+        assertThat(dialog()).hasCount(0);
+        assertEquals("first", plan.downloadContent().toString());
+
+        BlobClient folder = container.getBlobClient("it's empty/");
+        folder.upload(BinaryData.fromString(""));
+        folder.setMetadata(Map.of("hdi_isfolder", "true"));
+        link("synced").click();
+        link("it's empty").click();
+        assertThat(page.getByText("This folder is empty")).isVisible();
+        button("Sync or mount").click();
+        assertThat(dialog()).containsText("lazuli sync synced 'synced/it'\\''s empty' --account devstoreaccount1");
+        assertThat(dialog()).containsText(cloud.webDavEndpoint("node-1") + "/devstoreaccount1/synced/it's%20empty/");
     }
 
     @Test

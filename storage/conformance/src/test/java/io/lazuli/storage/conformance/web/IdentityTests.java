@@ -32,6 +32,7 @@ abstract class IdentityTests extends ConsoleTests {
 
     private static final String FULL_NAME = "<b>Ada</b> & ü";
     private static final int PAGE_SIZE = 50;
+    private static final int PHONE_WIDTH = 360;
     /** A node answers a change only after a short wait. */
     private static final int SENDERS = 6;
 
@@ -172,6 +173,27 @@ abstract class IdentityTests extends ConsoleTests {
         } finally {
             provider.stop(0);
         }
+    }
+
+    @Test
+    void aDevicePasswordIsShownOnceFitsAPhoneAndIsRevokedOnItsUsersPage() {
+        page.setViewportSize(PHONE_WIDTH, 2 * PHONE_WIDTH);
+        open("/devices");
+        button("Add a device").click();
+        dialog().getByLabel("Name").fill("Phone");
+        dialogButton("Make a password").click();
+        assertThat(dialog()).containsText("/devstoreaccount1/");
+        String password = copied("password");
+        assertThat(row("phone")).containsText("Active");
+        assertThat(page.locator("body")).not().containsText(password);
+        assertEquals(true, page.evaluate("document.documentElement.scrollWidth <= innerWidth"));
+
+        open("/identities/users/developer");
+        assertThat(heading()).hasText("developer");
+        button("Revoke phone").click();
+        dialogButton("Revoke").click();
+        assertThat(page.getByText("No devices yet")).isVisible();
+        api("DELETE", "/users/developer", null);
     }
 
     @Test

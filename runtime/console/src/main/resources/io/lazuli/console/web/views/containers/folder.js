@@ -4,6 +4,7 @@ import {
 } from '../../ui/index.js';
 import { askToDelete, askToRestore, isDeleted } from './blob-actions.js';
 import { currentOf, downloadLink, listBlobs, WITH_DELETED } from './blob-service.js';
+import { showHowToConnect } from './connect-dialog.js';
 import { LOGS } from './containers.js';
 import { askForLink } from './link-dialog.js';
 import { filteredListing, rowButton } from './listing.js';
@@ -35,9 +36,11 @@ export async function showFolder(view) {
     async load(signal) {
       const { filter = '', marker, deleted } = view.query;
       const page = await listBlobs(place, {
-        prefix: folder + filter, folders: true, include: deleted && WITH_DELETED, marker, max: PAGE_ENTRIES, signal,
+        prefix: folder + filter, folders: true, marker, max: PAGE_ENTRIES, signal,
+        include: deleted ? `metadata,${WITH_DELETED}` : 'metadata',
       });
-      const rows = page.entries.toSorted((a, b) => Boolean(b.folder) - Boolean(a.folder));
+      const rows = page.entries.filter(entry => !marksFolder(entry, folder))
+        .toSorted((a, b) => Boolean(b.folder) - Boolean(a.folder));
       return {
         rows, next: page.next, summary: rows.length > 0 && summary(rows, Boolean(marker || page.next)),
         empty: emptiness(view.query, page, folder, upload()),
@@ -47,7 +50,8 @@ export async function showFolder(view) {
 
   const crumbs = folderCrumbs(place, folder);
   const area = h('div', { class: 'stack folder-area' }, list, selection);
-  view.root.append(pageHeader({ title: crumbs.pop().label, crumbs, actions: upload('primary') }), area);
+  const connect = writable && button('Sync or mount', { icon: 'screen', onclick: () => showHowToConnect(place, folder) });
+  view.root.append(pageHeader({ title: crumbs.pop().label, crumbs, actions: writable && [connect, upload('primary')] }), area);
   if (writable) acceptDrops(area, files => startUploads(place, folder, files));
   scrollTo(0, 0);
 
@@ -60,6 +64,10 @@ export async function showFolder(view) {
 
 /** A blob that has changed is a new row, so that no button acts on what it was before. */
 const identity = entry => JSON.stringify([entry.name, entry.properties?.Etag, entry.formerVersion, isDeleted(entry)]);
+
+/** Sync and WebDAV keep an empty folder by an empty blob of its name. */
+const marksFolder = (entry, folder) =>
+  entry.name === folder && entry.sizeBytes === 0 && entry.metadata.some(([name]) => name.toLowerCase() === 'hdi_isfolder');
 
 const labelOf = (entry, folder) => visible(entry.name.slice(folder.length, entry.folder ? -1 : undefined));
 

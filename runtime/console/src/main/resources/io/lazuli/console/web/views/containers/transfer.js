@@ -39,6 +39,8 @@ export class Transfer {
     }
     const headers = {
       'x-ms-blob-content-type': file.type || 'application/octet-stream', ...!this.replace && { 'If-None-Match': '*' },
+      // Sync and WebDAV give the file this time.
+      'x-ms-meta-mtime': new Date(file.lastModified).toISOString(),
     };
     if (file.size <= MIN_BLOCK_BYTES) await this.#send({}, file, { ...headers, 'x-ms-blob-type': 'BlockBlob' }, signal);
     else await this.#sendBlocks(headers, signal);

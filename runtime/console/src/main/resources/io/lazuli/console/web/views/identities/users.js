@@ -5,6 +5,7 @@ import { detached } from '../../ui/detached.js';
 import {
   button, card, copyField, emptyState, facts, filterField, h, pageHeader, pager, patch, plural, table, timeAgo, userText,
 } from '../../ui/index.js';
+import { devicesCard } from '../devices/card.js';
 import { grantsCard } from './grants.js';
 import { leaveGroup } from './groups.js';
 import {
@@ -62,6 +63,8 @@ export async function showUser(view) {
   const [state, subtitle, actions, details] = [h('span'), h('span'), h('div', { class: 'row' }), h('div')];
   const grants = grantsCard(view, live);
   let user;
+  const devices = devicesCard(view, live, path`/users/${view.params.name}/devices`,
+    { mayAdd: () => mayChange() && user.provider === 'local', mayRevoke: mayChange() });
   const action = (label, icon, run) => button(label, { icon, onclick: live.doing(() => run(user)) });
   const groups = table({
     label: 'Groups', key: name => name, empty: emptyState({ icon: 'user', title: 'In no group' }),
@@ -94,10 +97,10 @@ export async function showUser(view) {
       user.state === 'disabled' ? action('Enable', 'play', enableUser) : action('Disable', 'pause', disableUser),
       button('Delete', { icon: 'trash', onclick: detached(async () => await removeUser(user) && navigate(tabHref('users'))) }),
     ]);
-    await grants.read(`user/${user.name}`);
+    await Promise.all([grants.read(`user/${user.name}`), devices.read()]);
   });
   view.root.append(
     pageHeader({ title: user.name, subtitle, badge: state, crumbs: crumbsOf('users'), actions }), live.trouble, card({}, details),
     card({ title: 'Groups', flush: true, actions: mayChange() && action('Add to a group', 'plus', joinGroup) }, groups),
-    ...grants.cards);
+    ...grants.cards, devices.element);
 }

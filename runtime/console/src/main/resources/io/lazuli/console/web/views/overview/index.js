@@ -1,5 +1,5 @@
 /** The start page: how the cloud is, right now. */
-import { chosenProject, identity, mayAnywhere, mayInCloud, mayWithSome } from '../../access.js';
+import { chosenProject, identity, mayAnywhere, mayHaveDevices, mayInCloud, mayWithSome } from '../../access.js';
 import { api, apiUrl } from '../../api.js';
 import { href } from '../../links.js';
 import { latest, poll, subscribe } from '../../live.js';
@@ -31,6 +31,7 @@ async function overview(view) {
   if (!mayAnywhere('reader')) {
     root.append(pageHeader({ title: 'Overview' }), emptyState({
       icon: 'lock', title: 'Your token has no grant yet',
+      action: mayHaveDevices() && h('a', { href: href(['devices']) }, 'Passwords for your devices'),
       text: ['An owner gives one with ', h('code', `lazuli grant ${identity().principal} ROLE`), '.'],
     }));
     return;
