@@ -114,6 +114,9 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     /** The lowest at which every node can run it. */
     int formatLevel() {
+        if (roles.stream().anyMatch(role -> role.options().queue().takesBlobs())) {
+            return FormatLevel.SYNC;
+        }
         if (databases().stream().anyMatch(DatabaseRef::isBound)) {
             return FormatLevel.REPORTS;
         }
@@ -151,6 +154,9 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     /** What needs that level, for people. */
     String feature() {
+        if (formatLevel() == FormatLevel.SYNC) {
+            return "the key blobs, which needs format level " + FormatLevel.SYNC;
+        }
         if (formatLevel() == FormatLevel.REPORTS) {
             return "--database, which needs format level " + FormatLevel.REPORTS;
         }

@@ -1,6 +1,7 @@
 package io.lazuli.fabric;
 
 import io.lazuli.fabric.api.Backlogs;
+import io.lazuli.fabric.api.BlobFeeds;
 import io.lazuli.fabric.api.FabricAsking;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricSettings;
@@ -41,14 +42,15 @@ public final class Fabric {
 
     /** @param blocking runs the checks of packages, one each, and may block */
     public record Needs(FabricSettings settings, PackageSource packages, StoredState storedState, ProjectBook projects,
-            SecretValues secrets, Clock clock, Executor blocking, Backlogs backlogs, Optional<DatabaseBindings> databases) {}
+            SecretValues secrets, Clock clock, Executor blocking, Backlogs backlogs, Optional<DatabaseBindings> databases,
+            BlobFeeds blobFeeds) {}
 
     /** Starts a fabric that has only the default project, and no secrets. */
     public static FabricService start(
             ActorSystem<?> system, FabricSettings settings, PackageSource packages, StoredState storedState, Clock clock, Executor blocking) {
         return start(system, new Needs(
                 settings, packages, storedState, ProjectBook.NONE, SecretValues.NONE, clock, blocking, Backlogs.NONE,
-                Optional.empty()));
+                Optional.empty(), BlobFeeds.NONE));
     }
 
     /** Starts this node's share of the deployments' entities and of the controller, which both live as long as the system. */
@@ -67,7 +69,8 @@ public final class Fabric {
         Function<ActorRef<Controller.Command>, Scaler.Surroundings> scaler = controller -> new Scaler.Surroundings(
                 needs.backlogs(), NodeUses.of(system)::read, new AdmittedCounts(actors.apply(controller))::change);
         ActorRef<Controller.Command> controller = ClusterSingleton.get(system).init(SingletonActor.of(
-                Behaviors.supervise(Controller.create(settings, clock, deployments, MemberWatch::create, packages, storedState, scaler)).onFailure(
+                Behaviors.supervise(Controller.create(settings, clock, deployments, MemberWatch::create, packages, storedState,
+                        scaler, needs.blobFeeds())).onFailure(
                         SupervisorStrategy.restartWithBackoff(CONTROLLER_RESTART_MIN, CONTROLLER_RESTART_MAX, CONTROLLER_RESTART_JITTER)),
                 "fabric-controller"));
         return new ClusterFabricService(system, needs, actors.apply(controller));

@@ -8,6 +8,7 @@ import io.lazuli.fabric.account.AccountKeyFeed;
 import io.lazuli.fabric.account.AccountReply;
 import io.lazuli.fabric.account.AccountRequest;
 import io.lazuli.fabric.account.AccountsKnown;
+import io.lazuli.fabric.api.BlobFeed;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.HistoryEntry;
@@ -136,6 +137,7 @@ public final class FabricWireCatalog implements WireCatalog {
                 .message(2293, RoleScaling.Mode.class)
                 .message(2294, DeploymentRequest.AutoScale.class)
                 .message(2295, DeploymentRequest.SetHeld.class)
-                .message(2296, DeploymentRequest.FollowRule.class);
+                .message(2296, DeploymentRequest.FollowRule.class)
+                .message(2297, BlobFeed.class);
     }
 }

@@ -220,7 +220,7 @@ final class RoleValues {
             values.putAll(Map.of("queue", queue.name(), "concurrency", String.valueOf(queue.concurrency()),
                     "max-attempts", String.valueOf(queue.maxAttempts()), "encoding", queue.base64() ? "base64" : "text",
                     "retry-delay", queue.retryDelayMillis() + " ms",
-                    "visibility-timeout", queue.visibilityTimeoutMillis() + " ms"));
+                    "visibility-timeout", queue.visibilityTimeoutMillis() + " ms", "blobs", queue.blobs()));
         }
         values.values().removeIf(String::isEmpty);
         return values;

@@ -8,6 +8,8 @@ import java.util.Optional;
  * on a thread that may block or compute.
  *
  * <p>Delivery is at least once and in no promised order. After a crash, a message that was handled can come again.
+ *
+ * <p>With the key {@code blobs}, its messages are the changes of blobs: see {@link RoleMessage#blob}.
  */
 @FunctionalInterface
 public non-sealed interface QueueRole extends Role {
@@ -16,7 +18,8 @@ public non-sealed interface QueueRole extends Role {
     default void onStart(RoleContext context) throws Exception {}
 
     /**
-     * For a queue whose name depends on the deployment or a setting. Called once, before {@link #onStart}.
+     * For a queue whose name depends on the deployment or a setting. Called once, before {@link #onStart}. A role with the key
+     * {@code blobs} cannot choose its queue.
      *
      * @return 3 to 56 characters of a-z, 0-9 and single hyphens; empty for the {@code queue} of {@code service.conf}
      */

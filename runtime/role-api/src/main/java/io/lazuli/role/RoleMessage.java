@@ -14,4 +14,13 @@ public record RoleMessage(String id, String text, int attempt, int maxAttempts) 
     public boolean isLastAttempt() {
         return attempt >= maxAttempts;
     }
+
+    /**
+     * The change that the message tells of, in a role with the key {@code blobs}.
+     *
+     * @throws IllegalStateException if it is any other message
+     */
+    public BlobChange blob() {
+        return BlobChange.parse(text);
+    }
 }

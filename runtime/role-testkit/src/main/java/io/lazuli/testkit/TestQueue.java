@@ -1,5 +1,6 @@
 package io.lazuli.testkit;
 
+import io.lazuli.role.BlobChange;
 import io.lazuli.role.RoleQueue.Message;
 import io.lazuli.role.RoleStorageException;
 import io.lazuli.role.delivery.QueueOptions;
@@ -66,6 +67,11 @@ public final class TestQueue {
      */
     public void put(String text) {
         create().add(text, "", TIME_TO_LIVE);
+    }
+
+    /** Adds the message that a role with the key {@code blobs} gets for this change. Here its queue has the role's name. */
+    public void putChange(BlobChange change) {
+        put(change.toText());
     }
 
     /** Of all messages, also hidden ones, oldest first. */

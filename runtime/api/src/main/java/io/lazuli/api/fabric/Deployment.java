@@ -21,13 +21,38 @@ public record Deployment(
      * @param urls where clients reach it, its default address first; null if it serves no requests
      * @param runs {@code site}, {@code war} or {@code program}; null for a class of the role API
      * @param scaling null if it has no scale rule
+     * @param blobs null unless it takes the changes of blobs
      */
     public record Role(
             String name, String kind, int instances, int ready, @Omittable List<String> urls, @Omittable String runs,
-            @Omittable ScalingApi.Scaling scaling) {
+            @Omittable ScalingApi.Scaling scaling, @Omittable Blobs blobs) {
+
+        public Role(
+                String name, String kind, int instances, int ready, List<String> urls, String runs, ScalingApi.Scaling scaling) {
+            this(name, kind, instances, ready, urls, runs, scaling, null);
+        }
 
         public Role(String name, String kind, int instances, int ready, List<String> urls) {
             this(name, kind, instances, ready, urls, null, null);
+        }
+    }
+
+    /**
+     * Where a queue role gets the changes of blobs from. Figures that are not known now are null.
+     *
+     * @param source the value of the key {@code blobs}
+     * @param queue that the cloud keeps for the role, in the account of its project
+     * @param backlog the messages in that queue
+     * @param unread whether more may wait in the containers: the queue is full, blobs are being listed, or the role is stopped
+     * @param containers how many are followed
+     * @param problem why some changes do not come; null if all do
+     */
+    public record Blobs(
+            String source, String queue, @Omittable Long backlog, @Omittable Boolean unread, @Omittable Integer containers,
+            @Omittable String problem) {
+
+        public Blobs(String source, String queue) {
+            this(source, queue, null, null, null, null);
         }
     }
 }

@@ -63,6 +63,9 @@ public final class PsCommand extends CloudCommand {
                     : name + " has no instances. 'lazuli scale " + name + " ROLE=N' starts some.");
         }
         rules.forEach(console()::print);
+        if (!staged) {
+            deployments.forEach(deployment -> BlobsText.of(deployment).forEach(console()::print));
+        }
         stopped.forEach(console()::print);
         return 0;
     }

@@ -12,6 +12,7 @@ import io.lazuli.api.storage.PartitionApi;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.deployment.BlobsText;
 import io.lazuli.cli.deployment.ScalingText;
 import io.lazuli.cli.local.LocalNode;
 import io.lazuli.cli.terminal.ByteCount;
@@ -38,6 +39,8 @@ public final class StatusCommand extends CloudCommand {
     private static final Duration TROUBLES_TIMEOUT = Duration.ofSeconds(5);
 
     private record ScaledRole(String deployment, String role, int instances, int ready, Scaling scaling) {}
+
+    private record BlobRole(String deployment, String role, Deployment.Blobs blobs) {}
 
     @Option(names = "--partitions", description = "Show the ranges of tables instead, with size, load and node.")
     private boolean partitions;
@@ -70,18 +73,19 @@ public final class StatusCommand extends CloudCommand {
         Optional<Reply<TroubleApi.Troubles>> answer = askForTroubles(status.value());
         Optional<Reply<TroubleApi.Troubles>> troubles = answer.filter(told -> !told.value().troubles().isEmpty());
         // A cloud that cannot tell its troubles is too ill or too old to tell of scale rules.
-        List<Deployment> scaled = answer.isPresent() ? askForScaled() : List.of();
+        List<Deployment> deployments = answer.isPresent() ? askForDeployments() : List.of();
         if (json) {
             troubles.ifPresent(told -> ((ObjectNode) status.json()).set("troubles", told.json().get("troubles")));
-            if (!scaled.isEmpty()) {
-                ((ObjectNode) status.json())
-                        .set("scaledRoles", ApiJson.read(ApiJson.write(scaledRoles(scaled)), JsonNode.class));
-            }
+            addUnlessEmpty(status, "scaledRoles", scaledRoles(deployments));
+            addUnlessEmpty(status, "blobRoles", deployments.stream().flatMap(deployment -> deployment.roles().stream()
+                    .filter(role -> role.blobs() != null).map(role -> new BlobRole(deployment.name(), role.name(), role.blobs())))
+                    .toList());
             printJson(status);
         } else {
             printForPeople(status.value());
             printRoom(status.value().nodes().stream().filter(node -> node.room() != null).toList());
-            printRules(scaled.stream().flatMap(deployment -> ScalingText.of(deployment).stream()).toList());
+            printRoles(deployments.stream().flatMap(one -> ScalingText.of(one).stream()).toList(), "have a scale rule");
+            printRoles(deployments.stream().flatMap(one -> BlobsText.of(one).stream()).toList(), "take blobs");
             troubles.map(Reply::value).ifPresent(this::printTroubles);
         }
         return 0;
@@ -103,11 +107,15 @@ public final class StatusCommand extends CloudCommand {
         }
     }
 
-    /** The deployments that have a role with a scale rule. */
-    private List<Deployment> askForScaled() {
+    private static void addUnlessEmpty(Reply<StatusApi.Status> status, String name, List<?> values) {
+        if (!values.isEmpty()) {
+            ((ObjectNode) status.json()).set(name, ApiJson.read(ApiJson.write(values), JsonNode.class));
+        }
+    }
+
+    private List<Deployment> askForDeployments() {
         try {
-            return admin().impatient(TROUBLES_TIMEOUT).call(DeploymentApi.LIST).deployments().stream()
-                    .filter(deployment -> deployment.roles().stream().anyMatch(role -> role.scaling() != null)).toList();
+            return admin().impatient(TROUBLES_TIMEOUT).call(DeploymentApi.LIST).deployments();
         } catch (AdminException | CliException untold) {
             console().note("Roles with a scale rule are not shown: " + untold.getMessage());
             return List.of();
@@ -120,14 +128,14 @@ public final class StatusCommand extends CloudCommand {
                 .toList();
     }
 
-    private void printRules(List<String> sentences) {
+    private void printRoles(List<String> sentences, String what) {
         if (sentences.isEmpty()) {
             return;
         }
         console().print("");
         sentences.stream().limit(MAX_RULES_SHOWN).forEach(console()::print);
         if (sentences.size() > MAX_RULES_SHOWN) {
-            console().print(sentences.size() - MAX_RULES_SHOWN + " more roles have a scale rule; --json lists them.");
+            console().print(sentences.size() - MAX_RULES_SHOWN + " more roles " + what + "; --json lists them.");
         }
     }
 

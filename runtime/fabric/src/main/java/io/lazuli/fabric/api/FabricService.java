@@ -200,13 +200,20 @@ public interface FabricService {
      * @param routes beside its default names
      * @param runs {@code site}, {@code war} or {@code program}; empty for a class of the role API
      * @param scaling empty if it has no scale rule
+     * @param blobs empty unless it takes the changes of blobs
      */
     record RoleInfo(String name, RoleKind kind, int instances, int ready, List<Route> routes, String runs,
-            Optional<RoleScaling> scaling) {
+            Optional<RoleScaling> scaling, Optional<BlobFeed> blobs) {
         public RoleInfo {
             // A node of an earlier version sends none.
             runs = runs == null ? "" : runs;
             scaling = Objects.requireNonNullElse(scaling, Optional.empty());
+            blobs = Objects.requireNonNullElse(blobs, Optional.empty());
+        }
+
+        public RoleInfo(String name, RoleKind kind, int instances, int ready, List<Route> routes, String runs,
+                Optional<RoleScaling> scaling) {
+            this(name, kind, instances, ready, routes, runs, scaling, Optional.empty());
         }
 
         public RoleInfo(String name, RoleKind kind, int instances, int ready, List<Route> routes, String runs) {

@@ -1,11 +1,13 @@
 package io.lazuli.fabric.controller;
 
+import io.lazuli.fabric.api.BlobFeeds;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.fabric.api.Quotas;
 import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.controller.ControllerReply.Acknowledged;
 import io.lazuli.fabric.controller.ControllerReply.Refused;
+import io.lazuli.fabric.deployment.BlobRoles;
 import io.lazuli.fabric.deployment.Deployment;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
@@ -183,6 +185,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     private final JobBooks jobs;
     private final Rebalancer rebalancer;
     private final ScaledRoles scaledRoles;
+    private final ActorRef<BlobFeeds.Wanted> feedKeeper;
     private final Fleet fleet = new Fleet();
     private final Set<String> confirmingRemoval = new HashSet<>();
 
@@ -194,21 +197,23 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
      * @param deployments the entity of a deployment, by its name
      * @param watcher becomes a child that sends {@link MembersChanged}
      * @param scaler is given this controller
+     * @param blobFeeds its keeper becomes a child
      */
     public static Behavior<Command> create(
             FabricSettings settings, Clock clock, Function<String, RecipientRef<Deployment.Command>> deployments,
             Function<ActorRef<? super MembersChanged>, Behavior<?>> watcher, PackageSource packages, StoredState storedState,
-            Function<ActorRef<Command>, Scaler.Surroundings> scaler) {
-        return Behaviors.setup(context -> Behaviors.withTimers(
-                timers -> new Controller(context, timers, settings, clock, deployments, watcher, packages, storedState, scaler)));
+            Function<ActorRef<Command>, Scaler.Surroundings> scaler, BlobFeeds blobFeeds) {
+        return Behaviors.setup(context -> Behaviors.withTimers(timers -> new Controller(
+                context, timers, settings, clock, deployments, watcher, packages, storedState, scaler, blobFeeds)));
     }
 
     private Controller(
             ActorContext<Command> context, TimerScheduler<Command> timers, FabricSettings settings, Clock clock,
             Function<String, RecipientRef<Deployment.Command>> deployments,
             Function<ActorRef<? super MembersChanged>, Behavior<?>> watcher, PackageSource packages, StoredState storedState,
-            Function<ActorRef<Command>, Scaler.Surroundings> scaler) {
+            Function<ActorRef<Command>, Scaler.Surroundings> scaler, BlobFeeds blobFeeds) {
         super(context);
+        this.feedKeeper = context.spawn(blobFeeds.keeper(), "blob-feeds");
         this.scaledRoles = new ScaledRoles(context, fleet, scaler.apply(context.getSelf()), clock);
         this.storedState = storedState;
         this.timers = timers;
@@ -488,6 +493,8 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
             jobs.update(fleet.forJobs(names.epoch(), agents.byNode()), names.all().stream().map(fleet::deployment).toList());
         }
         scaledRoles.update(superseded);
+        feedKeeper.tell(new BlobFeeds.Wanted(
+                fleet.deployments().stream().flatMap(state -> BlobRoles.of(state).stream()).toList(), superseded));
         fleet.deploymentsBeingRemoved().stream().filter(jobs::isCleared).forEach(this::confirmRemovalIfStopped);
         driveUpdates();
     }

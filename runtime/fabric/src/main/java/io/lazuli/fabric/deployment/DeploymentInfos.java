@@ -1,5 +1,6 @@
 package io.lazuli.fabric.deployment;
 
+import io.lazuli.fabric.api.BlobFeed;
 import io.lazuli.fabric.api.FabricService.DeploymentInfo;
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
 import io.lazuli.fabric.api.FabricService.InstancePhase;
@@ -16,6 +17,7 @@ public final class DeploymentInfos {
 
     /** @param instances of this deployment or of more */
     public static DeploymentInfo of(DeploymentState state, Collection<InstanceInfo> instances) {
+        List<BlobFeed> feeds = BlobRoles.of(state);
         List<RoleInfo> roles = state.productionRoles().stream().map(role -> {
             long ready = instances.stream()
                     .filter(info -> info.key().deployment().equals(state.name()) && info.key().role().equals(role.name()))
@@ -23,7 +25,8 @@ public final class DeploymentInfos {
                     .map(InstanceInfo::key).distinct().count();
             return new RoleInfo(
                     role.name(), role.kind(), role.instances(), (int) ready, role.options().routes(), runs(role.options()),
-                    AutoCounts.scaling(state, role.name()));
+                    AutoCounts.scaling(state, role.name()),
+                    feeds.stream().filter(feed -> feed.role().equals(role.name())).findAny());
         }).toList();
         return new DeploymentInfo(
                 state.name(), state.packageDigest(), state.createdAtMillis(), state.phase() == Phase.REMOVING, roles,

@@ -11,10 +11,13 @@ final class QueueFormat {
 
     static void writeOptions(ObjectNode options, QueueOptions queue) {
         if (!queue.equals(QueueOptions.NONE)) {
-            options.putObject("queue").put("name", queue.name()).put("concurrency", queue.concurrency())
+            ObjectNode json = options.putObject("queue").put("name", queue.name()).put("concurrency", queue.concurrency())
                     .put("maxAttempts", queue.maxAttempts()).put("base64", queue.base64())
                     .put("retryDelayMillis", queue.retryDelayMillis())
                     .put("visibilityTimeoutMillis", queue.visibilityTimeoutMillis());
+            if (queue.takesBlobs()) {
+                json.put("blobs", queue.blobs());
+            }
         }
     }
 
@@ -23,6 +26,7 @@ final class QueueFormat {
         return json == null ? QueueOptions.NONE : new QueueOptions(
                 DurableFormat.text(json, "name"), (int) DurableFormat.number(json, "concurrency"),
                 (int) DurableFormat.number(json, "maxAttempts"), DurableFormat.field(json, "base64").asBoolean(),
-                DurableFormat.number(json, "retryDelayMillis"), DurableFormat.number(json, "visibilityTimeoutMillis"));
+                DurableFormat.number(json, "retryDelayMillis"), DurableFormat.number(json, "visibilityTimeoutMillis"),
+                json.path("blobs").asText());
     }
 }

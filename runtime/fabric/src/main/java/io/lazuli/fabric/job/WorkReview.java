@@ -40,7 +40,7 @@ final class WorkReview {
                 failedRuns(role.name(), book).ifPresent(setbacks::add);
                 lateRun(role.name(), book, nowMillis).ifPresent(setbacks::add);
             }
-            String queue = role.options().queue().name();
+            String queue = role.options().queue().of(deployment.name(), role.name()).name();
             if (!queue.isEmpty()) {
                 receivers.add(new Work.Receiver(role.name(), queue, !deployment.stopped() && role.instances() > 0));
             }

@@ -12,6 +12,8 @@ import io.lazuli.api.fabric.Accepted;
 import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.UpdateApi;
+import io.lazuli.fabric.api.BlobFeed;
+import io.lazuli.fabric.api.BlobFeeds;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricService.DeploymentInfo;
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
@@ -30,7 +32,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 
 /**
@@ -38,18 +42,19 @@ import java.util.function.Function;
  *
  * @param urls where clients reach a role, its default address first
  */
-public record DeploymentRoutes(FabricService fabric, Function<WebRoleInfo, List<String>> urls, NodeUses uses) {
+public record DeploymentRoutes(
+        FabricService fabric, Function<WebRoleInfo, List<String>> urls, NodeUses uses, BlobFeeds blobFeeds) {
 
     public DeploymentRoutes(FabricService fabric, Function<WebRoleInfo, List<String>> urls) {
-        this(fabric, urls, NodeUses.none());
+        this(fabric, urls, NodeUses.none(), BlobFeeds.NONE);
     }
 
     public void addTo(Routes routes) {
         FabricErrors.addTo(routes);
-        routes.serve(DeploymentApi.LIST, request -> fabric.deployments()
-                .thenApply(all -> new DeploymentApi.Deployments(all.stream().map(this::deployment).toList())));
-        routes.serve(DeploymentApi.SHOW,
-                (request, call) -> fabric.on(call).deployment(request.name()).thenApply(this::deployment));
+        routes.serve(DeploymentApi.LIST, request -> fabric.deployments().thenCompose(all -> blobs(all).thenApply(
+                blobs -> new DeploymentApi.Deployments(all.stream().map(info -> deployment(info, blobs)).toList()))));
+        routes.serve(DeploymentApi.SHOW, (request, call) -> fabric.on(call).deployment(request.name())
+                .thenCompose(info -> blobs(List.of(info)).thenApply(blobs -> deployment(info, blobs))));
         routes.serve(DeploymentApi.REMOVE, this::remove);
         routes.serve(DeploymentApi.START,
                 (request, call) -> fabric.on(call).setStopped(request.name(), false).thenApply(Empty::after));
@@ -103,10 +108,25 @@ public record DeploymentRoutes(FabricService fabric, Function<WebRoleInfo, List<
                 .thenApply(log -> new DeploymentApi.Log(log.instance().toString(), log.nextOffset(), log.text()));
     }
 
+    private CompletionStage<Map<BlobFeed, Deployment.Blobs>> blobs(List<DeploymentInfo> infos) {
+        Map<BlobFeed, Deployment.Blobs> read = new ConcurrentHashMap<>();
+        return CompletableFuture.allOf(infos.stream().flatMap(info -> info.roles().stream())
+                .flatMap(role -> role.blobs().stream())
+                .map(feed -> blobFeeds.status(feed).thenAccept(status -> read.put(feed, status)).toCompletableFuture())
+                .toArray(CompletableFuture<?>[]::new)).thenApply(all -> read);
+    }
+
+    /** Without the figures of roles that take blobs. */
     Deployment deployment(DeploymentInfo info) {
+        return deployment(info, Map.of());
+    }
+
+    private Deployment deployment(DeploymentInfo info, Map<BlobFeed, Deployment.Blobs> blobs) {
         List<Deployment.Role> roles = info.roles().stream().map(role -> new Deployment.Role(
                 role.name(), ApiJson.word(role.kind()), role.instances(), role.ready(), urlsOf(info.name(), role),
-                role.runs().isEmpty() ? null : role.runs(), role.scaling().map(ScalingRoutes::scaling).orElse(null))).toList();
+                role.runs().isEmpty() ? null : role.runs(), role.scaling().map(ScalingRoutes::scaling).orElse(null),
+                role.blobs().map(feed -> blobs.getOrDefault(feed, new Deployment.Blobs(feed.source(), feed.queue())))
+                        .orElse(null))).toList();
         return new Deployment(info.name(), info.packageDigest(), info.createdAtMillis(), info.removing(), roles,
                 info.stopped() ? true : null, info.stopped() ? info.missingSettings() : null,
                 info.project().equals(Resource.DEFAULT_PROJECT) ? null : info.project());

@@ -30,7 +30,7 @@ public record Watched(
     /** Empty if the rule needs no queue. A role that may be at zero is woken by its queue in any case. */
     String queue() {
         return !reads(rule().messagesPerInstance()) ? ""
-                : rule().queue().isEmpty() ? role.options().queue().name() : rule().queue();
+                : rule().queue().isEmpty() ? role.options().queue().of(deployment, role.name()).name() : rule().queue();
     }
 
     boolean readsRequests() {

@@ -20,6 +20,7 @@ import io.lazuli.fabric.routes.JobRoutes;
 import io.lazuli.fabric.routes.PackageRoutes;
 import io.lazuli.fabric.routes.RebalanceRoutes;
 import io.lazuli.fabric.routes.UpdateRoutes;
+import io.lazuli.fabric.service.blobs.CloudBlobFeeds;
 import io.lazuli.fabric.state.RoleState;
 import io.lazuli.host.CallableRole;
 import io.lazuli.host.CloudDomain;
@@ -68,7 +69,8 @@ public final class NodeFabric implements Service {
                         RowKind.backedUp(PartitionKind.JOURNAL, "deployment|", Lifetime.CLOUD, ItemKind.DEPLOYMENT),
                         RowKind.notBackedUp(PartitionKind.JOURNAL, "jobs|", Lifetime.CLOUD, "runs are the past of one cloud"),
                         RowKind.notBackedUp(
-                                PartitionKind.JOURNAL, "fabric|controller", Lifetime.CLOUD, "a restore deploys each name again"))
+                                PartitionKind.JOURNAL, "fabric|controller", Lifetime.CLOUD, "a restore deploys each name again"),
+                        CloudBlobFeeds.ROWS)
                 .backingUp(ItemKind.DEPLOYMENT);
     }
 
@@ -89,9 +91,12 @@ public final class NodeFabric implements Service {
         Optional<DatabaseBindings> databases = node.all(DatabaseBindings.class).stream().findAny();
         PurgingState removals = new PurgingState(state, projects, new ComputeNodes(node.system()), node.formatLevel(),
                 () -> node.require(ManagedIdentities.class));
+        CloudBlobFeeds blobFeeds = new CloudBlobFeeds(node);
         FabricService fabric = Fabric.start(node.system(), new Fabric.Needs(settings, packages, removals, projects,
                 node.all(SecretValues.class).stream().findAny().orElse(SecretValues.NONE), node.clock(), node.blocking(),
-                backlogs, databases));
+                backlogs, databases, blobFeeds));
+        node.provide(Hooks.TroubleSource.class,
+                new Hooks.TroubleSource("roles that take blobs", () -> blobFeeds.troubles(fabric)));
         databases.ifPresent(bindings -> followDatabases(node, new DatabaseDeployments(fabric, bindings)));
         node.provide(StoredProjects.class, projects);
         node.provide(ComputeNodes.Tenures.class, name -> fabric.tenure(name).thenApply(Tenure::number));
@@ -115,7 +120,7 @@ public final class NodeFabric implements Service {
         node.health(storeServes -> Hooks.HealthCheck.probe("roles", fabric.deployments()));
         node.routes(routes -> {
             WebUrls urls = node.require(WebUrls.class);
-            new DeploymentRoutes(fabric, urls::of, NodeUses.of(node.system())).addTo(routes);
+            new DeploymentRoutes(fabric, urls::of, NodeUses.of(node.system()), blobFeeds).addTo(routes);
             new UpdateRoutes(fabric, packages, urls::of).addTo(routes);
             new PackageRoutes(packages, fabric).addTo(routes);
             new JobRoutes(fabric).addTo(routes);

@@ -95,7 +95,8 @@ class FabricServiceTest {
         agent.tell(new FakeAgent.LetStop());
         kit.system().receptionist().tell(Receptionist.register(NodeAgentProtocol.SERVICE_KEY, agent));
         fabric = Fabric.start(kit.system(), new Fabric.Needs(FabricSettings.of(config), PACKAGES, DISPOSALS, DEMAND,
-                SecretValues.NONE, Clock.system(), Executors.newVirtualThreadPerTaskExecutor(), DEMAND, Optional.empty()));
+                SecretValues.NONE, Clock.system(), Executors.newVirtualThreadPerTaskExecutor(), DEMAND, Optional.empty(),
+                BlobFeeds.NONE));
     }
 
     @AfterAll

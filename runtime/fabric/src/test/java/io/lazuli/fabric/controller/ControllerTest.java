@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.ConfigFactory;
+import io.lazuli.fabric.api.BlobFeeds;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
 import io.lazuli.fabric.api.FabricSettings;
@@ -448,7 +449,7 @@ class ControllerTest {
                 listener.tell(new MembersChanged(List.of(members)));
             }
             return Behaviors.empty();
-        }, packages, disposals, self -> IdleScaler.SURROUNDINGS));
+        }, packages, disposals, self -> IdleScaler.SURROUNDINGS, BlobFeeds.NONE));
     }
 
     private void startControllerThatSettlesSoon(ComputeMember... members) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import io.lazuli.fabric.api.BlobFeeds;
 import io.lazuli.fabric.api.FabricAsking;
 import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.fabric.api.JobService;
@@ -128,7 +129,8 @@ abstract class JobCloud {
 
     void startController() {
         controller = kit.spawn(Controller.create(FabricSettings.of(config), clock, name -> deployment,
-                listener -> Behaviors.ignore(), packages, new NotedDisposals(), self -> IdleScaler.SURROUNDINGS));
+                listener -> Behaviors.ignore(), packages, new NotedDisposals(), self -> IdleScaler.SURROUNDINGS,
+                BlobFeeds.NONE));
         tellMembers();
     }
 

@@ -40,12 +40,16 @@ final class QueueWorker implements WorkerRole, Supervision {
 
     @Override
     public void onStart(RoleContext context) throws Exception {
-        QueueOptions configured = spec.options().queue();
+        QueueOptions configured = spec.options().queue().of(spec.key().deployment(), spec.key().role());
         QueueOptions options = role.queueName(context).map(configured::withName).orElse(configured);
+        if (configured.takesBlobs() && !options.equals(configured)) {
+            throw new IllegalStateException("the role has the key 'blobs', so queueName must not name a queue");
+        }
         receiver = new QueueReceiver(role, options, context, queues, this);
         receiver.open();
         role.onStart(context);
-        context.logger().log(System.Logger.Level.INFO, "receiving from queue " + options.name());
+        context.logger().log(System.Logger.Level.INFO, "receiving from queue " + options.name()
+                + (options.takesBlobs() ? ", which has the changes of " + options.blobs() : ""));
     }
 
     @Override

@@ -54,7 +54,7 @@ final class ServiceConf {
             "class", "kind", "instances", "isolation", "memory", "stop-timeout", "settings", "required-settings",
             "command", "health", "start-timeout", "heartbeat", "routes", "max-unavailable",
             "schedule", "time-zone", "retries", "overlap", "timeout",
-            "queue", "concurrency", "max-attempts", "encoding", "retry-delay", "visibility-timeout",
+            "queue", "concurrency", "max-attempts", "encoding", "retry-delay", "visibility-timeout", QueueConf.BLOBS,
             "http", "state", "idle-timeout", "max-live", "writes",
             SizingConf.SCALE, SizingConf.RESOURCES, SizingConf.REBALANCE))
             .flatMap(List::stream).collect(Collectors.toUnmodifiableSet());

@@ -70,7 +70,7 @@ final class SizingConf {
             throw scale.wrong("min", "must not be more than max, which is " + max + ", but is " + min);
         }
         String queue = scale.has(QUEUE) ? queue(scale) : "";
-        boolean hasQueue = !queue.isEmpty() || !options.queue().name().isEmpty();
+        boolean hasQueue = !queue.isEmpty() || !options.queue().name().isEmpty() || options.queue().takesBlobs();
         boolean http = options.servesHttp(kind);
         boolean workflows = kind == RoleKind.WORKFLOW;
         only(scale, MESSAGES, hasQueue, "needs a queue; name it in scale.queue");

@@ -185,7 +185,7 @@ final class RoleHostLine {
         json.put("queue", Map.of(
                 "name", queue.name(), "concurrency", queue.concurrency(), "maxAttempts", queue.maxAttempts(),
                 "base64", queue.base64(), "retryDelayMillis", queue.retryDelayMillis(),
-                "visibilityTimeoutMillis", queue.visibilityTimeoutMillis()));
+                "visibilityTimeoutMillis", queue.visibilityTimeoutMillis(), "blobs", queue.blobs()));
         code.grant().storage().ifPresent(access -> storage(json, access));
         json.put("databases", code.grant().databases().stream().map(database -> Map.of(
                 "name", database.name(), "host", database.host(), "port", database.port(), "user", database.user(),
@@ -253,7 +253,7 @@ final class RoleHostLine {
     private static QueueOptions queue(Config json) {
         return new QueueOptions(
                 json.getString("name"), json.getInt("concurrency"), json.getInt("maxAttempts"), json.getBoolean("base64"),
-                json.getLong("retryDelayMillis"), json.getLong("visibilityTimeoutMillis"));
+                json.getLong("retryDelayMillis"), json.getLong("visibilityTimeoutMillis"), json.getString("blobs"));
     }
 
     private static void instance(Map<String, Object> json, InstanceKey key, long run) {

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lazuli.fabric.api.BlobFeed;
 import io.lazuli.storage.partition.properties.AccessPolicy;
 import io.lazuli.storage.partition.queue.ExportedMessage;
 import io.lazuli.storage.partition.queue.QueueClock;
@@ -38,6 +39,8 @@ final class QueueJson {
     static Map<String, String> metadata(ObjectNode properties) {
         Map<String, String> metadata = new TreeMap<>();
         properties.path("metadata").properties().forEach(pair -> metadata.put(pair.getKey(), pair.getValue().asText()));
+        // The queue of a role that takes blobs may now lack messages that its cursors have passed.
+        metadata.remove(BlobFeed.QUEUE_MARK);
         return metadata;
     }
 

@@ -4,6 +4,7 @@ import {
 } from '../../ui/index.js';
 import { pagedTable } from '../../ui/paged-table.js';
 import { restart, scale } from './actions.js';
+import { blobsCard } from './blobs.js';
 import {
   address, deploymentHref, entitiesHref, instanceName, isTroubled, projectOf, roleKind, stateBadge, workflowsHref,
 } from './parts.js';
@@ -89,7 +90,8 @@ export async function instancesTab(view, live) {
   });
   const [rules, decisions] = scalingCards(live);
   return [
-    trouble, card({ title: 'Roles', flush: true }, roles), rules, card({ title: 'Instances', flush: true }, instances), decisions,
+    trouble, card({ title: 'Roles', flush: true }, roles), blobsCard(live), rules,
+    card({ title: 'Instances', flush: true }, instances), decisions,
   ];
 }
 

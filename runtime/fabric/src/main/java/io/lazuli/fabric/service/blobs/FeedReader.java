@@ -1,0 +1,130 @@
+package io.lazuli.fabric.service.blobs;
+
+import io.lazuli.fabric.api.BlobFeed;
+import io.lazuli.host.WatchedBlobs;
+import io.lazuli.kernel.Blocking;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Moves the changes of a role's containers into its queue. Each run is one round: it checks the queue, searches for containers, and
+ * then moves what comes until the next round is due. After a failure it begins anew with what is stored. Runs do not overlap.
+ */
+final class FeedReader implements Runnable {
+
+    private static final Duration PAUSE_AFTER_FAILURE = Duration.ofSeconds(1);
+    private static final Duration PAUSE_WHILE_FULL = Duration.ofMillis(100);
+    private static final Logger LOG = LoggerFactory.getLogger(FeedReader.class);
+
+    private final FeedNeeds needs;
+    private final BlobFeed feed;
+    private final FeedId id;
+    private final FeedQueue queue;
+    private final ContainerSteps steps;
+    /** Null before the first round and after a failure. The fields below belong to it. */
+    private Followers followers;
+    private FeedRows rows;
+    private String mark;
+    private FeedRows.Status status;
+
+    FeedReader(FeedNeeds needs, BlobFeed feed) {
+        this.needs = needs;
+        this.feed = feed;
+        this.id = FeedId.of(feed, needs.homeAccount());
+        this.queue = needs.queueOf(id);
+        this.steps = new ContainerSteps(needs.blobs(), id.account(), WatchedBlobs.parse(feed.source()));
+    }
+
+    @Override
+    public void run() {
+        try {
+            try {
+                round();
+            } catch (RuntimeException e) {
+                close();
+                Thread.sleep(PAUSE_AFTER_FAILURE);
+                throw e;
+            }
+        } catch (InterruptedException e) {
+            close();
+            Thread.currentThread().interrupt();
+            throw new CompletionException(e);
+        }
+    }
+
+    private void round() throws InterruptedException {
+        if (followers == null || !queue.mark().equals(Optional.of(mark))) {
+            close();
+            open();
+        }
+        rows.forget(followers.follow(steps.containers()));
+        report(followers.status());
+        long endNanos = needs.clock().nanos() + TimeUnit.MILLISECONDS.toNanos(needs.settings().roundMillis());
+        long room = 0;
+        do {
+            Optional<Followers.Answer> answer = followers.next(endNanos - needs.clock().nanos());
+            if (answer.isPresent() && !answer.get().step().messages().isEmpty() && room <= 0) {
+                room = awaitRoom(endNanos);
+                if (room <= 0) {
+                    followers.postpone(answer.get());
+                    return;
+                }
+            }
+            room -= answer.map(this::move).orElse(0);
+        } while (needs.clock().nanos() - endNanos < 0);
+    }
+
+    /** The mark is read before any message is put. So all messages of stored positions have gone to a queue with that mark. */
+    private void open() {
+        rows = FeedRows.claim(needs.store(), id);
+        status = null;
+        mark = queue.mark().orElseGet(() -> {
+            String fresh = UUID.randomUUID().toString();
+            rows.register();
+            queue.createWith(fresh);
+            return fresh;
+        });
+        followers = new Followers(steps::after, needs.settings().maxContainers(), needs.clock(),
+                rows.positions(mark + " " + feed.createdAtMillis() + " " + steps.watched().prefix()));
+    }
+
+    private void report(FeedRows.Status now) {
+        if (!now.problem().isEmpty() && (status == null || !now.problem().equals(status.problem()))) {
+            LOG.warn("{}/{} does not get all changes of {}: {}", id.deployment(), id.role(), feed.source(), now.problem());
+        }
+        if (!now.equals(status)) {
+            status = now;
+            rows.put(now);
+        }
+    }
+
+    private void close() {
+        if (followers != null) {
+            followers.close();
+            followers = null;
+        }
+    }
+
+    /** How many more messages the queue may take; none if it is full until the round ends. */
+    private long awaitRoom(long endNanos) throws InterruptedException {
+        while (true) {
+            long room = needs.settings().maxBacklog() - Blocking.await(queue.length(needs.clock().epochMillis()));
+            if (room > 0 || needs.clock().nanos() - endNanos >= 0) {
+                return room;
+            }
+            Thread.sleep(PAUSE_WHILE_FULL);
+        }
+    }
+
+    /** A position is stored only after its messages are durable. Returns their number. */
+    private int move(Followers.Answer answer) {
+        queue.put(answer.step().messages());
+        followers.advance(answer).ifPresent(position -> rows.put(answer.container(), position));
+        return answer.step().messages().size();
+    }
+}
