@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.role.ActorRole;
+import io.lazuli.role.BlobChange;
 import io.lazuli.role.RoleContext;
 import io.lazuli.role.RoleMessage;
 import io.lazuli.role.RoleQueue;
@@ -20,7 +21,10 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
@@ -43,6 +47,22 @@ class TestCloudTest {
         assertEquals("word", context.database("shop").password());
         assertTrue(assertThrows(SQLException.class, context.database("shop")::connect).getMessage().contains("no JDBC driver"));
         assertThrows(IllegalArgumentException.class, () -> context.database("other"));
+    }
+
+    @Test
+    void aRoleGetsTheChangeOfABlobWhateverItsName() {
+        List<BlobChange> got = new CopyOnWriteArrayList<>();
+        cloud.role("mail").maxAttempts(1).start((message, context) -> got.add(message.blob()));
+        Random random = new Random(1);
+        List<String> pieces = List.of("\"", "\\", "\\u0041", "$1", "\u0001", "\n", "\uD83D", "\uD83D\uDE00", "\uFFFF", "ü", "}");
+        List<BlobChange> sent = Stream.generate(() -> new BlobChange("in",
+                random.ints(8, 0, pieces.size()).mapToObj(pieces::get).collect(Collectors.joining()),
+                BlobChange.Kind.values()[random.nextInt(2)], "0x8D", random.nextLong(Long.MAX_VALUE))).limit(100).toList();
+        sent.forEach(mail::putChange);
+        mail.put("no change");
+        cloud.settle();
+        assertEquals(sent, got);
+        assertTrue(mail.poison().getFirst().error().contains("no change of a blob"));
     }
 
     @Test

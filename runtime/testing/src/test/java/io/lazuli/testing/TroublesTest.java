@@ -1,6 +1,5 @@
 package io.lazuli.testing;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,14 +8,11 @@ import io.lazuli.role.QueueRole;
 import io.lazuli.role.RoleContext;
 import io.lazuli.role.RoleMessage;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.jar.JarOutputStream;
-import java.util.zip.ZipEntry;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -87,15 +83,7 @@ class TroublesTest {
     }
 
     private Path jar() throws IOException {
-        Path jar = files.resolve("shop.jar");
-        String mail = Mail.class.getName().replace('.', '/') + ".class";
-        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar));
-                InputStream code = Mail.class.getClassLoader().getResourceAsStream(mail)) {
-            out.putNextEntry(new ZipEntry("META-INF/lazuli/service.conf"));
-            out.write(SERVICE.formatted(Mail.class.getName(), files.resolve("mended")).getBytes(UTF_8));
-            out.putNextEntry(new ZipEntry(mail));
-            code.transferTo(out);
-        }
-        return jar;
+        return RoleJar.write(
+                files.resolve("shop.jar"), SERVICE.formatted(Mail.class.getName(), files.resolve("mended")), Mail.class);
     }
 }

@@ -23,5 +23,9 @@ class QueueFormatTest {
                 {"queue":{"name":"orders","concurrency":1,"maxAttempts":2,"base64":true,"retryDelayMillis":3,\
                 "visibilityTimeoutMillis":4}}""", json.toString());
         assertEquals(options, QueueFormat.options(json));
+
+        QueueOptions ofBlobs = new QueueOptions("", 1, 2, false, 3, 4, "site-*/docs/");
+        QueueFormat.writeOptions(json, ofBlobs);
+        assertEquals(ofBlobs, QueueFormat.options(json));
     }
 }

@@ -1,11 +1,16 @@
 package io.lazuli.host.packages;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.host.WatchedBlobs;
 import io.lazuli.role.delivery.QueueOptions;
 import java.util.Optional;
+import java.util.Random;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,6 +25,35 @@ class QueueConfTest {
                           retry-delay = 0, visibility-timeout = 1 m }"""));
     }
 
+    @Test
+    void aRoleWithBlobsHasAQueueOfItsOwnInEachDeployment() throws InvalidPackageException {
+        QueueOptions options = parse("roles.a { kind = queue, blobs = \"site-*/a b/\", scale.min = 0 }");
+        assertEquals(new WatchedBlobs("site-*", "a b/"), WatchedBlobs.parse(options.blobs()));
+        // The name is stored nowhere, so it must never change.
+        assertEquals("blobs-shop-a-c0099029", options.of("shop", "a").name());
+        assertNotEquals(options.of("a-b", "c").name(), options.of("a", "b-c").name());
+        for (int length = 1; length <= 63; length++) {
+            String deployment = "d".repeat(length) + "--d";
+            assertNotEquals(options.of(deployment, "one").name(), options.of(deployment, "two").name());
+        }
+    }
+
+    @Test
+    void aPatternMatchesAsItsRegularExpressionDoes() {
+        Random random = new Random(1);
+        for (int i = 0; i < 5_000; i++) {
+            String pattern = text(random, "ab*");
+            String name = text(random, "ab");
+            assertEquals(name.matches(pattern.replace("*", ".*")), new WatchedBlobs(pattern, "").matches(name), pattern + name);
+        }
+        assertFalse(WatchedBlobs.parse("*").matches("$logs"));
+    }
+
+    private static String text(Random random, String letters) {
+        return random.ints(1 + random.nextInt(6), 0, letters.length()).mapToObj(at -> letters.substring(at, at + 1))
+                .collect(Collectors.joining());
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             roles.a { kind = queue }                       | name does not fit
@@ -28,6 +62,14 @@ class QueueConfTest {
             roles.mail { kind = queue, encoding = utf-16 } | text, base64
             roles.mail { kind = queue, command = [sh] }    | queue role
             roles.mail { kind = worker, queue = mail }     | only for kind = queue
+            roles.a { kind = queue, blobs = in-, queue = mail }       | cannot be set together with 'queue'
+            roles.a { kind = entity, blobs = inbox, queue = mail }    | only for kind = queue
+            roles.a { kind = queue, blobs = inbox, encoding = base64 } | not for a role with 'blobs'
+            roles.a { kind = queue, blobs = "" }                      | must be CONTAINER or CONTAINER/PREFIX
+            roles.a { kind = queue, blobs = Inbox/a }                 | not 'Inbox'
+            roles.a { kind = queue, blobs = "inbox/*.png" }           | Let the handler choose
+            roles.a { kind = queue, blobs = "inbox/{name}" }          | Let the handler choose
+            roles.a { kind = queue, blobs = site-* }                  | quot
             """)
     void aMistakeIsRefusedWithItsCause(String conf, String cause) {
         String message = assertThrows(InvalidPackageException.class, () -> parse(conf)).getMessage();

@@ -5,8 +5,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.database.catalog.Catalog;
 import io.lazuli.database.engine.NeedsPostgres;
+import io.lazuli.fabric.service.blobs.CloudBlobFeeds;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.node.Services;
+import io.lazuli.role.QueueRole;
+import io.lazuli.role.RoleContext;
+import io.lazuli.role.RoleMessage;
 import io.lazuli.service.RowKind;
 import io.lazuli.service.RowKind.Lifetime;
 import io.lazuli.storage.model.PartitionId;
@@ -23,6 +27,7 @@ import io.lazuli.storage.workflow.HubName;
 import io.lazuli.storage.workflow.client.Hubs;
 import io.lazuli.storage.workflow.proto.Started;
 import io.lazuli.testing.Await;
+import io.lazuli.testing.RoleJar;
 import io.lazuli.testing.TestCloud;
 import java.io.IOException;
 import java.net.URI;
@@ -59,6 +64,11 @@ class RunningServicesTest {
     @AutoClose
     private static TestCloud cloud;
 
+    public static final class Reader implements QueueRole {
+        @Override
+        public void onMessage(RoleMessage message, RoleContext context) {}
+    }
+
     @BeforeAll
     static void start() {
         // A new cloud deletes no account's data for the time of one lease.
@@ -92,10 +102,12 @@ class RunningServicesTest {
         Set<PartitionId> ranges = fillAccount(blob);
         cloud.command("deploy", "cart", "--name", "shop");
         cloud.command("ask", "shop/cart/" + DOOMED, "{\"type\": \"Add\", \"item\": \"doomed\", \"count\": 1, \"id\": \"a\"}");
+        cloud.command("deploy", roleWithBlobs(files).toString(), "--name", "reader");
         cloud.command("tag", "deployment/shop", "team=blue");
         cloud.command("budget", "set", "all", "1000");
         Await.until("the meter and the recorder of events have written", () -> partitions().stream().map(PartitionId::name)
                 .toList().containsAll(List.of("counters", "stored-bytes", "usage-of-node-1", "lazuli-events|log")));
+        Await.until("the blobs are read", () -> kindsWithDoomedRows(partitions()).contains(CloudBlobFeeds.ROWS));
         Set<PartitionId> before = partitions();
         before.addAll(ranges);
         requireDeclared(before);
@@ -106,6 +118,7 @@ class RunningServicesTest {
                 kindsWithDoomedRows(before));
 
         cloud.command("rm", "shop");
+        cloud.command("rm", "reader");
         cloud.command("account", "delete", DOOMED_ACCOUNT);
 
         Await.until(() -> "these are gone: " + kindsWithDoomedRows(before), Await.PATIENCE,
@@ -142,6 +155,11 @@ class RunningServicesTest {
                     .join().statusCode());
         }
         requireDeclared(partitions());
+    }
+
+    private static Path roleWithBlobs(Path files) throws IOException {
+        return RoleJar.write(files.resolve("reader.jar"), "roles.work { kind = queue, instances = 0, blobs = in-box/" + DOOMED
+                + ", class = \"" + Reader.class.getName() + "\" }", Reader.class);
     }
 
     /** Returns the ranges of its table and its container, which the store does not list. */

@@ -11,6 +11,7 @@ import io.lazuli.api.ApiJson;
 import io.lazuli.security.identity.Audiences;
 import io.lazuli.storage.conformance.cloud.NodePackages;
 import io.lazuli.storage.conformance.state.TestPackage;
+import io.lazuli.storage.conformance.trigger.BlobRoles;
 import io.lazuli.storage.conformance.war.ShopWar;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
@@ -170,6 +171,22 @@ class RoleIdentityIT {
         }));
         assertEquals(List.of("0", "0", "0", "0"),
                 cloud.command("ps", "pipe", "--json").json().findValuesAsText("restartCount"));
+    }
+
+    @Test
+    void aRoleGetsTheChangesOfBlobsInASandboxAndWithoutKeys() throws Exception {
+        String file = Files.writeString(scratch.resolve("paper"), "text").toString();
+        for (String project : List.of("team", "keyless")) {
+            cloud.command("blob", "put", file, "papers/of-" + project, "--account", project);
+        }
+        String jar = TestPackage.of("roles.work { kind = queue, blobs = papers, identity = on, class = \""
+                + BlobRoles.Noting.class.getName() + "\" }", BlobRoles.class).write(scratch.resolve("papers.jar"));
+        withKeysOff(() -> List.of("team", "keyless").forEach(project -> {
+            cloud.command("deploy", jar, "--name", "of-" + project, "--project", project);
+            Await.until("the blob has come", () -> cloud.run("queue", "peek", "seen-of-" + project, "--account", project).text()
+                    .contains("written papers/of-" + project));
+            cloud.command("rm", "of-" + project);
+        }));
     }
 
     @Test
