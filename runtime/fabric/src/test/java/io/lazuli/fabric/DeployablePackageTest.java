@@ -8,6 +8,7 @@ import io.lazuli.host.Isolation;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.role.delivery.QueueOptions;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -21,5 +22,15 @@ class DeployablePackageTest {
 
         assertEquals(FormatLevel.WORKFLOWS, checked.formatLevel());
         assertEquals("roles of kind workflow, which need format level 10", checked.feature());
+    }
+
+    @Test
+    void theKeyBlobsWaitsForItsFormatLevelAndSaysSo() {
+        RoleOptions options = RoleOptions.NONE.withQueue(new QueueOptions("", 1, 1, false, 0, 5_000, "pictures"));
+        DeployablePackage checked = new DeployablePackage("digest", List.of(
+                new RoleSpec("work", RoleKind.QUEUE, "a.Work", Isolation.SERVICE, 64, 5, Map.of(), 1, options)), Overrides.NONE);
+
+        assertEquals(FormatLevel.SYNC, checked.formatLevel());
+        assertEquals("the key blobs, which needs format level 17", checked.feature());
     }
 }

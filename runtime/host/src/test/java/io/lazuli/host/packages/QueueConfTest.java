@@ -65,7 +65,7 @@ class QueueConfTest {
             roles.a { kind = queue, blobs = in-, queue = mail }       | cannot be set together with 'queue'
             roles.a { kind = entity, blobs = inbox, queue = mail }    | only for kind = queue
             roles.a { kind = queue, blobs = inbox, encoding = base64 } | not for a role with 'blobs'
-            roles.a { kind = queue, blobs = "" }                      | must be CONTAINER or CONTAINER/PREFIX
+            roles.a { kind = queue, blobs = /in }                     | must be CONTAINER or CONTAINER/PREFIX
             roles.a { kind = queue, blobs = Inbox/a }                 | not 'Inbox'
             roles.a { kind = queue, blobs = "inbox/*.png" }           | Let the handler choose
             roles.a { kind = queue, blobs = "inbox/{name}" }          | Let the handler choose

@@ -35,7 +35,7 @@ class FollowersTest {
         assertEquals(Optional.of(at("1")), answer("old", new Step(ONE, at("1"), true)));
         assertEquals(Optional.empty(), answer("old", new Step(List.of(), at("2"), true)));
         assertEquals(Optional.of(at("3")), answer("old", new Step(ONE, at("3"), true)));
-        clock.advance(Duration.ofNanos(Followers.STORE_AFTER_NANOS));
+        clock.advanceMillis(Duration.ofNanos(Followers.STORE_AFTER_NANOS).toMillis());
         assertEquals(Optional.of(at("4")), answer("old", new Step(List.of(), at("4"), false)));
     }
 
@@ -60,7 +60,7 @@ class FollowersTest {
             followers.next(0);
         }
         assertEquals(new FeedRows.Status(501, 500, ""), followers.status());
-        clock.advance(Duration.ofNanos(Followers.PROBLEM_AFTER_NANOS));
+        clock.advanceMillis(Duration.ofNanos(Followers.PROBLEM_AFTER_NANOS).toMillis());
         assertTrue(followers.status().problem().matches("the container old cannot be read: .*no range"));
         search();
         answer("old", new Step(ONE, at("1"), true));
