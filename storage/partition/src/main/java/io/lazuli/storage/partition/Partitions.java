@@ -199,7 +199,8 @@ public final class Partitions {
                 settings.blobService().digestThreads(), Thread.ofPlatform().name("blob-digest-", 0).daemon().factory());
         system.getWhenTerminated().whenComplete((done, error) -> digesting.shutdown());
         PartitionedBlobService service = new PartitionedBlobService(new PartitionedBlobService.Needs(
-                ways, ways::ranges, ways, store, chunks, outside, immutableBlobs, counts::scanned, system.executionContext(), digesting, clock),
+                ways, ways::ranges, ways, ways, store, chunks, outside, immutableBlobs, counts::scanned, system.executionContext(),
+                digesting, clock),
                 settings.blobService());
         return new Blobs(service, upkeep -> ClusterSingleton.get(system).init(SingletonActor
                 .of(Behaviors.supervise(service.upkeep(ways, upkeep, settings.blobUpkeep()))

@@ -9,7 +9,6 @@ package io.lazuli.storage.partition.blob;
  */
 public record BlobChange(String name, Kind kind, String etag, long lengthBytes, long dateMillis) {
 
-    /** Stored by ordinal. */
     public enum Kind {
         /** The blob is new, or has other bytes. */
         WRITTEN,

@@ -247,6 +247,26 @@ public sealed interface BlobCommand extends RangeChange {
         }
     }
 
+    // The change log; from format level 17 on
+
+    /** Sets bits of {@link ContainerSwitch} for the whole range that has the name {@code blob}, which may be empty. */
+    record SwitchOn(String blob, int switches) implements BlobCommand {
+
+        @Override
+        public BlobConditions conditions() {
+            return BlobConditions.NONE;
+        }
+    }
+
+    /** Removes the entries up to a position from the log whose anchor is {@code blob}. */
+    record TrimChanges(String blob, long logId, long sequence, int checksum) implements BlobCommand {
+
+        @Override
+        public BlobConditions conditions() {
+            return BlobConditions.NONE;
+        }
+    }
+
     /** Names a row of a page map. @param generation of a former one; 0 for the present one */
     record FormerPages(long contentId, long offset, long generation) implements WireMessage {}
 
@@ -295,6 +315,8 @@ public sealed interface BlobCommand extends RangeChange {
             case ReportCopy report -> false;
             case AbortCopy abort -> false;
             case Tidy tidy -> false;
+            case SwitchOn on -> false;
+            case TrimChanges trim -> false;
         };
     }
 
@@ -308,6 +330,8 @@ public sealed interface BlobCommand extends RangeChange {
             case ReportCopy report -> Transaction.NONE;
             case EndCopy end -> Transaction.NONE;
             case Tidy tidy -> Transaction.NONE;
+            case SwitchOn on -> Transaction.NONE;
+            case TrimChanges trim -> Transaction.NONE;
             default -> Transaction.WRITE;
         };
     }

@@ -1,6 +1,8 @@
 package io.lazuli.storage.partition.blob;
 
 import io.lazuli.storage.model.StorageErrorCode;
+import io.lazuli.storage.partition.blob.changes.ChangeRows;
+import io.lazuli.storage.partition.blob.changes.LogHead;
 import io.lazuli.storage.partition.range.RangeLogic;
 import io.lazuli.storage.partition.range.RangeReply;
 import io.lazuli.storage.partition.range.RangeRequest;
@@ -25,19 +27,25 @@ public final class BlobDecisions implements RangeLogic<BlobCommand> {
     private static final byte INDEX = 'e';
     private static final byte DATA = 'd';
     private static final byte COPIES = 'c';
+    private static final List<Byte> TAGS = List.of(ChangeRows.HEADS, ChangeRows.ENTRIES, COPIES, DATA, INDEX);
     private static final int BYTES_PER_COMMAND = 500;
     private static final int BYTES_PER_BLOCK = 120;
 
     private final Supplier<UUID> randomIds;
 
-    /** @param randomIds of leases and copies */
+    /** @param randomIds of leases, copies and change logs */
     public BlobDecisions(Supplier<UUID> randomIds) {
         this.randomIds = randomIds;
     }
 
     @Override
     public List<Byte> tags() {
-        return List.of(COPIES, DATA, INDEX);
+        return TAGS;
+    }
+
+    @Override
+    public boolean isWeighed(byte tag) {
+        return tag != ChangeRows.HEADS && tag != ChangeRows.ENTRIES;
     }
 
     @Override
@@ -108,8 +116,10 @@ public final class BlobDecisions implements RangeLogic<BlobCommand> {
     @Override
     public Outcome decide(BlobCommand command, Rows rows, Stamp stamp) {
         try {
+            LogHead log = ContainerSwitch.RECORDS_CHANGES.isIn(stamp.switches())
+                    ? ChangeLogDecisions.ownHead(rows, stamp, randomIds) : null;
             BlobEdit edit = new BlobEdit(command.blob(), rows, stamp);
-            return switch (command) {
+            Outcome outcome = switch (command) {
                 case BlobCommand.PutBlockBlob put -> WholeBlobDecisions.put(edit, put);
                 case BlobCommand.PutAppendBlob put -> WholeBlobDecisions.put(edit, put);
                 case BlobCommand.PutPageBlob put -> WholeBlobDecisions.put(edit, put);
@@ -136,7 +146,10 @@ public final class BlobDecisions implements RangeLogic<BlobCommand> {
                 case BlobCommand.EndCopy end -> CopyDecisions.end(edit, end);
                 case BlobCommand.AbortCopy abort -> CopyDecisions.abort(edit, abort);
                 case BlobCommand.Tidy tidy -> TidyDecisions.tidy(edit, tidy);
+                case BlobCommand.SwitchOn on -> ChangeLogDecisions.switchOn(on, rows, stamp, randomIds);
+                case BlobCommand.TrimChanges trim -> ChangeLogDecisions.trim(trim, rows, stamp);
             };
+            return log == null ? outcome : ChangeLogDecisions.recorded(outcome, command, edit, log);
         } catch (BlobEdit.Unseen unseen) {
             return new Outcome.LookUp(unseen.rows());
         } catch (BlobEdit.Stop stop) {

@@ -107,6 +107,15 @@ final class BlobEdit {
         return current != null && current.exists() ? current : null;
     }
 
+    /** The same with what was changed so far. */
+    BlobState visibleAfterwards() {
+        return next != null && next.exists() ? next : null;
+    }
+
+    boolean keepsVersions() {
+        return ContainerSwitch.KEEPS_VERSIONS.isIn(stamp.switches());
+    }
+
     BlobState existing() {
         if (visible() == null) {
             throw refusal(BLOB_NOT_FOUND);

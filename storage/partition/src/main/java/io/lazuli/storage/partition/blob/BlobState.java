@@ -26,13 +26,14 @@ import java.util.concurrent.TimeUnit;
  * @param hasFormer of a current state: whether there may be versions, deleted snapshots, or contents that only snapshots had which are gone
  * @param contentShared whether a snapshot or version was made of it since {@code content} began, and may name the same rows
  * @param content where the bytes are; {@link BlobContent.Uncommitted} or {@link BlobContent.Absent} where there is no blob, but other rows of it
+ * @param kept of a version that its container keeps without versioning: since when and for how long; otherwise null
  */
 public record BlobState(
         String name, BlobKind kind, long change, long snapshotTicks, long versionTicks, boolean isCurrentVersion, long createdTicks,
         long modifiedTicks, String etag, BlobHeaders headers, Map<String, String> metadata, Map<String, String> tags, LeaseState lease,
         long sequenceNumber, boolean sealed, AccessTier tier, boolean tierInferred, long tierChangedMillis, AccessTier rehydrating,
         CopyState copy, ImmutabilityPolicy immutability, boolean legalHold, Deleted deleted, int snapshotCount, boolean hasFormer,
-        boolean contentShared, BlobContent content)
+        boolean contentShared, BlobContent content, Deleted kept)
         implements WireMessage {
 
     /** @param retentionDays counted from {@code sinceMillis} */
@@ -71,6 +72,16 @@ public record BlobState(
     /** Whether it may be neither changed nor deleted. */
     public boolean isImmutable(long nowMillis) {
         return legalHold || immutability != null && immutability.untilMillis() > nowMillis;
+    }
+
+    /** Whether it is the destination of a copy that is pending, or that has ended and left it empty. */
+    public boolean isIncompleteCopy() {
+        return copy != null && (copy.status() == CopyStatus.PENDING || copy.status() != CopyStatus.SUCCESS && lengthBytes() == 0);
+    }
+
+    /** Whether upkeep is to destroy it, because its retention is over. */
+    boolean isExpired(long settledMillis) {
+        return deleted != null ? deleted.isOver(settledMillis) : kept != null && kept.isOver(settledMillis) && !isImmutable(settledMillis);
     }
 
     /** Whether a rehydration has had its time. One that begins in the future began under a wrong clock, some time ago. */

@@ -38,6 +38,7 @@ final class BlobStateBuilder {
     private boolean hasFormer;
     private boolean contentShared;
     private BlobContent content = new BlobContent.Absent();
+    private Deleted kept;
 
     /** A state that begins now. */
     BlobStateBuilder(String name, long ticks) {
@@ -75,12 +76,13 @@ final class BlobStateBuilder {
         hasFormer = of.hasFormer();
         contentShared = of.contentShared();
         content = of.content();
+        kept = of.kept();
     }
 
     BlobState build() {
         return new BlobState(name, kind, change, snapshotTicks, versionTicks, isCurrentVersion, createdTicks, modifiedTicks, etag, headers,
                 metadata, tags, lease, sequenceNumber, sealed, tier, tierInferred, tierChangedMillis, rehydrating, copy, immutability,
-                legalHold, deleted, snapshotCount, hasFormer, contentShared, content);
+                legalHold, deleted, snapshotCount, hasFormer, contentShared, content, kept);
     }
 
     BlobStateBuilder kind(BlobKind value) {
@@ -184,6 +186,11 @@ final class BlobStateBuilder {
 
     BlobStateBuilder deleted(Deleted value) {
         deleted = value;
+        return this;
+    }
+
+    BlobStateBuilder kept(Deleted value) {
+        kept = value;
         return this;
     }
 

@@ -38,6 +38,8 @@ final class BlobStateFormat {
     private static final int COPY_OF_BLOB = 1 << 17;
     private static final int COPY_FROM_ELSEWHERE = 1 << 18;
     private static final int COPY_ATTEMPT = 1 << 19;
+    /** From format level 17 on. */
+    private static final int KEPT = 1 << 20;
 
     private static final int UNCOMMITTED = 0;
     private static final int INLINE = 1;
@@ -82,6 +84,9 @@ final class BlobStateFormat {
             out.number(state.snapshotCount());
         }
         content(out, state.content());
+        if (state.kept() != null) {
+            out.longs(state.kept().sinceMillis()).number(state.kept().retentionDays());
+        }
         return out.bytes();
     }
 
@@ -111,7 +116,8 @@ final class BlobStateFormat {
         return new BlobState(name, kind, change, snapshotTicks, versionTicks, has(present, IS_CURRENT_VERSION), createdTicks, modifiedTicks,
                 etag, headers, metadata, tags, lease, sequenceNumber, has(present, SEALED), tier, has(present, TIER_INFERRED),
                 tierChangedMillis, rehydrating, copy, immutability, has(present, LEGAL_HOLD), deleted, snapshotCount,
-                has(present, HAS_FORMER), has(present, CONTENT_SHARED), content(in));
+                has(present, HAS_FORMER), has(present, CONTENT_SHARED), content(in),
+                has(present, KEPT) ? new Deleted(in.longs(), in.number()) : null);
     }
 
     private static int presentIn(BlobState state) {
@@ -120,7 +126,8 @@ final class BlobStateFormat {
                 | bit(TIER, state.tier() != null) | bit(TIER_INFERRED, state.tierInferred()) | bit(REHYDRATING, state.rehydrating() != null)
                 | copyIn(state.copy()) | bit(IMMUTABILITY, state.immutability() != null) | bit(LEGAL_HOLD, state.legalHold())
                 | bit(DELETED, state.deleted() != null) | bit(SNAPSHOTS, state.snapshotCount() != 0)
-                | bit(HAS_FORMER, state.hasFormer()) | bit(CONTENT_SHARED, state.contentShared()) | bit(IS_CURRENT_VERSION, state.isCurrentVersion());
+                | bit(HAS_FORMER, state.hasFormer()) | bit(CONTENT_SHARED, state.contentShared()) | bit(IS_CURRENT_VERSION, state.isCurrentVersion())
+                | bit(KEPT, state.kept() != null);
     }
 
     private static int copyIn(CopyState copy) {

@@ -5,7 +5,8 @@ import io.lazuli.storage.partition.blob.BlobState.Deleted;
 
 /**
  * What becomes of a current state that is about to be replaced. With versioning it stays as a version; with soft delete only, what is overwritten
- * stays as a deleted snapshot; otherwise it goes, with its content. Sources: "Blob versioning", "Soft delete for blobs".
+ * stays as a deleted snapshot; otherwise it goes, with its content. A container that keeps versions has a version for
+ * {@value BlobLimits#KEPT_VERSION_DAYS} days besides, wherever versioning makes none. Sources: "Blob versioning", "Soft delete for blobs".
  */
 final class FormerStates {
 
@@ -20,13 +21,37 @@ final class FormerStates {
         Deleted deletion = was.deleted() == null ? edit.deletion(rules) : was.deleted();
         if (was.exists() && stays(was, rules)) {
             asVersion(edit, was, was.contentShared());
-        } else if (deletion != null) {
-            edit.putAside(new BlobStateBuilder(was).aside(edit.ticks(), 0).deleted(deletion));
-        } else {
+            return true;
+        }
+        boolean kept = keep(edit, was, deletion != null);
+        if (deletion != null) {
+            edit.putAside(new BlobStateBuilder(was).aside(edit.ticks(), 0).deleted(deletion).contentShared(was.contentShared() || kept));
+        } else if (!kept) {
             if (!was.contentShared()) {
                 edit.dropContent(was.content());
             }
             return was.contentShared() && was.snapshotCount() == 0;
+        }
+        return true;
+    }
+
+    /**
+     * Puts a state that versioning does not keep aside for a time, if its container wants that.
+     *
+     * @param staysDeleted whether soft delete keeps it, too
+     * @return whether a version has its content now
+     */
+    static boolean keep(BlobEdit edit, BlobState was, boolean staysDeleted) {
+        if (!edit.keepsVersions() || !was.exists() || was.isIncompleteCopy()) {
+            return false;
+        }
+        // After a wrong clock, several states may have one date. Their ETags differ.
+        long version = ContainerDecisions.etag(was.modifiedTicks()).equals(was.etag()) ? was.modifiedTicks() : was.change();
+        // A blob that was undeleted has its version already, and a client may have protected that.
+        BlobState earlier = was.contentShared() ? edit.version(version) : null;
+        if (earlier == null || !earlier.isImmutable(edit.nowMillis())) {
+            edit.putAside(new BlobStateBuilder(was).aside(0, version).contentShared(was.contentShared() || staysDeleted)
+                    .kept(new Deleted(edit.nowMillis(), BlobLimits.KEPT_VERSION_DAYS)));
         }
         return true;
     }

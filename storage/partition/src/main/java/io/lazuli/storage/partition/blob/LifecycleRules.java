@@ -32,7 +32,8 @@ public final class LifecycleRules {
         if (!state.exists() || state.copy() != null && state.copy().status() == BlobState.CopyStatus.PENDING) {
             return Optional.empty();
         }
-        if (container.startsWith(SYSTEM_CONTAINER_PREFIX)) {
+        // A kept version has its own end, counted from when it was replaced.
+        if (container.startsWith(SYSTEM_CONTAINER_PREFIX) || state.kept() != null) {
             return Optional.empty();
         }
         return rules.stream()

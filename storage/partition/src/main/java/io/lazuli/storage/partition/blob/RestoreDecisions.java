@@ -46,6 +46,9 @@ public final class RestoreDecisions {
         if (was.deleted() != null) {
             state.deleted(new Deleted(was.deleted().sinceMillis() + pause.lengthMillis(), was.deleted().retentionDays()));
         }
+        if (was.kept() != null) {
+            state.kept(new Deleted(was.kept().sinceMillis() + pause.lengthMillis(), was.kept().retentionDays()));
+        }
         return (BlobEdit.isCopying(was) ? failedCopy(state, was, pause.toMillis()) : state).build();
     }
 

@@ -102,11 +102,15 @@ final class StateDecisions {
             edit.leaveAbsent(true, 0);
             return edit.done(null, 0, FormerStates.versionOf(state), -1, -1, false);
         }
+        boolean kept = FormerStates.keep(edit, state, deletion != null);
         if (deletion != null) {
-            edit.put(new BlobStateBuilder(state).deleted(deletion).lease(LeaseState.NONE).snapshotCount(0).hasFormer(hasFormer));
+            BlobStateBuilder deleted = kept ? FormerStates.sharing(state) : new BlobStateBuilder(state);
+            edit.put(deleted.deleted(deletion).lease(LeaseState.NONE).snapshotCount(0).hasFormer(hasFormer || kept));
             return edit.done(null);
         }
-        if (hasFormer) {
+        if (kept) {
+            edit.leaveAbsent(true, 0);
+        } else if (hasFormer) {
             if (!state.contentShared()) {
                 edit.dropContent(state.content());
             }

@@ -70,7 +70,7 @@ final class TidyDecisions {
         if (state == null) {
             return true;
         }
-        if (state.deleted() != null && state.deleted().isOver(now)) {
+        if (state.isExpired(now)) {
             edit.deleteAside(state);
             return true;
         }

@@ -102,7 +102,7 @@ public final class TidyPlan {
     }
 
     private boolean isOver(BlobState state) {
-        return state.deleted() != null && state.deleted().isOver(settledMillis);
+        return state.isExpired(settledMillis);
     }
 
     private void pages(BlobRowKey.Pages row, byte[] value) {

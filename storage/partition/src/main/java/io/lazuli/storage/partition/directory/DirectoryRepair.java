@@ -4,6 +4,7 @@ import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.partition.blob.ContainerDecisions;
 import io.lazuli.storage.partition.blob.ContainerState;
 import io.lazuli.storage.partition.blob.LeaseState;
+import io.lazuli.storage.partition.blob.changes.ChangeRows;
 import io.lazuli.storage.partition.directory.TableEntry.State;
 import io.lazuli.storage.partition.format.Ticks;
 import io.lazuli.storage.partition.range.HitKeys;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
 /**
  * Makes an account's directory of tables or containers agree with the ranges in the groups of a recovered store. Afterwards
  * every key has one range that holds it, no intent is under way, and the counter is above all numbers in use. What agrees
- * already is not touched. The ranges of one account are in memory.
+ * already is not touched, but change logs are removed. The ranges of one account are in memory.
  */
 public final class DirectoryRepair {
 
@@ -63,6 +64,10 @@ public final class DirectoryRepair {
     }
 
     private void repair(List<PartitionId> rowSpaces, long nowMillis, Consumer<Served> served) {
+        if (kind == DirectoryKind.CONTAINERS) {
+            // Blobs may have changed without an entry. Without the logs, every cursor is of another history.
+            rowSpaces.forEach(space -> store.write(space, ChangeRows.removalOfAll()));
+        }
         long counter = DirectoryRows.counterOf(store.get(directory, DirectoryRows.counterKey()));
         nextNumber = counter;
         boolean missesEntries =

@@ -55,8 +55,10 @@ public interface RangeLogic<C> {
      * @param dateTicks the same, unless a wrong clock has set those numbers far ahead: then about the clock's, and not given as a date before
      * @param nowMillis the clock's, which may go back when the range moves to another node
      * @param step that the clock has made just now
+     * @param low the range's first key
+     * @param switches see {@link RangeSize#switches}
      */
-    record Stamp(long ticks, long dateTicks, long nowMillis, Clock.Step step) {}
+    record Stamp(long ticks, long dateTicks, long nowMillis, Clock.Step step, byte[] low, int switches) {}
 
     /** What becomes of a change. */
     sealed interface Outcome {
@@ -67,8 +69,15 @@ public interface RangeLogic<C> {
          * @param ops applied in order; of every row that is put or deleted by itself, either it was looked up or it is new. May be empty
          * @param lastTicks the last number used, 0 if none was
          * @param droppedRows, droppedBytes about what range deletions among the {@code ops} remove, in the index and in all
+         * @param switches that the range has on from now on, besides those that it had
          */
-        record Made(List<RowOp> ops, long lastTicks, long droppedRows, long droppedBytes, RangeReply reply) implements Outcome {}
+        record Made(List<RowOp> ops, long lastTicks, long droppedRows, long droppedBytes, RangeReply reply, int switches)
+                implements Outcome {
+
+            public Made(List<RowOp> ops, long lastTicks, long droppedRows, long droppedBytes, RangeReply reply) {
+                this(ops, lastTicks, droppedRows, droppedBytes, reply, 0);
+            }
+        }
 
         record Refused(RangeReply reply) implements Outcome {}
 
@@ -80,6 +89,11 @@ public interface RangeLogic<C> {
 
     /** The tags of its rows, ascending; those of the index, by which it is weighed, last. */
     List<Byte> tags();
+
+    /** Whether rows with this tag count in the range's size. Those must not that a split does not divide. */
+    default boolean isWeighed(byte tag) {
+        return true;
+    }
 
     /** What a request asks for; null if ranges of this kind know no such request. */
     C changeOf(RangeRequest request);

@@ -6,6 +6,7 @@ import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.partition.writer.DataGrowth;
 import io.lazuli.storage.partition.writer.PartitionRequest;
 import io.lazuli.storage.partition.writer.Transaction;
+import java.time.Duration;
 import java.util.List;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -97,6 +98,22 @@ public sealed interface RangeRequest extends RangeCommand, WireMessage, Bounceab
     /** Serves again. Answers Done, also if that was done before. */
     record Reopen(String entityId, ActorRef<RangeReply> replyTo) implements RangeRequest {}
 
+    /**
+     * Answers Done when the range is no longer as its sender has read it, after any commit, or after {@link #MAX_WAIT}. From
+     * format level 17 on.
+     *
+     * @param latestTicks see {@link RangeSize#latestTicks}
+     */
+    record AwaitChange(String entityId, byte[] high, long latestTicks, ActorRef<RangeReply> replyTo) implements RangeRequest {
+
+        public static final Duration MAX_WAIT = Duration.ofSeconds(20);
+
+        @Override
+        public boolean waits() {
+            return true;
+        }
+    }
+
     /** Answers Described. */
     record Describe(String entityId, ActorRef<RangeReply> replyTo) implements RangeRequest {}
 
@@ -123,6 +140,7 @@ public sealed interface RangeRequest extends RangeCommand, WireMessage, Bounceab
             case Close close -> false;
             case Reopen reopen -> false;
             case Describe describe -> false;
+            case AwaitChange await -> false;
         };
     }
 

@@ -64,6 +64,11 @@ final class RangeState<C> {
         return header.isPresent() && header.get().state() == RangeHeader.State.LIVE;
     }
 
+    /** Whether the range is still as the request has seen it. */
+    boolean isUnchanged(RangeRequest.AwaitChange seen) {
+        return live() && size.latestTicks() == seen.latestTicks() && Arrays.equals(header.get().high(), seen.high());
+    }
+
     /** Entities written or deleted so far, or changes of blobs. */
     long changes() {
         return changes;
@@ -151,6 +156,7 @@ final class RangeState<C> {
             case RangeRequest.Destroy destroy -> destroy();
             case RangeRequest.Close close -> moving ? refused(StorageErrorCode.SERVER_BUSY) : become(RangeHeader.State.CLOSED);
             case RangeRequest.Reopen reopen -> done();
+            case RangeRequest.AwaitChange await -> done();
             case RangeRequest.Describe describe -> answer(new RangeReply.Described(size.entities(), size.bytes(), 0));
         };
     }
@@ -219,7 +225,7 @@ final class RangeState<C> {
             long afterLast = Ticks.isOfFuture(latestDateTicks, nowTicks) ? 0 : latestDateTicks + 1;
             dateTicks = Math.max(nowTicks + Ticks.PER_MILLI / 2, afterLast);
         }
-        return new RangeLogic.Stamp(ticks, dateTicks, Ticks.toEpochMillis(nowTicks), step);
+        return new RangeLogic.Stamp(ticks, dateTicks, Ticks.toEpochMillis(nowTicks), step, header.get().low(), size.switches());
     }
 
     private boolean serves(LookUp lookUp) {
@@ -250,11 +256,13 @@ final class RangeState<C> {
             changes += changed;
             sizeChanged = true;
         }
+        sizeChanged |= made.switches() != 0;
         if (made.lastTicks() <= size.latestTicks()) {
             latestDateTicks = Math.max(latestDateTicks, made.lastTicks());
         }
         size = new RangeSize(size.entities() - made.droppedRows(), size.bytes() - made.droppedBytes(),
-                Math.max(size.latestTicks(), made.lastTicks()), imported || made.ops().isEmpty() && size.onlyImported());
+                Math.max(size.latestTicks(), made.lastTicks()), imported || made.ops().isEmpty() && size.onlyImported(),
+                size.switches() | made.switches());
         return answer(made.reply());
     }
 
@@ -281,11 +289,14 @@ final class RangeState<C> {
 
     /** A row that was not looked up is new. */
     private void weigh(RowKey key, int count, long bytes, LookUp seen) {
+        if (!logic.isWeighed(key.bytes()[0])) {
+            return;
+        }
         RangeLogic.Seen former = row(key, seen);
         boolean existed = former != null && former.exists();
         boolean counts = key.bytes()[0] == indexTag();
         size = new RangeSize(size.entities() + (counts ? count - (existed ? 1 : 0) : 0),
-                size.bytes() + bytes - (existed ? key.bytes().length + former.bytes() : 0), size.latestTicks());
+                size.bytes() + bytes - (existed ? key.bytes().length + former.bytes() : 0), size.latestTicks(), false, size.switches());
     }
 
     private byte indexTag() {

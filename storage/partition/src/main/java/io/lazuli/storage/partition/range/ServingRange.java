@@ -63,6 +63,7 @@ final class ServingRange {
     private final Turns<RangeReply> turns;
     private final TransactionCount transactions;
     private final RangeReads reads = new RangeReads();
+    private final ChangeWatchers watchers = new ChangeWatchers();
     private final Deque<Undecided> ready = new ArrayDeque<>();
     private final List<RangeRequest> searching = new ArrayList<>();
     private SplitKeySearch search;
@@ -112,6 +113,12 @@ final class ServingRange {
         if (calls.isRepeated(request.call(), request.replyTo())) {
             return Behaviors.same();
         }
+        if (request instanceof RangeRequest.AwaitChange await && !stopping && state.isUnchanged(await)) {
+            if (!watchers.add(await.replyTo(), lastRequestNanos)) {
+                await.replyTo().tell(BUSY);
+            }
+            return Behaviors.same();
+        }
         if (request.grows() && !needs.takesGrowth().test(partition.group())) {
             request.replyTo().tell(NO_ROOM);
             return Behaviors.same();
@@ -141,6 +148,7 @@ final class ServingRange {
             turn.answer();
             pendingRequests -= turn.requests();
             pendingBytes -= turn.bytes();
+            turn.changes().ifPresent(batch -> watchers.answerAll(new RangeReply.Done()));
             turn.changes().ifPresent(this::moveOn);
         }
         return work();
@@ -184,6 +192,7 @@ final class ServingRange {
     private Behavior<RangeCommand> tick() {
         long nowNanos = needs.clock().nanos();
         reports.tick(state, nowNanos);
+        watchers.answerOverdue(nowNanos);
         if (mover != null && mover.move().heldFor(TimeUnit.MILLISECONDS.toNanos(settings.holdTimeoutMillis()), nowNanos)) {
             mover.move().giveUp();
         }
@@ -389,6 +398,7 @@ final class ServingRange {
         if (mover != null) {
             undecided.add(mover.request());
         }
+        watchers.answerAll(ENDING);
         searching.clear();
         ready.clear();
         search = null;

@@ -99,7 +99,7 @@ public record SurvivingRange(PartitionId partition, RangeHeader header, RangeSiz
     }
 
     private RangeSize weigh(RecoveredStore store, RangeHeader part) {
-        RangeSize[] sum = {new RangeSize(0, 0, size.latestTicks())};
+        RangeSize[] sum = {new RangeSize(0, 0, size.latestTicks(), false, size.switches())};
         for (byte tag : TAGS) {
             store.scan(partition, RangeRows.rowKey(tag, part.low()), RangeRows.rowEnd(tag, part.high()), row ->
                     sum[0] = sum[0].plus(

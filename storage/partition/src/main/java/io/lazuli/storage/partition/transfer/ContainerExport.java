@@ -3,6 +3,7 @@ package io.lazuli.storage.partition.transfer;
 import io.lazuli.storage.partition.blob.BlobPart;
 import io.lazuli.storage.partition.blob.BlobRows;
 import io.lazuli.storage.partition.blob.ContainerState;
+import io.lazuli.storage.partition.blob.ContainerSwitch;
 import io.lazuli.storage.partition.directory.DirectoryKind;
 import io.lazuli.storage.partition.directory.TableEntry;
 import io.lazuli.storage.partition.range.RangeRows;
@@ -21,7 +22,7 @@ import java.util.stream.Stream;
 /**
  * Reads containers and their blobs from the checkpoints of all groups, as {@link RangeExport} does. Blobs come in the order of
  * their names. The parts of one blob follow each other: those of the index, then its inline bytes. The rows that mark pending
- * copies are left out, because no copy goes on after a restore.
+ * copies are left out, because no copy goes on after a restore. So are change logs, because a restore begins another history.
  */
 public final class ContainerExport {
 
@@ -129,6 +130,11 @@ public final class ContainerExport {
         Slice one = new Slice(ranges.slice(account, number, low).partition(), low, RangeRows.keyOf(BlobRows.behind(blob)));
         return Stream.of(RangeRows.INDEX, RangeRows.DATA)
                 .flatMap(span -> ranges.scan(one, one.begin(span), MAX_SPAN_ROWS).rows().stream()).map(BlobPart::of).toList();
+    }
+
+    /** Whether the container was told to keep versions. Its first range is the first to be told. */
+    public boolean keepsVersions(String account, long number) {
+        return ContainerSwitch.KEEPS_VERSIONS.isIn(ranges.sizeOf(ranges.first(account, number)).switches());
     }
 
     /** Whether one group has all blobs of the container. */

@@ -8,6 +8,7 @@ import io.lazuli.storage.partition.directory.TableDirectoryReader;
 import io.lazuli.storage.partition.directory.TableEntry;
 import io.lazuli.storage.partition.range.RangeHeader;
 import io.lazuli.storage.partition.range.RangeRows;
+import io.lazuli.storage.partition.range.RangeSize;
 import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.store.Row;
 import io.lazuli.storage.store.RowPage;
@@ -112,6 +113,12 @@ public final class RangeExport {
     public RowPage scan(Slice slice, byte[] fromRowKey, int maxRows) {
         RowRange rows = RowRange.ascending(fromRowKey, slice.end(fromRowKey[0]), maxRows);
         return Blocking.await(store.scan(slice.partition(), rows, ReadPoint.latest()));
+    }
+
+    /** The size row of the range that has the slice. */
+    RangeSize sizeOf(Slice slice) {
+        PartitionId range = slice.partition();
+        return RangeSize.of(Blocking.await(store.get(range, RangeRows.sizeKey(range.name()), ReadPoint.latest())));
     }
 
     /** From that key on. */

@@ -46,6 +46,7 @@ final class BlobDriver {
     final NavigableMap<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
     final Map<ChunkRun, byte[]> runs = new HashMap<>();
     long nowMillis = 1_700_000_000_000L;
+    int switches;
     Clock.Step step = Clock.Step.NONE;
     private final BlobDecisions decisions = new BlobDecisions(this::randomId);
     private long randomIds;
@@ -63,7 +64,7 @@ final class BlobDriver {
         Map<String, Seen> seen = new HashMap<>();
         look(seen, decisions.rows(command));
         long ticks = Math.max(lastTicks + 1, Ticks.ofEpochMillis(nowMillis));
-        Stamp stamp = new Stamp(ticks, ticks, nowMillis, step);
+        Stamp stamp = new Stamp(ticks, ticks, nowMillis, step, new byte[0], switches);
         for (int i = 0; i <= RangeLogic.MAX_LOOK_UPS; i++) {
             switch (decisions.decide(command, key -> seen.get(Arrays.toString(key)), stamp)) {
                 case Outcome.LookUp lookUp -> look(seen, lookUp.rows());

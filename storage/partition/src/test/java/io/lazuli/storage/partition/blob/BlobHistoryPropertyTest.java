@@ -35,6 +35,7 @@ class BlobHistoryPropertyTest {
         private boolean isVersion;
         private long deletedMillis;
         private int retentionDays;
+        private long keptMillis;
 
         private Copy with(byte[] newBytes) {
             Copy copy = new Copy();
@@ -52,7 +53,9 @@ class BlobHistoryPropertyTest {
         }
 
         private boolean over(long nowMillis) {
-            return deleted() && deletedMillis + retentionDays * BlobDriver.DAY_MILLIS <= nowMillis;
+            return deleted()
+                    ? deletedMillis + retentionDays * BlobDriver.DAY_MILLIS <= nowMillis
+                    : keptMillis != 0 && keptMillis + BlobLimits.KEPT_VERSION_DAYS * BlobDriver.DAY_MILLIS <= nowMillis;
         }
     }
 
@@ -72,6 +75,16 @@ class BlobHistoryPropertyTest {
         }
     }
 
+    @Test
+    void containerThatKeepsVersionsHasWhatWasReplacedOrDeletedForThirtyDays() {
+        long seed = Long.getLong("lazuli.seed", new Random().nextLong());
+        for (int i = 0; i < HISTORIES; i++) {
+            BlobHistoryPropertyTest test = new BlobHistoryPropertyTest();
+            test.driver.switches = ContainerSwitch.KEEPS_VERSIONS.bit();
+            test.history(seed + i);
+        }
+    }
+
     private void history(long seed) {
         random = new Random(seed);
         int step = 0;
@@ -81,6 +94,7 @@ class BlobHistoryPropertyTest {
                     rules = new AccountRules(random.nextInt(3) == 0, random.nextBoolean() ? random.nextInt(4) : 0);
                 }
                 driver.nowMillis += random.nextInt(1_000) + (random.nextInt(12) == 0 ? BlobDriver.DAY_MILLIS : 0);
+                driver.nowMillis += driver.switches != 0 && random.nextInt(30) == 0 ? 14 * BlobDriver.DAY_MILLIS : 0;
                 step();
                 check();
             }
@@ -122,6 +136,7 @@ class BlobHistoryPropertyTest {
 
     /** Keeps the former state as the account's rules say. */
     private void replaced(BlobKind kind, byte[] bytes, BlobReply.Done done) {
+        keepForATime();
         if (exists() && (rules.versioning() || current.isVersion)) {
             keepVersion();
         } else if (current != null && (current.deleted() || rules.deleteRetentionDays() > 0)) {
@@ -138,6 +153,13 @@ class BlobHistoryPropertyTest {
 
     private void keepVersion() {
         versions.put(current.version, current.with(current.bytes));
+    }
+
+    private void keepForATime() {
+        if (driver.switches != 0 && exists() && !rules.versioning() && !current.isVersion) {
+            keepVersion();
+            versions.get(current.version).keptMillis = driver.nowMillis;
+        }
     }
 
     private void numbered(BlobReply.Done done) {
@@ -262,6 +284,7 @@ class BlobHistoryPropertyTest {
             return;
         }
         uncommitted = new ArrayList<>();
+        keepForATime();
         if (rules.versioning() || current.isVersion) {
             keepVersion();
             current = null;

@@ -55,6 +55,8 @@ class BlobRowsTest {
                 .add("inline key", BlobRows.inlineKey(NAME, 10))
                 .add("answer", BlobReplyFormat.encode(ANSWER))
                 .add("answer without state", BlobReplyFormat.encode(ANSWER_WITHOUT_STATE))
+                .add("kept version", BlobRows.stateValue(
+                        new BlobStateBuilder(least(new BlobContent.Inline(10, 5))).kept(new BlobState.Deleted(TICKS / 10_000, 30)).build()))
                 .add("least state", BlobRows.stateValue(least(new BlobContent.Inline(10, 5))))
                 .add("uncommitted state", BlobRows.stateValue(least(new BlobContent.Uncommitted())))
                 .add("absent state", BlobRows.stateValue(least(new BlobContent.Absent())))
@@ -179,7 +181,7 @@ class BlobRowsTest {
 
     private static BlobState least(BlobContent content) {
         return new BlobState(NAME, BlobKind.BLOCK, 1, 0, 0, false, TICKS, TICKS, "\"0x8DB\"", BlobHeaders.NONE, Map.of(), Map.of(),
-                LeaseState.NONE, 0, false, null, false, 0, null, null, null, false, null, 0, false, false, content);
+                LeaseState.NONE, 0, false, null, false, 0, null, null, null, false, null, 0, false, false, content, null);
     }
 
     private static BlobState copying(CopyOrigin origin, int attempt) {
@@ -196,7 +198,7 @@ class BlobRowsTest {
                 new LeaseState("0fab1c2d-0000-0000-0000-000000000001", 60, 1_700_000_060_000L, true), 12, true, AccessTier.ARCHIVE, true,
                 1_700_000_000_000L, AccessTier.HOT,
                 new BlobState.CopyState("id", "https://x/y", BlobState.CopyStatus.FAILED, 5, 9, 1_700_000_000_003L, "500 InternalError"),
-                new ImmutabilityPolicy(1_800_000_000_000L, true), true, new BlobState.Deleted(1_700_000_000_004L, 7), 3, true, true, content);
+                new ImmutabilityPolicy(1_800_000_000_000L, true), true, new BlobState.Deleted(1_700_000_000_004L, 7), 3, true, true, content, null);
     }
 
     /** A digest's array is equal to itself only. */
@@ -205,6 +207,6 @@ class BlobRowsTest {
                 state.isCurrentVersion(), state.createdTicks(), state.modifiedTicks(), state.etag(), BlobHeaders.NONE, state.metadata(),
                 state.tags(), state.lease(), state.sequenceNumber(), state.sealed(), state.tier(), state.tierInferred(),
                 state.tierChangedMillis(), state.rehydrating(), state.copy(), state.immutability(), state.legalHold(), state.deleted(),
-                state.snapshotCount(), state.hasFormer(), state.contentShared(), state.content());
+                state.snapshotCount(), state.hasFormer(), state.contentShared(), state.content(), null);
     }
 }

@@ -75,10 +75,8 @@ final class BlobStateJson {
             putFlag(policy, "locked", state.immutability().locked());
         }
         putFlag(json, "legalHold", state.legalHold());
-        if (state.deleted() != null) {
-            putMillis(json.putObject("deleted").put("retentionDays", state.deleted().retentionDays()), "since",
-                    state.deleted().sinceMillis());
-        }
+        putRetention(json, "deleted", state.deleted());
+        putRetention(json, "kept", state.kept());
         json.put("change", ticksText(state.change())).put("snapshotCount", state.snapshotCount());
         putFlag(json, "hasFormer", state.hasFormer());
         putFlag(json, "bodyShared", state.contentShared());
@@ -95,10 +93,19 @@ final class BlobStateJson {
                 objectOrNull(json, "copy", BlobStateJson::copy),
                 objectOrNull(json, "immutability", in -> new ImmutabilityPolicy(millisOrZero(in, "until"), flag(in, "locked"))),
                 flag(json, "legalHold"),
-                objectOrNull(json, "deleted", in ->
-                        new BlobState.Deleted(millisOrZero(in, "since"), smallNumber(in, "retentionDays"))),
+                objectOrNull(json, "deleted", BlobStateJson::retention),
                 smallNumber(json, "snapshotCount"), flag(json, "hasFormer"), flag(json, "bodyShared"),
-                body(object(json, "body"), runs));
+                body(object(json, "body"), runs), objectOrNull(json, "kept", BlobStateJson::retention));
+    }
+
+    private static void putRetention(ObjectNode json, String field, BlobState.Deleted retention) {
+        if (retention != null) {
+            putMillis(json.putObject(field).put("retentionDays", retention.retentionDays()), "since", retention.sinceMillis());
+        }
+    }
+
+    private static BlobState.Deleted retention(JsonNode json) {
+        return new BlobState.Deleted(millisOrZero(json, "since"), smallNumber(json, "retentionDays"));
     }
 
     static void putBlocks(ObjectNode json, List<BlockRef> blocks, RunContents runs) {

@@ -34,11 +34,12 @@ import io.lazuli.storage.partition.properties.AccessPolicy;
 final class ContainerJson {
 
     private static final char BEFORE_VERSION = '/';
+    private static final String KEEPS_VERSIONS = "keepsVersions";
 
     private ContainerJson() {}
 
     /** Its location is the container's number. */
-    static Item itemOf(String account, ContainerState state) {
+    static Item itemOf(String account, ContainerState state, boolean keepsVersions) {
         ObjectNode json = JsonNodeFactory.instance.objectNode().put("etag", state.etag())
                 .put("lastModified", ticksText(state.modifiedTicks())).put("publicAccess", nameOf(state.publicAccess()));
         putTexts(json, "metadata", state.metadata());
@@ -50,6 +51,7 @@ final class ContainerJson {
         }
         putLease(json, state.lease());
         putFlag(json, "mayHoldImmutableBlobs", state.immutabilityMark());
+        putFlag(json, KEEPS_VERSIONS, keepsVersions);
         if (state.version() != null) {
             putMillis(json.putObject("deleted").put("retentionDays", state.retentionDays()), "since", state.deletedMillis());
         }
@@ -61,6 +63,10 @@ final class ContainerJson {
         String name = state.version() == null ? state.name() : state.name() + BEFORE_VERSION + state.version();
         return new Item(ItemKind.CONTAINER, account, name, json, JsonNodeFactory.instance.objectNode(),
                 Long.toString(state.number()));
+    }
+
+    static boolean keepsVersions(Item item) {
+        return flag(item.properties(), KEEPS_VERSIONS);
     }
 
     static String containerOf(Item item) {

@@ -7,6 +7,7 @@ import io.lazuli.api.backup.Entry;
 import io.lazuli.api.backup.Item;
 import io.lazuli.api.backup.Page;
 import io.lazuli.api.backup.RestoreOptions;
+import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Clock;
 import io.lazuli.service.backup.ContainerItems;
 import io.lazuli.service.backup.FrozenRows;
@@ -15,6 +16,7 @@ import io.lazuli.storage.model.ChunkRun;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.partition.PartitionSettings;
 import io.lazuli.storage.partition.blob.BlobPart;
+import io.lazuli.storage.partition.blob.BlobService;
 import io.lazuli.storage.partition.blob.ContainerDecisions;
 import io.lazuli.storage.partition.blob.ContainerState;
 import io.lazuli.storage.partition.blob.LeaseState;
@@ -55,6 +57,7 @@ public final class ContainerTransfer implements ContainerItems {
     }
 
     private final ContainerImport containers;
+    private final BlobService blobs;
     private final ChunkStore chunks;
     private final Clock clock;
 
@@ -62,11 +65,12 @@ public final class ContainerTransfer implements ContainerItems {
      * @param ranges the import of containers
      * @param working where pages of rows are looked at; nothing blocks there
      */
-    public ContainerTransfer(
-            RangeImport ranges, Stores stores, ChunkStore chunks, PartitionSettings settings, Executor working, Clock clock) {
+    public ContainerTransfer(RangeImport ranges, BlobService blobs,
+            Stores stores, ChunkStore chunks, PartitionSettings settings, Executor working, Clock clock) {
         this.containers = new ContainerImport(
                 new ContainerImport.Needs(ranges, stores.rowStore(), chunks, stores.leaderBoard(), working, clock),
                 Duration.ofMillis(settings.requestTimeoutMillis()), settings.blobService().maxUnnamedMillis());
+        this.blobs = blobs;
         this.chunks = chunks;
         this.clock = clock;
     }
@@ -78,8 +82,11 @@ public final class ContainerTransfer implements ContainerItems {
 
     @Override
     public Page<Item> items(FrozenRows rows, String account, String cursor) {
-        ContainerExport.Containers page = exportOf(rows).containers(account, cursor);
-        return new Page<>(page.states().stream().map(state -> ContainerJson.itemOf(account, state)).toList(), page.next());
+        ContainerExport export = exportOf(rows);
+        ContainerExport.Containers page = export.containers(account, cursor);
+        return new Page<>(page.states().stream()
+                .map(state -> ContainerJson.itemOf(account, state, export.keepsVersions(account, state.number()))).toList(),
+                page.next());
     }
 
     @Override
@@ -122,7 +129,7 @@ public final class ContainerTransfer implements ContainerItems {
     public Item fresh(String account, String name) {
         long ticks = Ticks.ofEpochMillis(clock.epochMillis());
         return ContainerJson.itemOf(account, new ContainerState(name, 0, ticks, ContainerDecisions.etag(ticks),
-                ContainerState.PublicAccess.NONE, Map.of(), List.of(), LeaseState.NONE, false, 0, 0, null));
+                ContainerState.PublicAccess.NONE, Map.of(), List.of(), LeaseState.NONE, false, 0, 0, null), false);
     }
 
     @Override
@@ -178,6 +185,9 @@ public final class ContainerTransfer implements ContainerItems {
         Handle parsed = Handle.parse(handle);
         try {
             containers.finish(parsed.staged, ContainerJson.stateOf(item), parsed.backupMillis, options.replace());
+            if (ContainerJson.keepsVersions(item) && ContainerJson.versionOf(item) == null) {
+                Blocking.await(blobs.keepVersions(item.account(), item.name()));
+            }
         } catch (StorageException e) {
             throw explained(e, item.account(), item.name());
         }

@@ -52,7 +52,8 @@ class CloudRestoreTargetTest {
         target = new CloudRestoreTarget(Map.of(
                 ItemKind.QUEUE, new QueueTransfer(services.queueImport()),
                 ItemKind.TABLE, new TableTransfer(services.tableImport()),
-                ItemKind.CONTAINER, new ContainerTransfer(services.containerImport(), stack.stores, stack.chunks.store(),
+                ItemKind.CONTAINER, new ContainerTransfer(services.containerImport(), services.blobs(), stack.stores,
+                        stack.chunks.store(),
                         PartitionSettings.of(StorageStack.CONFIG), stack.kit.system().executionContext(), Clock.system())),
                 progress, stack.stores.rowStore().formatLevel(),
                 () -> false);
@@ -136,6 +137,6 @@ class CloudRestoreTargetTest {
                 new Item(ItemKind.QUEUE, account, NAME,
                         QueueJson.properties(Map.of(), List.of(), new QueueClock(0, 0)), none, ""),
                 new Item(ItemKind.TABLE, account, NAME, none, none, ""),
-                ContainerJson.itemOf(account, ContainerDecisions.created(NAME, 1, CREATE, 1)));
+                ContainerJson.itemOf(account, ContainerDecisions.created(NAME, 1, CREATE, 1), false));
     }
 }

@@ -137,6 +137,8 @@ final class BlobChanges {
             case BlobCommand.ReportCopy none -> Stream.empty();
             case BlobCommand.AbortCopy none -> Stream.empty();
             case BlobCommand.Tidy none -> Stream.empty();
+            case BlobCommand.SwitchOn none -> Stream.empty();
+            case BlobCommand.TrimChanges none -> Stream.empty();
         };
     }
 

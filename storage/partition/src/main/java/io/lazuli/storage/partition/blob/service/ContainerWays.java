@@ -34,7 +34,7 @@ import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** A node's ways to containers' directories and ranges, for its blob service; remembers routes. Any thread. */
-public final class ContainerWays implements ContainerDirectory, ContainerNumbers, RangeSender {
+public final class ContainerWays implements ContainerDirectory, ContainerNumbers, RangeSender, RangeWaiter {
 
     private static final DirectoryKind KIND = DirectoryKind.CONTAINERS;
 
@@ -109,6 +109,14 @@ public final class ContainerWays implements ContainerDirectory, ContainerNumbers
         long call = partitions.newCall();
         return partitions.<RangeRequest, RangeReply>ask(
                 started.ranges(), replyTo -> new RangeRequest.Change(id, command, replyTo, call, unmetered), timeout);
+    }
+
+    @Override
+    public CompletionStage<RangeReply> await(PartitionId range, byte[] high, long latestTicks) {
+        String id = range.toString();
+        return partitions.<RangeRequest, RangeReply>ask(started.ranges(),
+                replyTo -> new RangeRequest.AwaitChange(id, high, latestTicks, replyTo),
+                RangeRequest.AwaitChange.MAX_WAIT.plus(requestTimeout));
     }
 
     @Override

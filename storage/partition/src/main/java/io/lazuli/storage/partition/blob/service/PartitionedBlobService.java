@@ -55,8 +55,8 @@ public final class PartitionedBlobService implements BlobService {
      * @param digesting where checksums are computed
      */
     public record Needs(
-            ContainerDirectory directory, BiFunction<String, String, ContainerRanges> ranges, RangeSender sender, RowStore store,
-            ChunkStore chunks, OutsideSources outside, ImmutableBlobs immutableBlobs, ObjIntConsumer<PartitionId> readCounts, Executor working,
+            ContainerDirectory directory, BiFunction<String, String, ContainerRanges> ranges, RangeSender sender, RangeWaiter waiter,
+            RowStore store, ChunkStore chunks, OutsideSources outside, ImmutableBlobs immutableBlobs, ObjIntConsumer<PartitionId> readCounts, Executor working,
             Executor digesting, Clock clock) {}
 
     private static final int CONTAINERS_PAGE = 1_000;
@@ -70,6 +70,7 @@ public final class PartitionedBlobService implements BlobService {
     private final BlobLists lists;
     private final TagSearch tagSearch;
     private final BlobChanges changes;
+    private final ChangeFeed feed;
     private final AccountRulesCache rules;
     private final BlobCopies copies;
     private final long garbageGraceMillis;
@@ -81,6 +82,7 @@ public final class PartitionedBlobService implements BlobService {
         this.lists = new BlobLists(reads);
         this.tagSearch = new TagSearch(needs.directory, needs.ranges, lists);
         this.changes = new BlobChanges(states, needs.sender, settings.maxUnnamedMillis(), needs.clock);
+        this.feed = new ChangeFeed(needs.store, needs.waiter, changes.unmetered(), needs.working, needs.clock);
         this.rules = new AccountRulesCache(needs.directory::properties, settings.rulesMaxAgeMillis(), needs.clock);
         this.garbageGraceMillis = settings.garbageGraceMillis();
         SharedContents shared = new SharedContents(states, needs.ranges, settings.maxUnnamedMillis(), needs.clock);
@@ -329,12 +331,12 @@ public final class PartitionedBlobService implements BlobService {
 
     @Override
     public CompletionStage<ChangePage> changes(String account, String container, ChangeQuery query) {
-        return CompletableFuture.failedStage(new StorageException(StorageErrorCode.UPGRADE_NOT_FINISHED));
+        return feed.changes(ranges(account, container), query);
     }
 
     @Override
     public CompletionStage<Void> keepVersions(String account, String container) {
-        return CompletableFuture.failedStage(new StorageException(StorageErrorCode.UPGRADE_NOT_FINISHED));
+        return feed.keepVersions(ranges(account, container));
     }
 
     @Override

@@ -161,7 +161,15 @@ final class UpkeepPass {
                     state -> rules.isEmpty() ? Optional.empty()
                             : LifecycleRules.due(rules, found.name(), found.pauses(), state, settledMillis));
             return pages(container, ranges, walk, BlobRows.from(""));
-        }).thenAccept(done -> containers++);
+        }).thenCompose(done -> trimChanges(container, ranges)).thenAccept(done -> containers++);
+    }
+
+    /** A failure keeps no garbage from being collected, because a change log names no runs. */
+    private CompletionStage<Void> trimChanges(Container container, ContainerRanges ranges) {
+        return new ChangeTrimming(needs.reads, needs.changes, settings, settledMillis, startedMillis).trim(ranges).exceptionally(error -> {
+            LOG.info("old changes of container {} of {} stay until the next pass: {}", container.number, container.account, error.toString());
+            return null;
+        });
     }
 
     private CompletionStage<Void> pages(Container container, ContainerRanges ranges, BlobWalk walk, byte[] from) {

@@ -10,8 +10,11 @@ import io.lazuli.kernel.SettingsReader;
  * @param pageRows that it reads at a time
  * @param copyCheckMillis time between the end of a look at all pending copies and the next one's beginning, at least
  * @param staleCopyMillis a background copy of which nothing was heard for so long is taken up
+ * @param changeRetentionMillis for how long a change log keeps an entry
+ * @param maxChanges entries that one change log keeps at most
  */
-public record UpkeepSettings(long intervalMillis, int rowsPerSecond, int pageRows, long copyCheckMillis, long staleCopyMillis) {
+public record UpkeepSettings(long intervalMillis, int rowsPerSecond, int pageRows, long copyCheckMillis, long staleCopyMillis,
+        long changeRetentionMillis, int maxChanges) {
 
     /** After a complete look at all copies a pause so many times as long, so that looks take at most a tenth of the time. */
     private static final int PAUSES_PER_LOOK = 9;
@@ -24,7 +27,9 @@ public record UpkeepSettings(long intervalMillis, int rowsPerSecond, int pageRow
                 settings.intIn("rows-per-second", 1, 100_000_000),
                 settings.intIn("page-rows", 1, 10_000),
                 settings.millisIn("copy-check-interval", 10, 86_400_000),
-                settings.millisIn("stale-copy-after", 10, 86_400_000));
+                settings.millisIn("stale-copy-after", 10, 86_400_000),
+                settings.millisIn("change-retention", 10, 3_650L * 86_400_000),
+                settings.intIn("max-changes", 1, 1_000_000_000));
     }
 
     /** @param complete whether all could be read; else the look may have taken long because of that, and what it missed is looked at soon */

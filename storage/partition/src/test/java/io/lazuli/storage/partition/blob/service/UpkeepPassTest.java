@@ -166,7 +166,7 @@ class UpkeepPassTest {
     private UpkeepReport pass() {
         UpkeepPass.Needs needs = new UpkeepPass.Needs(
                 new Numbers(), directory(), null, null, null, new Sweeping(), Runnable::run, clock(), GRACE_MILLIS);
-        UpkeepSettings settings = new UpkeepSettings(1_000, 1_000_000, 100, 1_000, 1_000);
+        UpkeepSettings settings = new UpkeepSettings(1_000, 1_000_000, 100, 1_000, 1_000, 604_800_000, 1_000);
         return new UpkeepPass(needs, settings, filters, sweeps, () -> false).make(0).toCompletableFuture().join();
     }
 

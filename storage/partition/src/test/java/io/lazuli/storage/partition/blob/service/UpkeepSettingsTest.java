@@ -7,7 +7,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class UpkeepSettingsTest {
 
-    private final UpkeepSettings settings = new UpkeepSettings(600_000, 50_000, 2_000, 10_000, 45_000);
+    private final UpkeepSettings settings = new UpkeepSettings(600_000, 50_000, 2_000, 10_000, 45_000, 604_800_000, 1_000);
 
     @ParameterizedTest
     @CsvSource({
