@@ -411,7 +411,7 @@ final class RangeState<C> {
     }
 
     boolean hasChanges() {
-        return !rows.isEmpty();
+        return !rows.isEmpty() || sizeChanged;
     }
 
     long changedBytes() {
