@@ -20,7 +20,7 @@ import java.util.stream.Collectors;
  * @param segments a test of each name in a path
  * @param steps counts the comparisons of all matches
  */
-record IgnoreRule(String text, int depth, boolean negated, boolean onlyFolders, List<Optional<Predicate<String>>> segments,
+public record IgnoreRule(String text, int depth, boolean negated, boolean onlyFolders, List<Optional<Predicate<String>>> segments,
         LongAdder steps) {
 
     private static final Pattern NAMED_CLASS = Pattern.compile("\\[:([a-z]+):]");
@@ -28,7 +28,7 @@ record IgnoreRule(String text, int depth, boolean negated, boolean onlyFolders, 
             "Alnum", "Alpha", "Blank", "Cntrl", "Digit", "Graph", "Lower", "Print", "Punct", "Space", "Upper", "XDigit");
 
     /** Empty for a comment or a blank line. */
-    static Optional<IgnoreRule> parse(String line, int depth, LongAdder steps) {
+    public static Optional<IgnoreRule> parse(String line, int depth, LongAdder steps) {
         String text = withoutTrailingSpaces(line);
         boolean negated = text.startsWith("!");
         boolean onlyFolders = text.endsWith("/");
@@ -47,7 +47,7 @@ record IgnoreRule(String text, int depth, boolean negated, boolean onlyFolders, 
     }
 
     /** @param path the names from the top of the package */
-    boolean matches(List<String> path, boolean folder) {
+    public boolean matches(List<String> path, boolean folder) {
         steps.increment();
         // Most paths fail at their last name.
         return (folder || !onlyFolders) && segments.getLast().orElseThrow().test(path.getLast())

@@ -68,8 +68,8 @@ public interface Remote {
     Blob upload(String name, Optional<String> expected, Upload upload) throws RemoteException, IOException;
 
     /**
-     * Writes the bytes that have this ETag into the empty file {@code target}, which is open for reading too. It writes nothing
-     * unless the result is of the kind FILE.
+     * Writes the bytes that have this ETag into {@code target}, which is open for reading too and may hold bytes of an earlier
+     * try. It writes nothing unless the result is of the kind FILE.
      *
      * @param similar a local file that may have some of the blocks; it may change meanwhile, so each block is verified as it is used
      */

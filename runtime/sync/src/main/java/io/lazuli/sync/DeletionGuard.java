@@ -1,0 +1,111 @@
+package io.lazuli.sync;
+
+import java.util.ArrayDeque;
+import java.util.Deque;
+
+/** Lets deletions through, unless they are many. The old name of a rename waits for the new one, and does not count. */
+final class DeletionGuard {
+
+    /** Deletions within this time count as one event. */
+    private static final long WINDOW_MILLIS = 60_000;
+    /** A few deletions do not wait longer for a pause. */
+    private static final long MAX_WAIT_MILLIS = 10_000;
+
+    /** A transfer of the same length may be the new name. One that has failed holds the old name only if it is the same file. */
+    private static final String READY = """
+            lane = 'UNJUDGED' and (length = 0 or not exists (select 1 from agenda n
+                where n.action = iif(agenda.action = 'DELETE_REMOTE', 'SEND', 'FETCH') and n.length = agenda.length
+                and +n.lane in ('SMALL', 'LARGE') and (n.problem is null or n.inode = agenda.inode)))""";
+    /** A file whose bytes and time do not stay under another name. */
+    private static final String LOSES = """
+             and exists (select 1 from entries e where e.name = agenda.name and e.sha256 > '' and not exists (
+                select 1 from entries t where t.sha256 = e.sha256 and t.agreed_modified = e.agreed_modified and t.etag = t.base_etag
+                and not exists (select 1 from agenda d where d.name = t.name and d.action in ('DELETE_LOCAL', 'DELETE_REMOTE'))))""";
+    private static final String ASKED = "lane = 'ASKED'";
+
+    private record Batch(long at, long count) {}
+
+    private final Database database;
+    private final Records records;
+    private final SyncOptions options;
+    private final long quietMillis;
+    private final Deque<Batch> recent = new ArrayDeque<>();
+    private long firstNoted;
+    private long lastNoted;
+    private long lastJudged;
+
+    DeletionGuard(Database database, SyncOptions options, long quietMillis) {
+        this.database = database;
+        this.records = new Records(database);
+        this.options = options;
+        this.quietMillis = quietMillis;
+    }
+
+    static void answer(Database database, Question.Answer answer) {
+        switch (answer) {
+            case DELETE -> database.run("update agenda set lane = 'CLEARED' where " + ASKED);
+            case MERGE -> {
+                new Records(database).forgetBases("select name from agenda where lane in ('UNJUDGED', 'ASKED', 'CLEARED')");
+                database.run("delete from agenda");
+            }
+        }
+    }
+
+    /** Another deletion was planned. */
+    void note(long now) {
+        firstNoted = firstNoted == 0 ? now : firstNoted;
+        lastNoted = now;
+    }
+
+    /** When the deletions that were noted have had their pause. */
+    long due() {
+        return firstNoted == 0 ? Agenda.NEVER : lastNoted + quietMillis;
+    }
+
+    /** A question stays until it is answered or its files are back. */
+    void askAgain() {
+        if (count(ASKED + LOSES) > 0) {
+            throw ask();
+        }
+        database.run("update agenda set lane = 'UNJUDGED' where " + ASKED);
+    }
+
+    void judge(long now) {
+        boolean quiet = firstNoted == 0 || now >= due();
+        if (!quiet && now - Math.max(firstNoted, lastJudged) < MAX_WAIT_MILLIS) {
+            return;
+        }
+        lastJudged = now;
+        firstNoted = quiet ? 0 : firstNoted;
+        recent.removeIf(batch -> now - batch.at() > WINDOW_MILLIS);
+        long count = count(READY + LOSES);
+        long before = recent.stream().mapToLong(Batch::count).sum();
+        if (count > 0 && Decision.isMany(count + before, records.files() + before, options.deletionLimit())) {
+            if (quiet) {
+                throw ask();
+            }
+            return;
+        }
+        if (count > 0) {
+            recent.add(new Batch(now, count));
+        }
+        database.run("update agenda set lane = 'CLEARED' where " + READY);
+    }
+
+    private Stopped ask() {
+        database.run("update agenda set lane = 'ASKED' where " + READY);
+        return new Stopped(Question.Kind.MANY_DELETIONS, (describe(Action.DELETE_REMOTE, "the folder", "the container")
+                + describe(Action.DELETE_LOCAL, "the container", "the folder")).strip());
+    }
+
+    private String describe(Action action, String from, String to) {
+        String which = ASKED + " and action = '" + action + "'" + LOSES;
+        long count = count(which);
+        return database.text("select name from agenda where " + which).map(example -> "Many files are gone from " + from + ", such as "
+                + example + ". Sync would delete " + count + " in " + to + " too. ").orElse("");
+    }
+
+    private long count(String condition) {
+        return database.number("select count(*) from agenda where " + condition);
+    }
+}

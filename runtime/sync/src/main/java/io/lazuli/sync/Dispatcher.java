@@ -1,0 +1,221 @@
+package io.lazuli.sync;
+
+import io.lazuli.kernel.pacing.Backoff;
+import io.lazuli.sync.Agenda.Lane;
+import io.lazuli.sync.Agenda.Task;
+import io.lazuli.sync.Job.Outcome;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.NoSuchFileException;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/** Starts the jobs that are due, one at a time for each name, and records what comes of them. */
+final class Dispatcher {
+
+    /** The parts that a dispatcher works with. */
+    record Parts(Records records, Agenda agenda, Planner planner, RemoteView view, Connection connection, Mailbox mailbox,
+            Teller teller) {}
+
+    private static final Map<Lane, Integer> WIDTH = Map.of(Lane.SMALL, 16, Lane.LARGE, 4, Lane.CLEARED, 16);
+    /** After so many lost races or unanswered requests in a row, a name is a problem. */
+    private static final int MAX_QUIET_FAILURES = 6;
+    /** After so many, the blob is asked whether the changes have told the truth about it. */
+    private static final int FAILURES_BEFORE_DOUBT = 4;
+    private static final Backoff PROBLEM_RETRY = Backoff.exponential(2_000, 300_000);
+    private static final Backoff LEASE_RETRY = Backoff.exponential(1_000, 15_000);
+
+    private final Records records;
+    private final Agenda agenda;
+    private final Planner planner;
+    private final RemoteView view;
+    private final Connection connection;
+    private final Mailbox mailbox;
+    private final Teller teller;
+    private final Transfers transfers;
+    private final Remote remote;
+    private final Pace pace;
+    private final boolean once;
+    private final Consumer<String> recorded;
+    private final Map<String, Lane> running = new HashMap<>();
+    private final Set<String> touched = new HashSet<>();
+    private boolean progress;
+    private boolean ending;
+
+    /** @param recorded is told each name whose record has changed */
+    Dispatcher(Parts parts, Transfers transfers, Remote remote, Pace pace, boolean once, Consumer<String> recorded) {
+        this.records = parts.records();
+        this.agenda = parts.agenda();
+        this.planner = parts.planner();
+        this.view = parts.view();
+        this.connection = parts.connection();
+        this.mailbox = parts.mailbox();
+        this.teller = parts.teller();
+        this.transfers = transfers;
+        this.remote = remote;
+        this.pace = pace;
+        this.once = once;
+        this.recorded = recorded;
+    }
+
+    /** A name that is being worked on is decided anew afterwards. */
+    void plan(Job job) {
+        if (running.containsKey(job.name())) {
+            touched.add(job.name());
+        } else {
+            progress = true;
+            planner.plan(job);
+        }
+    }
+
+    boolean isRunning() {
+        return !running.isEmpty();
+    }
+
+    boolean isBusy(Lane lane, long now) {
+        return running.containsValue(lane) || agenda.nextDue(lane) <= now;
+    }
+
+    /** Results are still recorded, but failures are those of the interruption. */
+    void end() {
+        ending = true;
+    }
+
+    /** Returns when the next job is due that has room. */
+    long dispatch(long now) {
+        if (now < connection.pausedUntil()) {
+            return connection.pausedUntil();
+        }
+        if (progress && !isBusy(Lane.SMALL, now) && !isBusy(Lane.CLEARED, now)) {
+            progress = false;
+            agenda.release();
+        }
+        long next = Agenda.NEVER;
+        for (Lane lane : List.of(Lane.SMALL, Lane.LARGE, Lane.CLEARED)) {
+            if (room(lane) > 0) {
+                agenda.due(lane, now, room(lane)).forEach(this::begin);
+            }
+            next = room(lane) > 0 ? Math.min(next, agenda.nextDue(lane)) : next;
+        }
+        return progress && next == Agenda.NEVER && running.isEmpty() ? now : next;
+    }
+
+    private int room(Lane lane) {
+        return WIDTH.get(lane) - (int) running.values().stream().filter(lane::equals).count();
+    }
+
+    private void begin(Task task) {
+        if (running.containsKey(task.name())) {
+            agenda.postpone(task.name(), Pace.now() + pace.retry().delayMillis(task.failures()), task.failures(), task.problem());
+            return;
+        }
+        Job job = planner.decide(task.name());
+        if (!Planner.isPlanned(job, task)) {
+            plan(job);
+            return;
+        }
+        Optional<String> obstacle = planner.obstacle(job, running.keySet());
+        if (obstacle.isPresent()) {
+            agenda.hold(task.name(), obstacle.get());
+            return;
+        }
+        agenda.postpone(task.name(), Agenda.NEVER, task.failures(), task.problem());
+        running.put(task.name(), task.lane());
+        view.begin(task.name());
+        mailbox.start(() -> transfers.run(job), result -> finish(task, job, result));
+    }
+
+    private void finish(Task task, Job job, Mailbox.Task<Outcome> result) throws RemoteException {
+        String name = task.name();
+        running.remove(name);
+        boolean again = touched.remove(name);
+        try {
+            Outcome outcome = result.run();
+            record(job, outcome);
+            if (!again && job.action() == Action.CHECK && outcome.base().equals(job.entry().base())) {
+                agenda.remove(name);
+                return;
+            }
+            agenda.done(name);
+        } catch (IOException | RemoteException e) {
+            view.end(name, Optional.empty(), Pace.now());
+            if (!ending) {
+                retry(task, job, e);
+            }
+        }
+        plan(planner.decide(name));
+        if (job.action().deletes() && !Names.parent(name).isEmpty()) {
+            plan(planner.decide(Names.parent(name)));
+        }
+    }
+
+    private void record(Job job, Outcome outcome) {
+        String name = job.name();
+        view.end(name, outcome.written(), Pace.now());
+        outcome.learned().filter(item -> records.get(name).etag().equals(job.entry().etag())).ifPresent(records::setRemote);
+        outcome.base().ifPresentOrElse(base -> records.setBase(name, base), () -> records.forgetBase(name));
+        recorded.accept(name);
+        outcome.event().ifPresent(teller::tell);
+        if (outcome.written().isPresent() || job.action() == Action.FETCH) {
+            connection.answered();
+        }
+    }
+
+    private void retry(Task task, Job job, Exception failure) throws RemoteException {
+        int failures = task.failures() + 1;
+        Backoff backoff = PROBLEM_RETRY;
+        if (failure instanceof RemoteException refusal) {
+            switch (refusal.reason()) {
+                case UNREACHABLE -> {
+                    // One blob that always fails must not hold up the others.
+                    if (failures == 1) {
+                        connection.failed(refusal);
+                    }
+                    backoff = pace.retry();
+                }
+                case CHANGED -> {
+                    backoff = pace.retry();
+                    if (failures >= FAILURES_BEFORE_DOUBT && !ending) {
+                        doubt(job);
+                    }
+                }
+                case LEASED -> backoff = LEASE_RETRY;
+                case REFUSED, CURSOR_EXPIRED, OTHER_HISTORY -> backoff = PROBLEM_RETRY;
+            }
+        } else if (failure instanceof LocalChange || failure instanceof NoSuchFileException
+                || failure instanceof FileAlreadyExistsException) {
+            backoff = pace.retry();
+        }
+        boolean passing = backoff.equals(pace.retry()) && failures < MAX_QUIET_FAILURES;
+        Optional<String> problem = passing ? Optional.empty() : Optional.of(LocalFolder.reason(failure));
+        problem.ifPresent(text -> teller.problem(new SyncStatus.Problem(task.name(), text)));
+        agenda.postpone(task.name(), once && problem.isPresent() ? Agenda.NEVER : Pace.now() + backoff.delayMillis(failures), failures,
+                problem);
+    }
+
+    /** A condition keeps failing although the changes show nothing. What the blob really is, is merged as in a first run. */
+    private void doubt(Job job) {
+        String name = job.name();
+        running.put(name, Lane.WAITING);
+        mailbox.start(() -> remote.stat(name), result -> {
+            running.remove(name);
+            try {
+                Optional<Remote.Blob> blob = result.run();
+                if (connection.isCurrent() && !view.isUnconfirmed(name) && records.get(name).etag().equals(job.entry().etag())
+                        && !blob.map(Remote.Blob::etag).equals(job.entry().etag())) {
+                    records.forgetBase(name);
+                    records.setRemote(blob.map(found -> new Remote.Item(name, found.kind(), found.etag(), found.length()))
+                            .orElse(new Remote.Item(name, Remote.Kind.DELETED, "", 0)));
+                }
+            } catch (RemoteException e) {
+                teller.problem(new SyncStatus.Problem(name, e.getMessage()));
+            }
+            plan(planner.decide(name));
+        });
+    }
+}

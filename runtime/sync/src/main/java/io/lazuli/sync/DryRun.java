@@ -1,0 +1,97 @@
+package io.lazuli.sync;
+
+import io.lazuli.sync.Agenda.Task;
+import io.lazuli.sync.SyncEvent.Kind;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+
+/** Plans on a copy of the state, and tells the agenda. */
+final class DryRun {
+
+    private static final int PAGE = 1000;
+
+    private final LocalFolder folder;
+    private final Records records;
+    private final boolean first;
+
+    private DryRun(LocalFolder folder, Records records) {
+        this.folder = folder;
+        this.records = records;
+        this.first = records.files() == 0;
+    }
+
+    static void run(Path root, Database copy, SyncOptions options, Remote remote, Teller teller, Pace pace,
+            CompletableFuture<Void> stop) throws IOException, RemoteException {
+        Records records = new Records(copy);
+        Agenda agenda = new Agenda(copy);
+        Mailbox mailbox = new Mailbox(stop);
+        agenda.restart();
+        try {
+            new Connection(remote, new RemoteView(copy), records, mailbox, teller, pace, true).open();
+        } finally {
+            mailbox.end();
+        }
+        LocalFolder folder = new LocalFolder(root, StateFolder.hasExecutableBit(root));
+        DeletionGuard guard = new DeletionGuard(copy, options, 0);
+        Planner planner = new Planner(folder, copy, guard, options.direction(), pace, true);
+        planner.ignore(Ignores.read(root, options.ignore()));
+        new Scanner(folder, copy, planner, planner::plan, prefix -> mailbox.checkStop()).scan("");
+        DryRun run = new DryRun(folder, records);
+        for (List<Task> page = agenda.page("", PAGE); !page.isEmpty(); page = agenda.page(page.getLast().name(), PAGE)) {
+            for (Task task : page) {
+                mailbox.checkStop();
+                task.problem().map(reason -> SyncEvent.of(Kind.PROBLEM, task.name(), reason))
+                        .or(() -> run.foresee(planner.decide(task.name()))).ifPresent(teller::tell);
+            }
+        }
+        guard.askAgain();
+        guard.judge(Pace.now());
+    }
+
+    private Optional<SyncEvent> foresee(Job job) {
+        try {
+            boolean untouched = job.stamp().isEmpty() || hasAgreedBytes(job);
+            Kind kind = switch (job.action()) {
+                case SEND, CHECK -> !untouched ? (job.action() == Action.SEND ? Kind.UPLOADED : null)
+                        : job.entry().remote().isEmpty() ? Kind.DELETED_LOCAL : null;
+                case SEND_FOLDER -> Kind.UPLOADED;
+                case FETCH -> untouched ? Kind.DOWNLOADED : Kind.CONFLICT;
+                case FETCH_FOLDER -> Kind.DOWNLOADED;
+                case YIELD -> Kind.CONFLICT;
+                case DELETE_REMOTE -> Kind.DELETED_REMOTE;
+                case DELETE_LOCAL -> Kind.DELETED_LOCAL;
+                case NOTHING, REPORT, FORGET, RECORD_FOLDER, SEND_ATTRIBUTES -> null;
+            };
+            Optional<String> source = kind == Kind.UPLOADED ? source(job) : Optional.empty();
+            return Optional.ofNullable(source.isPresent() ? Kind.COPIED : kind)
+                    .map(what -> new SyncEvent(what, job.name(), source.orElse(""), job.length(), ""));
+        } catch (IOException e) {
+            return Optional.of(SyncEvent.of(Kind.PROBLEM, job.name(), LocalFolder.reason(e)));
+        }
+    }
+
+    private boolean hasAgreedBytes(Job job) throws IOException {
+        Stamp stamp = job.stamp().orElseThrow();
+        return job.entry().agreesWith(stamp)
+                || (job.entry().mayAgreeWith(stamp) && sha256(job).equals(job.entry().base().orElseThrow().sha256()));
+    }
+
+    /** The old name of a renamed file. */
+    private Optional<String> source(Job job) throws IOException {
+        if (job.length() == 0 || first) {
+            return Optional.empty();
+        }
+        return records.withContent(sha256(job), job.stamp().orElseThrow().modified()).stream().map(Entry::name)
+                .filter(name -> folder.look(name) instanceof Local.Absent).findFirst();
+    }
+
+    private String sha256(Job job) throws IOException {
+        try (FileChannel file = folder.open(job.name())) {
+            return LocalFolder.sha256(file);
+        }
+    }
+}

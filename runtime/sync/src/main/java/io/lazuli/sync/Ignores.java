@@ -1,0 +1,56 @@
+package io.lazuli.sync;
+
+import io.lazuli.packing.IgnoreRule;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.Stream;
+
+/** The names that are left alone on both sides. The last pattern that matches decides, and a folder takes all below it along. */
+record Ignores(List<String> lines, List<IgnoreRule> rules) {
+
+    static final String FILE = ".syncignore";
+
+    private static final int MAX_FILE_BYTES = 1 << 20;
+    private static final List<String> DEFAULTS = List.of("*~", ".*.sw[a-px]", ".#*", "\\#*#", "~$*", "~*.tmp", ".~lock.*#",
+            ".goutputstream-*", "*.kate-swp", "*___jb_tmp___", "*___jb_old___", "*.crdownload", "*.part", ".DS_Store", "Thumbs.db",
+            "/.Trash-*/", "/.Trashes/", "/.Spotlight-V100/", "/.fseventsd/", "/lost+found/");
+
+    /** A file of patterns that cannot be read is an error, since without it private files would be sent. */
+    static Ignores read(Path root, List<String> more) throws IOException {
+        String text;
+        try (var in = Files.newInputStream(root.resolve(FILE))) {
+            byte[] bytes = in.readNBytes(MAX_FILE_BYTES + 1);
+            if (bytes.length > MAX_FILE_BYTES) {
+                throw new IOException("it is longer than " + MAX_FILE_BYTES + " bytes");
+            }
+            text = new String(bytes, StandardCharsets.UTF_8).replaceFirst("^\uFEFF", "");
+        } catch (NoSuchFileException none) {
+            text = "";
+        } catch (IOException e) {
+            throw new IOException("cannot read " + root.resolve(FILE) + ": " + LocalFolder.reason(e), e);
+        }
+        List<String> lines = Stream.of(DEFAULTS.stream(), text.lines(), more.stream()).flatMap(part -> part).toList();
+        LongAdder steps = new LongAdder();
+        return new Ignores(lines, lines.reversed().stream().flatMap(line -> IgnoreRule.parse(line, 0, steps).stream()).toList());
+    }
+
+    boolean has(String name, boolean folder) {
+        List<String> parts = List.of(Names.bare(name).split("/", -1));
+        for (int depth = 1; depth <= parts.size(); depth++) {
+            for (IgnoreRule rule : rules) {
+                if (rule.matches(parts.subList(0, depth), folder || depth < parts.size())) {
+                    if (!rule.negated()) {
+                        return true;
+                    }
+                    break;
+                }
+            }
+        }
+        return false;
+    }
+}

@@ -1,0 +1,55 @@
+package io.lazuli.sync;
+
+import java.util.Optional;
+
+/** An action with all that it was decided from. */
+record Job(Action action, Entry entry, Local local) {
+
+    /**
+     * What a job has brought about.
+     *
+     * @param base the new record of the name; empty if it has none now
+     * @param written the blob as this job has left it, if it has written
+     * @param learned the blob, if it has turned out to be no file
+     */
+    record Outcome(Optional<Base> base, Optional<Remote.Item> written, Optional<Remote.Item> learned, Optional<SyncEvent> event) {
+
+        static Outcome of(Optional<Base> base) {
+            return new Outcome(base, Optional.empty(), Optional.empty(), Optional.empty());
+        }
+
+        static Outcome of(Base base) {
+            return of(Optional.of(base));
+        }
+
+        Outcome wrote(String name, Remote.Kind kind, String etag, long length) {
+            return new Outcome(base, Optional.of(new Remote.Item(name, kind, etag, length)), learned, event);
+        }
+
+        Outcome telling(SyncEvent told) {
+            return new Outcome(base, written, learned, Optional.of(told));
+        }
+    }
+
+    String name() {
+        return entry.name();
+    }
+
+    Optional<Stamp> stamp() {
+        return local instanceof Local.File file ? Optional.of(file.stamp()) : Optional.empty();
+    }
+
+    /** While this stays the same, neither side has changed. */
+    String premise() {
+        return stamp().map(stamp -> Records.nanos(stamp.changed()) + " " + stamp.inode()).orElse("") + "|" + entry.etag().orElse("");
+    }
+
+    /** Of what is transferred, read or deleted. */
+    long length() {
+        return switch (action) {
+            case FETCH, YIELD, DELETE_REMOTE -> entry.remote().orElseThrow().length();
+            case CHECK, SEND, DELETE_LOCAL -> stamp().map(Stamp::length).orElse(0L);
+            case NOTHING, REPORT, FORGET, RECORD_FOLDER, SEND_ATTRIBUTES, SEND_FOLDER, FETCH_FOLDER -> 0;
+        };
+    }
+}

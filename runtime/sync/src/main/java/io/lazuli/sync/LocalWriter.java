@@ -1,0 +1,296 @@
+package io.lazuli.sync;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+import static java.nio.file.attribute.PosixFilePermission.GROUP_EXECUTE;
+import static java.nio.file.attribute.PosixFilePermission.GROUP_READ;
+import static java.nio.file.attribute.PosixFilePermission.OTHERS_EXECUTE;
+import static java.nio.file.attribute.PosixFilePermission.OTHERS_READ;
+import static java.nio.file.attribute.PosixFilePermission.OWNER_EXECUTE;
+import static java.nio.file.attribute.PosixFilePermission.OWNER_READ;
+
+import io.lazuli.kernel.files.DurableFiles;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryNotEmptyException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermission;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.HashSet;
+import java.util.HexFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * Changes the folder. It never replaces or deletes a file by its name, since that could hit one that was saved a moment ago.
+ * It moves the file aside, and drops it from there when its bytes have proved to be the expected ones.
+ */
+final class LocalWriter {
+
+    private static final System.Logger LOG = System.getLogger(LocalWriter.class.getName());
+    private static final Map<PosixFilePermission, PosixFilePermission> EXECUTE_FOR_READ =
+            Map.of(OWNER_READ, OWNER_EXECUTE, GROUP_READ, GROUP_EXECUTE, OTHERS_READ, OTHERS_EXECUTE);
+
+    private final LocalFolder folder;
+    private final Records records;
+    private final String device;
+    private final Pace pace;
+    private final Consumer<SyncEvent> events;
+    private final boolean hasExecutableBit;
+    private final Path drafts;
+    private final Path asides;
+    private long counter;
+
+    LocalWriter(StateFolder state, LocalFolder folder, Records records, String device, Pace pace, Consumer<SyncEvent> events)
+            throws IOException {
+        this.folder = folder;
+        this.records = records;
+        this.device = device;
+        this.pace = pace;
+        this.events = events;
+        this.hasExecutableBit = StateFolder.hasExecutableBit(state.root());
+        this.drafts = state.subfolder("drafts");
+        this.asides = state.subfolder("aside");
+    }
+
+    /** Where a download of this name goes. What an earlier try has left stays there, unless it is a file of the folder by now. */
+    Path draft(String name, boolean resume) throws IOException {
+        Path draft = drafts.resolve(HexFormat.of().formatHex(LocalFolder.digest().digest(name.getBytes(UTF_8))));
+        if (Files.exists(draft) && (!resume || (Integer) Files.getAttribute(draft, "unix:nlink") > 1 || !Files.isWritable(draft))) {
+            Files.delete(draft);
+        }
+        return draft;
+    }
+
+    void dropDrafts() throws IOException {
+        try (DirectoryStream<Path> all = Files.newDirectoryStream(drafts)) {
+            for (Path draft : all) {
+                Files.delete(draft);
+            }
+        }
+    }
+
+    /** Gives the file the time, the executable bit, and the other permissions of {@code like}. */
+    void setAttributes(Path file, Path like, Remote.Attributes attributes) throws IOException {
+        pace.beforeStep().run();
+        PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class, NOFOLLOW_LINKS);
+        view.setTimes(FileTime.from(attributes.modified()), null, null);
+        Set<PosixFilePermission> wanted = new HashSet<>(Files.getPosixFilePermissions(like, NOFOLLOW_LINKS));
+        if (!attributes.executable()) {
+            wanted.removeAll(EXECUTE_FOR_READ.values());
+        } else if (!wanted.contains(OWNER_EXECUTE)) {
+            EXECUTE_FOR_READ.forEach((read, execute) -> wanted.add(wanted.contains(read) ? execute : OWNER_EXECUTE));
+        }
+        if (hasExecutableBit && !wanted.equals(view.readAttributes().permissions())) {
+            view.setPermissions(wanted);
+        }
+    }
+
+    /** Gives a finished draft a name that is free, and returns its stamp. */
+    synchronized Stamp create(String name, Path draft) throws IOException {
+        Stamp written = stamp(draft);
+        makeFolder(Names.parent(name));
+        if (!moveToFreeName(draft, folder.path(name))) {
+            throw new LocalChange();
+        }
+        // A write between the move and this look shows in the time, unless the time that was set is that of now.
+        return folder.look(name) instanceof Local.File(Stamp found) && found.isSameButMoved(written)
+                && Duration.between(found.modified(), found.changed()).abs().compareTo(found.tick()) > 0 ? found : written.doubted();
+    }
+
+    /** Puts the draft in the place of a file that has this stamp and these bytes. */
+    synchronized Stamp replace(String name, Stamp old, String sha256, Path draft) throws IOException {
+        remove(name, old, sha256);
+        return create(name, draft);
+    }
+
+    /** Takes away a file that has this stamp and these bytes. */
+    synchronized void remove(String name, Stamp old, String sha256) throws IOException {
+        folder.expect(name, new Local.File(old));
+        Path aside = moveAside(name, sha256);
+        if (!(folder.stat(aside) instanceof Local.File(Stamp found) && found.isSameButMoved(old))) {
+            if (!moveToFreeName(aside, folder.path(name))) {
+                rescue(aside, name);
+            }
+            throw new LocalChange();
+        }
+    }
+
+    /** Makes a conflict copy of whatever file has the name. */
+    synchronized void keepAsConflictCopy(String name) throws IOException {
+        if (folder.look(name) instanceof Local.File) {
+            rescue(moveAside(name, Aside.UNKNOWN), name);
+        }
+    }
+
+    /** A name for a conflict copy that neither side is known to have. */
+    String conflictName(String name) {
+        for (int number = 1; ; number++) {
+            String copy = Names.conflictCopy(name, device, LocalDate.now(pace.clock()), number);
+            if (!records.get(copy).isKnown() && !Files.exists(folder.path(copy), NOFOLLOW_LINKS)) {
+                return copy;
+            }
+        }
+    }
+
+    /** With the folders on the way. A file that has one of their names becomes a conflict copy. */
+    synchronized void makeFolder(String name) throws IOException {
+        for (String step : Names.ancestors(name.isEmpty() ? "" : Names.bare(name) + "/.")) {
+            Path path = folder.path(step);
+            Local found = folder.stat(path);
+            if (found instanceof Local.Blocked blocked) {
+                throw new IOException(step + ": " + blocked.reason());
+            }
+            if (!(found instanceof Local.Absent) && !folder.isSpelledSo(path)) {
+                throw new LocalChange();
+            }
+            if (!(found instanceof Local.Folder)) {
+                keepAsConflictCopy(step);
+                pace.beforeStep().run();
+                Files.createDirectory(path);
+            }
+        }
+    }
+
+    /** Removes this folder and those above it, while they are empty and have no marker. */
+    synchronized void prune(String name) throws IOException {
+        for (String step = name; !step.isEmpty() && !records.hasMarker(step); step = Names.parent(step)) {
+            if (!folder.look(step).equals(new Local.Folder(true))) {
+                return;
+            }
+            try {
+                // Java's delete would also take a file that has come in the folder's place.
+                Path aside = moveAside(Names.bare(step), Aside.UNKNOWN);
+                if (!dropIfEmptyFolder(aside) && !moveToFreeName(aside, folder.path(step))) {
+                    rescue(aside, Names.bare(step));
+                }
+            } catch (NoSuchFileException gone) {
+                LOG.log(System.Logger.Level.DEBUG, "a folder went away by itself", gone);
+            }
+        }
+    }
+
+    private boolean dropIfEmptyFolder(Path aside) throws IOException {
+        try {
+            return Files.isDirectory(aside, NOFOLLOW_LINKS) && Files.deleteIfExists(aside);
+        } catch (DirectoryNotEmptyException filled) {
+            return false;
+        }
+    }
+
+    /**
+     * Drops what has been aside for that long and has the expected bytes, and makes conflict copies of the rest.
+     * Returns whether something stays. The age may be zero only while nothing else is done.
+     */
+    boolean sweep(Duration age) throws IOException {
+        if (LocalFolder.isEmpty(asides)) {
+            return false;
+        }
+        Instant now;
+        synchronized (this) {
+            // No step that began before this time is still at work on its file.
+            now = pace.clock().instant();
+        }
+        Set<Path> open = OpenFiles.in(asides);
+        try (DirectoryStream<Path> all = Files.newDirectoryStream(asides)) {
+            for (Path path : all) {
+                Aside aside = Aside.parse(path.getFileName().toString());
+                if (age.isZero() || aside.since().plus(age).isBefore(now)) {
+                    sweep(path, aside, open.contains(path));
+                }
+            }
+        }
+        return !LocalFolder.isEmpty(asides);
+    }
+
+    private void sweep(Path path, Aside aside, boolean open) throws IOException {
+        if (folder.stat(path) instanceof Local.File(Stamp stamp) && !aside.sha256().equals(Aside.UNKNOWN)) {
+            if (open && stamp.modified().isBefore(aside.since().minus(stamp.tick()))) {
+                return;
+            }
+            if (sha256(path).filter(aside.sha256()::equals).isPresent()) {
+                if (!open) {
+                    pace.beforeStep().run();
+                    Files.delete(path);
+                }
+                return;
+            }
+        }
+        synchronized (this) {
+            if (!dropIfEmptyFolder(path)) {
+                rescue(path, aside.name());
+            }
+        }
+    }
+
+    private static Optional<String> sha256(Path file) throws IOException {
+        if (!Files.isReadable(file)) {
+            return Optional.empty();
+        }
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ, NOFOLLOW_LINKS)) {
+            return Optional.of(LocalFolder.sha256(channel));
+        }
+    }
+
+    private Path moveAside(String name, String sha256) throws IOException {
+        Path aside = asides.resolve(new Aside(pace.clock().instant(), ++counter, sha256, name).fileName());
+        pace.beforeStep().run();
+        return Files.move(folder.path(name), aside, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** The copy lies beside its original, or at the top if that folder is gone. */
+    private void rescue(Path aside, String name) throws IOException {
+        String parent = Names.parent(name);
+        String beside = folder.look(Names.bare(parent)) instanceof Local.Folder ? name : name.substring(parent.length());
+        String copy = conflictName(LocalFolder.flaw(beside).isEmpty() ? beside : Aside.NAMELESS);
+        if (!moveToFreeName(aside, folder.path(copy))) {
+            throw new LocalChange();
+        }
+        DurableFiles.sync(folder.path(Names.parent(copy)));
+        events.accept(SyncEvent.of(SyncEvent.Kind.CONFLICT, name, copy));
+    }
+
+    /** Returns false if the name is taken. A link cannot replace anything; without links, a look must do. */
+    private boolean moveToFreeName(Path source, Path target) throws IOException {
+        pace.beforeStep().run();
+        try {
+            try {
+                Files.createLink(target, source);
+            } catch (FileAlreadyExistsException | NoSuchFileException e) {
+                throw e;
+            } catch (FileSystemException noLinks) {
+                if (Files.exists(target, NOFOLLOW_LINKS)) {
+                    return false;
+                }
+                Files.move(source, target, StandardCopyOption.ATOMIC_MOVE);
+                return true;
+            }
+        } catch (FileAlreadyExistsException taken) {
+            return false;
+        }
+        pace.beforeStep().run();
+        Files.delete(source);
+        return true;
+    }
+
+    private Stamp stamp(Path file) throws LocalChange {
+        if (folder.stat(file) instanceof Local.File(Stamp stamp)) {
+            return stamp;
+        }
+        throw new LocalChange();
+    }
+}

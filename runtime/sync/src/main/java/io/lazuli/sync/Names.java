@@ -1,0 +1,93 @@
+package io.lazuli.sync;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.text.Normalizer;
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Names below the folder, with slashes between their parts. The folder itself is the empty name. Pure. */
+final class Names {
+
+    private static final int MAX_PART_BYTES = 255;
+    private static final int MAX_EXTENSION_BYTES = 32;
+    private static final int MAX_DEVICE_BYTES = 64;
+
+    private Names() {}
+
+    /** Why no file can have this name. */
+    static Optional<String> flaw(String name) {
+        for (String part : bare(name).split("/", -1)) {
+            if (part.isEmpty() || part.equals(".") || part.equals("..") || part.indexOf(0) >= 0) {
+                return Optional.of("the name is no path below a folder");
+            }
+            if (part.getBytes(UTF_8).length > MAX_PART_BYTES) {
+                return Optional.of("a part of the name is longer than " + MAX_PART_BYTES + " bytes");
+            }
+            if (part.startsWith(".") && fold(part).equals(StateFolder.NAME)) {
+                return Optional.of("the name " + StateFolder.NAME + " is reserved for the state of sync");
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Without the slash of a folder. */
+    static String bare(String name) {
+        return name.endsWith("/") ? name.substring(0, name.length() - 1) : name;
+    }
+
+    /** With its slash, or empty at the top. */
+    static String parent(String name) {
+        return name.substring(0, bare(name).lastIndexOf('/') + 1);
+    }
+
+    /** The folders on the way, from the top, without their slashes. */
+    static List<String> ancestors(String name) {
+        List<String> all = new ArrayList<>();
+        String bare = bare(name);
+        for (int slash = bare.indexOf('/'); slash >= 0; slash = bare.indexOf('/', slash + 1)) {
+            all.add(bare.substring(0, slash));
+        }
+        return all;
+    }
+
+    /** The same for names that differ only in case or Unicode form. */
+    static String fold(String name) {
+        String plain = Normalizer.normalize(name, Normalizer.Form.NFD);
+        return Normalizer.normalize(plain.toUpperCase(Locale.ROOT).toLowerCase(Locale.ROOT), Normalizer.Form.NFD);
+    }
+
+    /** Whether the two spell one file or folder differently. */
+    static boolean clash(String one, String other) {
+        String[] ours = one.split("/");
+        String[] theirs = other.split("/");
+        for (int i = 0; i < Math.min(ours.length, theirs.length); i++) {
+            if (!ours[i].equals(theirs[i])) {
+                return fold(ours[i]).equals(fold(theirs[i]));
+            }
+        }
+        return false;
+    }
+
+    /** @param number 1 for the first copy of that day */
+    static String conflictCopy(String name, String device, LocalDate day, int number) {
+        String folder = parent(name);
+        String file = name.substring(folder.length());
+        int dot = file.lastIndexOf('.');
+        int end = dot > 0 && file.substring(dot).getBytes(UTF_8).length <= MAX_EXTENSION_BYTES ? dot : file.length();
+        String label = cut(device.replaceAll("[\\p{Cntrl}/\\\\:*?\"<>|]", "-"), MAX_DEVICE_BYTES);
+        String tail = " (conflict, " + label + ", " + day + (number > 1 ? ", " + number : "") + ")" + file.substring(end);
+        return folder + cut(file.substring(0, end), MAX_PART_BYTES - tail.getBytes(UTF_8).length) + tail;
+    }
+
+    private static String cut(String text, int bytes) {
+        String rest = text;
+        while (rest.getBytes(UTF_8).length > bytes) {
+            rest = rest.substring(0, rest.offsetByCodePoints(rest.length(), -1));
+        }
+        return rest;
+    }
+}

@@ -1,0 +1,162 @@
+package io.lazuli.sync;
+
+import io.lazuli.sync.Agenda.Lane;
+import io.lazuli.sync.Agenda.Task;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+
+/** Puts names onto the agenda and takes them off it, and knows which must wait for which. */
+final class Planner {
+
+    /** A file waits longer by its length, since a writer of much pauses longer. */
+    private static final long SETTLE_MILLIS_PER_MIB = 25;
+    private static final long MAX_SETTLE_FOR_LENGTH_MILLIS = 500;
+    /** And by half the time for which it has been changing. After a minute of that, any pause will do. */
+    private static final long MAX_SETTLE_MILLIS = 1_500;
+    private static final long RESTLESS_MILLIS = 60_000;
+    /** A single run gives up on a file that has changed so often. */
+    private static final int MAX_CHANGES_ONCE = 8;
+
+    private final LocalFolder folder;
+    private final Records records;
+    private final Agenda agenda;
+    private final DeletionGuard guard;
+    private final Direction direction;
+    private final Pace pace;
+    private final boolean once;
+    private Ignores ignores;
+
+    Planner(LocalFolder folder, Database database, DeletionGuard guard, Direction direction, Pace pace, boolean once) {
+        this.folder = folder;
+        this.records = new Records(database);
+        this.agenda = new Agenda(database);
+        this.guard = guard;
+        this.direction = direction;
+        this.pace = pace;
+        this.once = once;
+    }
+
+    /** Returns whether the patterns differ from those so far. */
+    boolean ignore(Ignores patterns) {
+        boolean other = ignores == null || !ignores.lines().equals(patterns.lines());
+        ignores = patterns;
+        return other;
+    }
+
+    boolean isIgnored(String name, boolean isFolder) {
+        return ignores.has(name, isFolder);
+    }
+
+    Job decide(String name) {
+        return decide(records.get(name), folder.look(name));
+    }
+
+    /** An ignored name loses its base, so nothing is deleted for what has happened while it was ignored. */
+    Job decide(Entry entry, Local local) {
+        String name = entry.name();
+        Action action = Decision.of(entry, local, direction);
+        if (action != Action.NOTHING && (isIgnored(name, name.endsWith("/") || entry.remoteIs(Remote.Kind.FOLDER)))) {
+            action = entry.base().isPresent() ? Action.FORGET : Action.NOTHING;
+        } else if (action == Action.SEND_FOLDER && records.hasMarker(name)) {
+            action = Action.NOTHING;
+        }
+        return new Job(action, entry, local);
+    }
+
+    void plan(Job job) {
+        String name = job.name();
+        switch (job.action()) {
+            case NOTHING -> agenda.remove(name);
+            case FORGET -> {
+                records.forgetBase(name);
+                plan(decide(name));
+            }
+            case RECORD_FOLDER -> {
+                records.setBase(name, Base.ofFolder(job.entry().etag().orElseThrow()));
+                agenda.remove(name);
+            }
+            case REPORT -> report(name, job.local() instanceof Local.Blocked blocked ? blocked.reason()
+                    : job.entry().remoteIs(Remote.Kind.INCOMPLETE) ? "a copy to this blob is pending or has failed"
+                    : "a blob whose name ends with a slash cannot be a file");
+            case CHECK, SEND, SEND_ATTRIBUTES, SEND_FOLDER, FETCH, FETCH_FOLDER, YIELD, DELETE_REMOTE, DELETE_LOCAL -> schedule(job);
+        }
+    }
+
+    void report(String name, String reason) {
+        agenda.put(new Task(name, Action.REPORT, "", Lane.REPORTED, 0, 0, Pace.now(), 0, Agenda.NEVER, 0, Optional.of(reason)));
+    }
+
+    static boolean isPlanned(Job job, Task task) {
+        return task.action() == job.action() && task.premise().equals(job.premise());
+    }
+
+    private void schedule(Job job) {
+        Optional<Task> earlier = agenda.get(job.name());
+        if (earlier.filter(task -> isPlanned(job, task)).isPresent()) {
+            return;
+        }
+        long now = Pace.now();
+        Optional<Task> same = earlier.filter(task -> task.action() == job.action());
+        long since = same.map(Task::since).orElse(now);
+        int changes = same.map(task -> task.changes() + 1).orElse(0);
+        if (once && changes > MAX_CHANGES_ONCE) {
+            agenda.put(new Task(job.name(), job.action(), job.premise(), Lane.SMALL, job.length(), 0, since, changes, Agenda.NEVER, 0,
+                    Optional.of("it keeps changing")));
+            return;
+        }
+        Lane lane = job.action().deletes() ? Lane.UNJUDGED : job.length() >= Stamp.LARGE ? Lane.LARGE : Lane.SMALL;
+        if (job.action().deletes()) {
+            guard.note(now);
+        }
+        long inode = job.stamp().or(() -> job.entry().base().map(Base::stamp)).map(Stamp::inode).orElse(0L);
+        long wait = job.stamp().filter(stamp -> !job.entry().agreesWith(stamp)).map(stamp -> settle(stamp, now - since)).orElse(0L);
+        agenda.put(new Task(job.name(), job.action(), job.premise(), lane, job.length(), inode, since, changes, now + wait, 0,
+                Optional.empty()));
+    }
+
+    /** A file is read only when its ctime lies a tick back. Then every write from there on changes its stamp. */
+    private long settle(Stamp stamp, long changingMillis) {
+        long forLength = Math.min(stamp.length() / Stamp.LARGE * SETTLE_MILLIS_PER_MIB, MAX_SETTLE_FOR_LENGTH_MILLIS);
+        long forChanges = changingMillis > RESTLESS_MILLIS ? 0 : Math.min(changingMillis / 2, MAX_SETTLE_MILLIS);
+        long wanted = Math.max(stamp.tick().toMillis(), Math.max(pace.settle().toMillis() + forLength, forChanges));
+        return Math.clamp(wanted - Duration.between(stamp.changed(), pace.clock().instant()).toMillis(), 0, wanted);
+    }
+
+    /** Why the job must wait for another name. */
+    Optional<String> obstacle(Job job, Collection<String> running) {
+        String name = job.name();
+        Optional<String> obstacle = switch (job.action()) {
+            case SEND -> job.entry().remote().isEmpty() && records.hasRemoteBelow(name)
+                    ? Optional.of("the container has a folder of this name") : fileAbove(job);
+            case SEND_FOLDER -> agenda.hasBelow(name, Action.FETCH) || agenda.hasBelow(name, Action.FETCH_FOLDER)
+                    || agenda.hasBelow(name, Action.DELETE_LOCAL) ? Optional.of("it waits for the files in it") : fileAbove(job);
+            case FETCH, FETCH_FOLDER -> withAncestors(name).stream().filter(step -> !step.equals(name))
+                    .filter(step -> agenda.get(step).filter(task -> task.action() == Action.DELETE_LOCAL).isPresent())
+                    .findFirst().map(step -> "it waits for the deletion of " + step);
+            case YIELD -> agenda.hasBelow(name + "/", Action.DELETE_LOCAL)
+                    ? Optional.of("it waits for the deletion of a folder of this name") : Optional.empty();
+            case NOTHING, REPORT, FORGET, RECORD_FOLDER, CHECK, SEND_ATTRIBUTES, DELETE_REMOTE, DELETE_LOCAL -> Optional.empty();
+        };
+        return obstacle.or(() -> job.entry().base().isPresent() ? Optional.empty() : otherSpelling(name, running));
+    }
+
+    private Optional<String> fileAbove(Job job) {
+        return job.entry().remote().isPresent() ? Optional.empty() : Names.ancestors(job.name()).stream()
+                .filter(above -> records.get(above).remoteIs(Remote.Kind.FILE)).findFirst()
+                .map(above -> "the container has a file " + above);
+    }
+
+    private Optional<String> otherSpelling(String name, Collection<String> running) {
+        List<String> others = new ArrayList<>(running);
+        withAncestors(name).forEach(step -> records.spelling(step).ifPresent(others::add));
+        return others.stream().filter(other -> Names.clash(name, other)).findFirst()
+                .map(other -> "the name differs only in case or Unicode form from " + other);
+    }
+
+    private static List<String> withAncestors(String name) {
+        return Names.ancestors(Names.bare(name) + "/.");
+    }
+}

@@ -1,0 +1,300 @@
+package io.lazuli.sync;
+
+import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.sync.Agenda.Lane;
+import io.lazuli.sync.Records.Fact;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** One run over a locked folder: the loop of the thread that decides, and its commits. */
+final class Run {
+
+    private static final System.Logger LOG = System.getLogger(Run.class.getName());
+    private static final long COMMIT_MILLIS = 250;
+    /** Some writes cause no event: those through mapped memory, and those of other machines on a network drive. */
+    private static final long RESCAN_MILLIS = 3_600_000;
+    /** Without events, scans take at most a twentieth of the time. */
+    private static final long MIN_POLL_MILLIS = 2_000;
+    private static final int POLL_FACTOR = 20;
+    /** Between two looks at replaced files that a program keeps open. */
+    private static final long OPEN_FILES_MILLIS = 30_000;
+
+    private final StateFolder state;
+    private final Database database;
+    private final SyncOptions options;
+    private final Teller teller;
+    private final Pace pace;
+    private final boolean once;
+    private final Records records;
+    private final Agenda agenda;
+    private final LocalFolder folder;
+    private final LocalWriter writer;
+    private final Mailbox mailbox;
+    private final RemoteView view;
+    private final Connection connection;
+    private final DeletionGuard guard;
+    private final Planner planner;
+    private final Transfers transfers;
+    private final Dispatcher dispatcher;
+    private final Watcher watcher;
+    private final Scanner scanner;
+    /** Folders whose entries must be on the disk before the next commit. */
+    private final Set<String> unsynced = new HashSet<>();
+    private long committedAt;
+    private long scannedAt;
+    private long scanMillis;
+    private long sweepAt = Agenda.NEVER;
+    private boolean sweeping;
+    private boolean idle;
+    /** Whether a conflict copy was made. A single run has no watcher that would find it. */
+    private boolean rescued;
+
+    Run(StateFolder state, Database database, SyncOptions options, Remote remote, Teller teller, Pace pace,
+            CompletableFuture<Void> stop, boolean once) throws IOException {
+        this.state = state;
+        this.database = database;
+        this.options = options;
+        this.teller = teller;
+        this.pace = pace;
+        this.once = once;
+        records = new Records(database);
+        agenda = new Agenda(database);
+        mailbox = new Mailbox(stop);
+        folder = new LocalFolder(state.root(), StateFolder.hasExecutableBit(state.root()));
+        writer = new LocalWriter(state, folder, records, options.device(), pace, event -> mailbox.post(() -> {
+            rescued = true;
+            teller.tell(event);
+        }));
+        view = new RemoteView(database);
+        connection = new Connection(remote, view, records, mailbox, teller, pace, once);
+        guard = new DeletionGuard(database, options, once ? 0 : pace.quiet().toMillis());
+        planner = new Planner(folder, database, guard, options.direction(), pace, once);
+        transfers = new Transfers(remote, state, folder, writer, records, options.direction(), mailbox.threads());
+        dispatcher = new Dispatcher(new Dispatcher.Parts(records, agenda, planner, view, connection, mailbox, teller), transfers,
+                remote, pace, once, this::recorded);
+        watcher = new Watcher(state.root(), mailbox::wake, teller::notice);
+        scanner = new Scanner(folder, database, planner, dispatcher::plan, prefix -> {
+            mailbox.checkStop();
+            if (!once) {
+                watcher.watch(prefix);
+            }
+        });
+    }
+
+    /** Whatever ends it, what was finished is committed, unless the folder is gone or its state has failed. */
+    void run() throws IOException, RemoteException {
+        try (watcher) {
+            try {
+                open();
+                loop();
+            } catch (Stopped | RemoteException e) {
+                close();
+                throw e;
+            } catch (IOException | RuntimeException e) {
+                checkFolder();
+                throw e;
+            }
+            close();
+        } finally {
+            mailbox.end();
+        }
+    }
+
+    private void open() throws IOException, RemoteException {
+        agenda.restart();
+        sweepAt = writer.sweep(Duration.ZERO) ? Pace.now() + OPEN_FILES_MILLIS : Agenda.NEVER;
+        connection.open();
+        if (options.direction() != Direction.DOWN) {
+            try {
+                connection.call(transfers::writable);
+            } catch (RemoteException e) {
+                if (e.reason() != RemoteException.Reason.REFUSED) {
+                    throw e;
+                }
+                teller.notice("The container cannot be made to keep versions, so nothing is written to it: " + e.getMessage());
+            }
+        }
+        if (!once) {
+            watcher.start();
+        }
+        scan(Set.of(""));
+        guard.askAgain();
+    }
+
+    private void loop() throws IOException, RemoteException {
+        while (true) {
+            mailbox.checkStop();
+            checkFolder();
+            scan(!once && Pace.now() >= nextScan() ? Set.of("") : watcher.take());
+            long now = Pace.now();
+            long next = Agenda.NEVER;
+            if (!dispatcher.isBusy(Lane.SMALL, now) && connection.isCurrent()) {
+                guard.judge(now);
+                next = guard.due();
+            }
+            next = Math.min(next, dispatcher.dispatch(now));
+            if (once && !dispatcher.isRunning() && next > Pace.now()) {
+                if (finishOnce(next)) {
+                    return;
+                }
+                continue;
+            }
+            if (!once) {
+                next = Math.min(Math.min(next, connection.poll(now, this::changed)), Math.min(nextScan(), sweep(now)));
+                noteIdle();
+            }
+            boolean resting = !dispatcher.isRunning() && next > now + COMMIT_MILLIS;
+            if (resting || now >= committedAt + COMMIT_MILLIS) {
+                commit();
+            } else {
+                next = Math.min(next, committedAt + COMMIT_MILLIS);
+            }
+            mailbox.read(next);
+        }
+    }
+
+    /** Nothing is under way. Returns whether that is the end: the changes confirm all own writes, and have brought nothing new. */
+    private boolean finishOnce(long next) throws IOException, RemoteException {
+        mailbox.read(next == Agenda.NEVER ? 0 : next);
+        idle = true;
+        connection.catchUp(this::changed);
+        if (next != Agenda.NEVER || !idle) {
+            return false;
+        }
+        guard.judge(Pace.now());
+        if (agenda.nextDue(Lane.CLEARED) != Agenda.NEVER) {
+            return false;
+        }
+        if (sweepAt != Agenda.NEVER) {
+            commit();
+            sweepAt = Agenda.NEVER;
+            writer.sweep(Duration.ZERO);
+            mailbox.read(0);
+        }
+        if (rescued) {
+            rescued = false;
+            scan(Set.of(""));
+            return false;
+        }
+        rest();
+        return true;
+    }
+
+    private void noteIdle() throws IOException {
+        boolean was = idle;
+        idle = !dispatcher.isRunning() && connection.isCurrent() && view.isConfirmed() && !agenda.hasPending();
+        if (idle && !was) {
+            rest();
+            commit();
+            teller.tell(SyncEvent.of(SyncEvent.Kind.IDLE, "", ""));
+        } else if (idle && agenda.has(Lane.REPORTED)) {
+            agenda.problems().forEach(teller::problem);
+        }
+    }
+
+    private void rest() throws IOException {
+        agenda.problems().forEach(teller::problem);
+        records.set(Fact.LAST_IN_SYNC, pace.clock().instant().toString());
+        if (!agenda.has(Lane.LARGE)) {
+            writer.dropDrafts();
+        }
+    }
+
+    private void changed(String name) {
+        idle &= !once;
+        dispatcher.plan(planner.decide(name));
+    }
+
+    private void recorded(String name) {
+        idle = false;
+        unsynced.add("");
+        unsynced.addAll(Names.ancestors(name));
+        sweepAt = Math.min(sweepAt, Pace.now() + 2 * pace.grace().toMillis());
+    }
+
+    private long nextScan() {
+        return scannedAt + (watcher.isComplete() ? RESCAN_MILLIS : Math.max(MIN_POLL_MILLIS, scanMillis * POLL_FACTOR));
+    }
+
+    private void scan(Set<String> names) throws IOException {
+        boolean all = names.contains("");
+        if ((all || names.contains(Ignores.FILE)) && planner.ignore(Ignores.read(state.root(), options.ignore()))) {
+            all = true;
+        }
+        if (all) {
+            long start = Pace.now();
+            scanner.scan("");
+            scannedAt = Pace.now();
+            scanMillis = scannedAt - start;
+            return;
+        }
+        for (String name : names) {
+            if (!name.equals(StateFolder.NAME) && Names.ancestors(name).stream().noneMatch(names::contains)) {
+                scanner.scan(name);
+            }
+        }
+    }
+
+    /** Returns when it wants to be called again. */
+    private long sweep(long now) {
+        if (!sweeping && now >= sweepAt) {
+            sweeping = true;
+            sweepAt = Agenda.NEVER;
+            mailbox.start(() -> writer.sweep(pace.grace()), result -> {
+                sweeping = false;
+                boolean left = true;
+                try {
+                    left = result.run();
+                } catch (IOException e) {
+                    teller.problem(new SyncStatus.Problem(StateFolder.NAME, LocalFolder.reason(e)));
+                }
+                sweepAt = Math.min(sweepAt, left ? Pace.now() + OPEN_FILES_MILLIS : Agenda.NEVER);
+            });
+        }
+        return sweeping ? Agenda.NEVER : sweepAt;
+    }
+
+    private void checkFolder() {
+        if (!state.isInPlace()) {
+            throw StateFolder.missing(state.root());
+        }
+    }
+
+    private void commit() throws IOException {
+        for (String name : unsynced) {
+            Path path = folder.path(name);
+            try {
+                if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+                    DurableFiles.sync(path);
+                }
+            } catch (NoSuchFileException | AccessDeniedException e) {
+                LOG.log(System.Logger.Level.DEBUG, "the user has just taken away " + path, e);
+            }
+        }
+        unsynced.clear();
+        pace.beforeStep().run();
+        database.commit();
+        committedAt = Pace.now();
+    }
+
+    private void close() throws IOException {
+        dispatcher.end();
+        connection.end();
+        mailbox.end();
+        checkFolder();
+        try {
+            mailbox.read(0);
+        } catch (RemoteException e) {
+            throw new IllegalStateException("a letter has failed after the end", e);
+        }
+        commit();
+    }
+}

@@ -1,0 +1,312 @@
+package io.lazuli.sync;
+
+import static java.nio.file.StandardOpenOption.CREATE;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+
+import io.lazuli.sync.Job.Outcome;
+import io.lazuli.sync.SyncEvent.Kind;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.FutureTask;
+
+/** Carries out jobs, many at once. It reads the records and does not change them. */
+final class Transfers {
+
+    private static final System.Logger LOG = System.getLogger(Transfers.class.getName());
+
+    private final Remote remote;
+    private final StateFolder state;
+    private final LocalFolder folder;
+    private final LocalWriter writer;
+    private final Records records;
+    private final Direction direction;
+    private final Executor threads;
+    private volatile boolean keepsVersions;
+
+    Transfers(Remote remote, StateFolder state, LocalFolder folder, LocalWriter writer, Records records, Direction direction,
+            Executor threads) {
+        this.remote = remote;
+        this.state = state;
+        this.folder = folder;
+        this.writer = writer;
+        this.records = records;
+        this.direction = direction;
+        this.threads = threads;
+    }
+
+    Outcome run(Job job) throws IOException, RemoteException {
+        String name = job.name();
+        return switch (job.action()) {
+            case CHECK, SEND -> send(job);
+            case FETCH -> fetch(job);
+            case YIELD -> yieldName(job);
+            case SEND_ATTRIBUTES -> {
+                Stamp stamp = job.stamp().orElseThrow();
+                String etag = writable().setAttributes(name, job.entry().etag().orElseThrow(), stamp.attributes());
+                yield Outcome.of(job.entry().base().orElseThrow().with(etag, stamp.attributes()))
+                        .wrote(name, Remote.Kind.FILE, etag, stamp.length());
+            }
+            case SEND_FOLDER -> {
+                String etag = writable().makeFolder(name);
+                yield Outcome.of(Base.ofFolder(etag)).wrote(name, Remote.Kind.FOLDER, etag, 0)
+                        .telling(SyncEvent.of(Kind.UPLOADED, name, ""));
+            }
+            case FETCH_FOLDER -> {
+                writer.makeFolder(name);
+                yield Outcome.of(Base.ofFolder(job.entry().etag().orElseThrow())).telling(SyncEvent.of(Kind.DOWNLOADED, name, ""));
+            }
+            case DELETE_REMOTE -> {
+                folder.expect(name, job.local());
+                if (!state.isInPlace()) {
+                    throw new LocalChange();
+                }
+                yield delete(job).telling(SyncEvent.of(Kind.DELETED_REMOTE, name, ""));
+            }
+            case DELETE_LOCAL -> deleteLocal(job);
+            case NOTHING, REPORT, FORGET, RECORD_FOLDER -> throw new IllegalArgumentException("no job: " + job);
+        };
+    }
+
+    /** Nothing is written before the container keeps versions. */
+    Remote writable() throws RemoteException {
+        if (!keepsVersions) {
+            remote.keepVersions();
+            keepsVersions = true;
+        }
+        return remote;
+    }
+
+    private Outcome send(Job job) throws IOException, RemoteException {
+        Stamp stamp = job.stamp().orElseThrow();
+        Entry entry = job.entry();
+        try (FileChannel file = folder.open(job.name())) {
+            file.force(true);
+            FutureTask<String> hash = new FutureTask<>(() -> hash(job, file));
+            if (stamp.length() >= Stamp.LARGE && records.withLength(stamp.length(), Optional.empty()).isEmpty()) {
+                // No synced file can have these bytes, so the upload need not wait for their hash.
+                threads.execute(hash);
+                return upload(job, file, hash);
+            }
+            hash.run();
+            String sha256 = await(hash);
+            if (entry.fileBase().filter(base -> base.sha256().equals(sha256)).isPresent()) {
+                return Outcome.of(entry.base().orElseThrow().with(stamp));
+            }
+            if (job.action() == Action.CHECK) {
+                return Outcome.of(entry.base());
+            }
+            Optional<Outcome> copied = copy(job, sha256);
+            return copied.isPresent() ? copied.get() : upload(job, file, hash);
+        }
+    }
+
+    private Outcome upload(Job job, FileChannel file, FutureTask<String> hash) throws IOException, RemoteException {
+        Stamp stamp = job.stamp().orElseThrow();
+        Remote.Blob blob = writable().upload(job.name(), job.entry().etag(),
+                new Remote.Upload(file, stamp.length(), stamp.attributes(), () -> {
+                    await(hash);
+                    folder.expect(job.name(), job.local());
+                }));
+        return stored(job, blob, await(hash), Kind.UPLOADED, "");
+    }
+
+    /** A small file is copied only from a name that has lost it, since an upload is as quick. */
+    private Optional<Outcome> copy(Job job, String sha256) throws RemoteException {
+        Stamp stamp = job.stamp().orElseThrow();
+        Optional<Entry> source = stamp.length() == 0 ? Optional.empty() : records.withContent(sha256, stamp.modified()).stream()
+                .filter(other -> stamp.length() >= Stamp.LARGE
+                        || !(folder.look(other.name()) instanceof Local.File(Stamp there) && other.agreesWith(there)))
+                .findFirst();
+        if (source.isEmpty()) {
+            return Optional.empty();
+        }
+        try {
+            Remote.Blob blob = writable().copy(source.get().name(), source.get().etag().orElseThrow(), job.name(), job.entry().etag(),
+                    stamp.attributes());
+            return Optional.of(stored(job, blob, sha256, Kind.COPIED, source.get().name()));
+        } catch (RemoteException e) {
+            if (e.reason() == RemoteException.Reason.UNREACHABLE) {
+                throw e;
+            }
+            LOG.log(System.Logger.Level.DEBUG, "cannot copy to " + job.name() + ", so it is uploaded", e);
+            return Optional.empty();
+        }
+    }
+
+    private static Outcome stored(Job job, Remote.Blob blob, String sha256, Kind how, String detail) {
+        Stamp stamp = job.stamp().orElseThrow();
+        return Outcome.of(Base.of(blob, sha256, stamp)).wrote(job.name(), Remote.Kind.FILE, blob.etag(), stamp.length())
+                .telling(new SyncEvent(how, job.name(), detail, stamp.length(), sha256));
+    }
+
+    private Outcome fetch(Job job) throws IOException, RemoteException {
+        Entry entry = job.entry();
+        Optional<String> localHash = localHash(job);
+        Optional<Base> same = entry.fileBase().filter(base -> localHash.equals(Optional.of(base.sha256())));
+        if (same.isPresent() && !entry.agreesWith(job.stamp().orElseThrow())) {
+            return Outcome.of(same.get().with(job.stamp().orElseThrow()));
+        }
+        boolean large = job.length() >= Stamp.LARGE;
+        Path draft = writer.draft(job.name(), large);
+        boolean resumable = false;
+        try (FileChannel target = FileChannel.open(draft, CREATE, READ, WRITE); FileChannel similar = similar(job)) {
+            Remote.Blob blob = remote.download(job.name(), entry.etag().orElseThrow(), Optional.ofNullable(similar), target);
+            if (blob.kind() != Remote.Kind.FILE) {
+                return noFile(job, blob);
+            }
+            if (target.size() != blob.length()) {
+                throw new IOException("the download has " + target.size() + " bytes instead of " + blob.length());
+            }
+            return merge(job, blob, localHash, draft, target);
+        } catch (RemoteException e) {
+            resumable = large && e.reason() == RemoteException.Reason.UNREACHABLE;
+            throw e;
+        } finally {
+            if (!resumable && !Thread.currentThread().isInterrupted()) {
+                Files.deleteIfExists(draft);
+            }
+        }
+    }
+
+    private Outcome merge(Job job, Remote.Blob blob, Optional<String> localHash, Path draft, FileChannel target)
+            throws IOException, RemoteException {
+        String name = job.name();
+        Optional<Base> base = job.entry().fileBase();
+        FutureTask<String> hash = new FutureTask<>(() -> LocalFolder.sha256(target));
+        if (blob.length() >= Stamp.LARGE) {
+            threads.execute(hash);
+            target.force(false);
+        } else {
+            hash.run();
+        }
+        String sha256 = await(hash);
+        Decision.Merge merge = job.stamp().isEmpty() ? Decision.Merge.ONLY_REMOTE
+                : Decision.merge(base.map(Base::sha256), localHash, sha256);
+        if (merge == Decision.Merge.EQUAL) {
+            return Outcome.of(adopt(job, blob, sha256));
+        }
+        if (merge == Decision.Merge.ONLY_LOCAL) {
+            return Outcome.of(base.orElseThrow().with(blob.etag(), base.get().attributes()));
+        }
+        if (direction == Direction.UP) {
+            String copy = writer.conflictName(name);
+            writable().copy(name, blob.etag(), copy, Optional.empty(), blob.attributes());
+            return Outcome.of(Base.of(blob, sha256, job.stamp().orElseThrow().doubted()))
+                    .telling(SyncEvent.of(Kind.CONFLICT, name, copy));
+        }
+        writer.setAttributes(draft, job.stamp().isPresent() ? folder.path(name) : draft, blob.attributes());
+        target.force(true);
+        if (merge == Decision.Merge.BOTH) {
+            writer.keepAsConflictCopy(name);
+        }
+        Stamp stamp = merge == Decision.Merge.BOTH || job.stamp().isEmpty() ? writer.create(name, draft)
+                : writer.replace(name, job.stamp().get(), base.orElseThrow().sha256(), draft);
+        return Outcome.of(Base.of(blob, sha256, stamp)).telling(new SyncEvent(Kind.DOWNLOADED, name, "", blob.length(), sha256));
+    }
+
+    /** Both sides have the same bytes. The blob's attributes win, unless the executable bit was changed here. */
+    private Base adopt(Job job, Remote.Blob blob, String sha256) throws IOException {
+        Stamp stamp = job.stamp().orElseThrow();
+        boolean wasExecutable = job.entry().fileBase().map(base -> base.attributes().executable()).orElse(false);
+        boolean changedHere = stamp.executable() != wasExecutable && stamp.executable() != blob.attributes().executable();
+        if (changedHere || direction == Direction.UP || stamp.attributes().equals(blob.attributes())) {
+            return Base.of(blob, sha256, stamp).with(blob.etag(), blob.attributes());
+        }
+        folder.expect(job.name(), job.local());
+        writer.setAttributes(folder.path(job.name()), folder.path(job.name()), blob.attributes());
+        // Setting the time may have hidden a write.
+        return Base.of(blob, sha256, (folder.look(job.name()) instanceof Local.File(Stamp set) ? set : stamp).doubted());
+    }
+
+    /** Empty if there is no local file, or if its length shows that it is neither the agreed one nor the blob. */
+    private Optional<String> localHash(Job job) throws IOException {
+        if (!(job.local() instanceof Local.File(Stamp stamp))) {
+            return Optional.empty();
+        }
+        if (job.entry().agreesWith(stamp)) {
+            return job.entry().base().map(Base::sha256);
+        }
+        try (FileChannel file = folder.open(job.name())) {
+            file.force(true);
+            return job.entry().mayAgreeWith(stamp) || stamp.length() == job.length() ? Optional.of(hash(job, file)) : Optional.empty();
+        }
+    }
+
+    /** The file that the blob seems to be a copy of, or else the one that it replaces; null if there is none. */
+    private FileChannel similar(Job job) throws RemoteException {
+        Optional<String> name = job.stamp().map(stamp -> job.name());
+        if (records.withLength(job.length(), Optional.empty()).isPresent()) {
+            name = remote.stat(job.name()).flatMap(blob -> records.withLength(job.length(), Optional.of(blob.md5())))
+                    .or(() -> job.stamp().map(stamp -> job.name()));
+        }
+        try {
+            return name.isPresent() ? folder.open(name.get()) : null;
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "cannot take blocks from " + name.get(), e);
+            return null;
+        }
+    }
+
+    private Outcome yieldName(Job job) throws IOException, RemoteException {
+        String etag = job.entry().etag().orElseThrow();
+        Remote.Blob blob = remote.stat(job.name()).filter(found -> found.etag().equals(etag))
+                .orElseThrow(() -> new RemoteException(RemoteException.Reason.CHANGED, "the blob keeps changing"));
+        if (blob.kind() != Remote.Kind.FILE) {
+            return noFile(job, blob);
+        }
+        if (direction == Direction.DOWN) {
+            throw new IOException("a folder has the name of this file");
+        }
+        String copy = writer.conflictName(job.name());
+        writable().copy(job.name(), etag, copy, Optional.empty(), blob.attributes());
+        return delete(job).telling(SyncEvent.of(Kind.CONFLICT, job.name(), copy));
+    }
+
+    private Outcome delete(Job job) throws RemoteException {
+        writable().delete(job.name(), job.entry().etag().orElseThrow());
+        return Outcome.of(Optional.empty()).wrote(job.name(), Remote.Kind.DELETED, "", 0);
+    }
+
+    private Outcome deleteLocal(Job job) throws IOException {
+        Outcome outcome = Outcome.of(Optional.empty());
+        if (job.local() instanceof Local.File(Stamp stamp)) {
+            writer.remove(job.name(), stamp, job.entry().base().orElseThrow().sha256());
+            writer.prune(Names.parent(job.name()));
+        } else {
+            writer.prune(Names.bare(job.name()) + "/");
+            if (!(folder.look(job.name()) instanceof Local.Absent)) {
+                return outcome;
+            }
+        }
+        return outcome.telling(SyncEvent.of(Kind.DELETED_LOCAL, job.name(), ""));
+    }
+
+    private static Outcome noFile(Job job, Remote.Blob blob) {
+        return new Outcome(job.entry().base(), Optional.empty(),
+                Optional.of(new Remote.Item(job.name(), blob.kind(), blob.etag(), blob.length())), Optional.empty());
+    }
+
+    private String hash(Job job, FileChannel file) throws IOException {
+        String sha256 = LocalFolder.sha256(file);
+        folder.expect(job.name(), job.local());
+        return sha256;
+    }
+
+    private static String await(FutureTask<String> hash) throws IOException {
+        try {
+            return hash.get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new InterruptedIOException();
+        } catch (ExecutionException e) {
+            throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
+        }
+    }
+}
