@@ -191,7 +191,7 @@ final class Dispatcher {
                 || failure instanceof FileAlreadyExistsException) {
             backoff = pace.retry();
         }
-        boolean passing = backoff.equals(pace.retry()) && failures < MAX_QUIET_FAILURES;
+        boolean passing = backoff.equals(pace.retry()) && (failures < MAX_QUIET_FAILURES || !connection.isCurrent());
         Optional<String> problem = passing ? Optional.empty() : Optional.of(LocalFolder.reason(failure));
         problem.ifPresent(text -> teller.problem(new SyncStatus.Problem(task.name(), text)));
         agenda.postpone(task.name(), once && problem.isPresent() ? Agenda.NEVER : Pace.now() + backoff.delayMillis(failures), failures,

@@ -1,0 +1,233 @@
+package io.lazuli.sync;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.file.StandardOpenOption.CREATE_NEW;
+import static java.nio.file.StandardOpenOption.READ;
+import static java.nio.file.StandardOpenOption.WRITE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lazuli.kernel.files.DurableFiles;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Users work in three folders while runs crash, lose answers, and are overtaken by the user between any two steps. Every text is
+ * written once. Unless a user has overwritten or deleted it, it must be in all folders at the end, without help from versions.
+ * The seed repeats the choices, but not the order of threads.
+ */
+class SimulationTest {
+
+    private static final int SCALE = Boolean.getBoolean("lazuli.fault.long") ? 25 : 1;
+    private static final List<String> PARTS = List.of("a", "b", "c.txt");
+
+    private static final class Crash extends Error {}
+
+    @TempDir
+    Path dir;
+
+    private final long seed = Long.getLong("lazuli.seed", System.nanoTime());
+    private final Random random = new Random(seed);
+    private final MemoryCloud cloud = new MemoryCloud();
+    private final List<Device> devices = new ArrayList<>();
+    private final Set<String> work = new TreeSet<>();
+    private int texts;
+
+    @BeforeEach
+    void makeDevices() throws IOException {
+        System.out.println("-Dlazuli.seed=" + seed);
+        for (String name : List.of("one", "two", "three")) {
+            Device device = new Device(Files.createDirectory(dir.resolve(name)), cloud);
+            device.deletionLimit = Integer.MAX_VALUE;
+            devices.add(device);
+        }
+    }
+
+    @Test
+    void runsThatCrashLoseNoWorkAndEndEqual() throws Exception {
+        for (int round = 1; round <= 60 * SCALE; round++) {
+            Device device = pick(devices);
+            for (int i = random.nextInt(5); i > 0; i--) {
+                act(pick(devices));
+            }
+            switch (random.nextInt(40)) {
+                case 0 -> cloud.rollBack(Math.max(0, cloud.position() - random.nextInt(10)));
+                case 1 -> Files.deleteIfExists(StateFolder.database(device.root));
+                default -> device.direction = random.nextInt(8) == 0 ? pick(List.of(Direction.values())) : Direction.BOTH;
+            }
+            disturb(device, random.nextBoolean() ? random.nextInt(40) : Integer.MAX_VALUE);
+            try {
+                run(device);
+            } catch (Crash crash) {
+                device.events.clear();
+            }
+            if (round % 60 == 0) {
+                check();
+            }
+        }
+    }
+
+    @Test
+    void foldersThatAreWatchedLoseNoWorkAndEndEqual() throws Exception {
+        for (int round = 0; round < SCALE; round++) {
+            devices.forEach(device -> disturb(device, Integer.MAX_VALUE));
+            List<Device.Watching> runs = devices.stream().map(Device::watch).toList();
+            for (int i = 0; i < 30; i++) {
+                Device device = pick(devices);
+                for (int j = 0; j < 4; j++) {
+                    act(pick(devices));
+                }
+                String beat = "beat-" + round + "-" + i;
+                device.write(beat, beat);
+                pick(devices.stream().filter(other -> other != device).toList()).await(SyncEvent.Kind.DOWNLOADED, beat);
+            }
+            runs.forEach(Device.Watching::close);
+            check();
+        }
+    }
+
+    private void run(Device device) throws IOException, RemoteException {
+        while (device.once().question().isPresent()) {
+            FolderSync.answer(device.root, Question.Answer.MERGE);
+        }
+    }
+
+    private void disturb(Device device, int stepsUntilCrash) {
+        AtomicInteger left = new AtomicInteger(stepsUntilCrash);
+        AtomicInteger interferences = new AtomicInteger(stepsUntilCrash == Integer.MAX_VALUE ? 6 : 2);
+        device.beforeStep = () -> {
+            if (left.decrementAndGet() < 0) {
+                throw new Crash();
+            }
+            if (random.nextInt(10) == 0 && interferences.decrementAndGet() >= 0) {
+                act(device);
+            }
+        };
+        device.hook = (request, name) -> {
+            device.beforeStep.run();
+            if (random.nextInt(40) == 0) {
+                throw new RemoteException(RemoteException.Reason.UNREACHABLE, "no answer");
+            }
+        };
+    }
+
+    private void check() throws IOException, RemoteException {
+        for (Device device : devices) {
+            device.beforeStep = () -> {};
+            device.hook = (request, name) -> {};
+            device.direction = Direction.BOTH;
+        }
+        int rounds = 0;
+        for (int before = -1; before != cloud.position(); rounds++) {
+            assertTrue(rounds < 10, "the folders keep changing");
+            before = cloud.position();
+            for (Device device : devices) {
+                run(device);
+            }
+        }
+        Map<String, String> stored = new TreeMap<>(cloud.texts());
+        stored.keySet().removeIf(name -> name.endsWith("/")
+                && cloud.texts().keySet().stream().anyMatch(other -> other.startsWith(name) && !other.equals(name)));
+        for (Device device : devices) {
+            assertEquals(stored, device.settle().texts(), device.root.toString());
+        }
+        assertEquals(List.of(), work.stream().filter(text -> !stored.containsValue(text)).toList(), "lost");
+    }
+
+    /** A step that fails, because sync or an earlier step has taken its file away, is what a user would meet too. */
+    private synchronized void act(Device device) {
+        Path path = device.root.resolve(name());
+        try {
+            Path existing = existing(device);
+            switch (random.nextInt(12)) {
+                case 0, 1, 2 -> create(path);
+                case 3, 4, 5 -> overwrite(existing);
+                case 6 -> discard(existing);
+                case 7 -> {
+                    discard(path);
+                    create(path);
+                }
+                case 8 -> Files.createDirectories(path);
+                case 9 -> Files.setLastModifiedTime(existing, FileTime.fromMillis(random.nextInt(1_000_000) * 1000L));
+                default -> rename(random.nextInt(3) == 0 ? device.root.resolve(name()) : existing, path);
+            }
+        } catch (IOException | UncheckedIOException failed) {
+            texts++;
+        }
+    }
+
+    private void create(Path path) throws IOException {
+        Files.createDirectories(path.getParent());
+        String text = nextText();
+        Files.writeString(path, text, CREATE_NEW);
+        work.add(text);
+    }
+
+    /** In place, with the same length. */
+    private void overwrite(Path path) throws IOException {
+        String text = nextText();
+        try (FileChannel file = FileChannel.open(path, READ, WRITE)) {
+            ByteBuffer old = ByteBuffer.allocate((int) file.size());
+            file.read(old, 0);
+            file.write(ByteBuffer.wrap(text.getBytes(UTF_8)), 0);
+            file.truncate(text.length());
+            work.remove(new String(old.array(), UTF_8));
+            work.add(text);
+        }
+    }
+
+    /** By a move, so that it is known what was deleted. */
+    private void discard(Path path) throws IOException {
+        Path trash = Files.move(path, dir.resolve("trash"), StandardCopyOption.ATOMIC_MOVE);
+        try (Stream<Path> all = Files.walk(trash)) {
+            for (Path file : all.filter(Files::isRegularFile).toList()) {
+                work.remove(Files.readString(file));
+            }
+        }
+        DurableFiles.deleteTree(trash);
+    }
+
+    /** A file gets a name that sync cannot take at the same moment, since the move would replace it unseen. */
+    private void rename(Path from, Path to) throws IOException {
+        Files.createDirectories(to.getParent());
+        Files.move(from, to.resolveSibling("moved-" + ++texts), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private Path existing(Device device) throws IOException {
+        try (Stream<Path> all = Files.walk(device.root)) {
+            List<Path> files = all.filter(path -> !path.toString().contains(StateFolder.NAME) && !path.toString().contains("beat-"))
+                    .filter(Files::isRegularFile).sorted().toList();
+            return files.isEmpty() ? device.root.resolve(name()) : pick(files);
+        }
+    }
+
+    private String name() {
+        return String.join("/", Stream.generate(() -> pick(PARTS)).limit(1 + random.nextInt(3)).toList());
+    }
+
+    private String nextText() {
+        return "text %06d".formatted(++texts);
+    }
+
+    private <T> T pick(List<T> all) {
+        return all.get(random.nextInt(all.size()));
+    }
+}
