@@ -70,8 +70,13 @@ final class Failure {
 
     private void tell(String code, String message, String forPeople) {
         ObjectNode printed = JsonNodeFactory.instance.objectNode();
-        printed.putObject("error").put("code", code).put("message", message);
-        console.note(json ? printed.toString() : "lazuli: " + forPeople);
+        printed.putObject("error").put("code", code).put("message", withoutSignature(message));
+        console.note(json ? printed.toString() : "lazuli: " + withoutSignature(forPeople));
+    }
+
+    /** A message may repeat an argument that is a link. */
+    private static String withoutSignature(String text) {
+        return text == null ? null : text.replaceAll("([?&]sig=)[^&\\s']+", "$1");
     }
 
     private static String cause(ParameterException e) {

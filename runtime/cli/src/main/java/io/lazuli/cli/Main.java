@@ -41,6 +41,7 @@ import io.lazuli.cli.secret.SecretCommands;
 import io.lazuli.cli.shell.CompletionCommand;
 import io.lazuli.cli.shell.ShellCommands;
 import io.lazuli.cli.status.StatusCommand;
+import io.lazuli.cli.sync.SyncCommand;
 import io.lazuli.cli.team.TeamCommands;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
@@ -96,6 +97,7 @@ public final class Main implements Runnable, GlobalOptions {
             List.of(AccountCommand.class),
             List.of(QueueCommand.class),
             List.of(BlobCommand.class),
+            List.of(SyncCommand.class),
             List.of(WorkflowCommand.class),
             List.of(DatabaseCommand.class, ReportCommand.class),
             List.of(TopCommand.class, EventsCommand.class),

@@ -85,7 +85,7 @@ class ArchitectureTest {
                         WorkflowPorts.class, DatabasePorts.class, IdentityPorts.class, WebDavPorts.class)))
                 .and(not(resideInAnyPackage("io.lazuli.cli..", "io.lazuli.kernel.files..", "io.lazuli.kernel.config..",
                         "io.lazuli.kernel.pacing..", "io.lazuli.backup..", "io.lazuli.api..", "io.lazuli.packing..",
-                        CLIENT, NET)))));
+                        "io.lazuli.sync..", CLIENT, NET)))));
     }
 
     @Test

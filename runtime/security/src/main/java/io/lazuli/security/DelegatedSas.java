@@ -113,9 +113,14 @@ public record DelegatedSas(SharedAccessSignature terms, DelegationKey key, Strin
      * @param secret of the key's owner
      */
     public String token(String account, SigningKey secret) {
+        return tokenByValue(account, new SigningKey(key.value(account, secret)));
+    }
+
+    /** The same for a client, which has only the value of the delegation key. */
+    public String tokenByValue(String account, SigningKey value) {
         SharedAccessSignature.Token token = terms instanceof BlobSas blob ? blob.fields() : ServiceSasText.token(terms);
         return token.add("skoid", key.ownerId()).add("sktid", key.tenantId()).add("skt", key.start()).add("ske", key.expiry())
                 .add("sks", key.service()).add("skv", key.version()).add("scid", correlationId)
-                .signed(new SigningKey(key.value(account, secret)).signBase64(stringToSign(account)));
+                .signed(value.signBase64(stringToSign(account)));
     }
 }

@@ -3,6 +3,7 @@ package io.lazuli.api.storage;
 import com.fasterxml.jackson.annotation.JsonCreator;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.api.ApiException;
+import io.lazuli.api.Empty;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.Filtered;
 import io.lazuli.api.InBody;
@@ -50,6 +51,9 @@ public final class AccountApi {
     public static final Endpoint<OfAccount, Endpoints> ENDPOINTS = Endpoint.get(
             "/accounts/{account}/endpoints", Permission.READ, OfAccount.class, Endpoints.class,
             "Shows the URLs of the storage services for this account").on(Target.ACCOUNT);
+    /** Whoever has only a data role may read nothing of this API, but must find the blobs. */
+    public static final Endpoint<Empty, BlobAddress> BLOB_ADDRESS = Endpoint.get(
+            "/blob-address", Permission.NONE, Empty.class, BlobAddress.class, "Tells where this node serves blobs");
     public static final Endpoint<MakeLink, Link> LINK = Endpoint.post(
             "/accounts/{account}/links", Permission.OPERATE, MakeLink.class, Link.class,
             "Makes a link by which everybody reads one blob for a time").revealing(Reveals.SECRETS).on(Target.ACCOUNT);
@@ -121,6 +125,9 @@ public final class AccountApi {
     public record RollKey(@InPath @Named(Name.ACCOUNT) String account, @InPath @Range(min = 1, max = 2) int key) {}
 
     public record Endpoints(String blob, String queue, String table) {}
+
+    /** @param url ends with a slash, which the name of an account follows */
+    public record BlobAddress(String url) {}
 
     public record Connection(String connectionString) {
 

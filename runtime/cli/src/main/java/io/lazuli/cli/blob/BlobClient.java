@@ -3,7 +3,6 @@ package io.lazuli.cli.blob;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.lazuli.api.ApiJson;
-import io.lazuli.api.Endpoint;
 import io.lazuli.api.ErrorReply;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.terminal.CliException;
@@ -63,10 +62,8 @@ final class BlobClient {
     }
 
     /** For a caller that may use the account's data, but not read its keys. The management API signs the requests. */
-    static BlobClient byProxy(AdminClient admin, String account) {
-        return new BlobClient(admin.endpoints().stream()
-                .map(node -> node + Endpoint.BASE + "/storage/" + account + "/blob").toList(),
-                Optional.empty(), "", admin.credential(), admin.trust());
+    static BlobClient byProxy(AdminClient admin, List<String> endpoints) {
+        return new BlobClient(endpoints, Optional.empty(), "", admin.credential(), admin.trust());
     }
 
     private BlobClient(

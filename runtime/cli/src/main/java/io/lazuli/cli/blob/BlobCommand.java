@@ -3,15 +3,10 @@ package io.lazuli.cli.blob;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.lazuli.api.access.AccessApi;
-import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.api.storage.AccountApi;
-import io.lazuli.api.storage.OfAccount;
 import io.lazuli.cli.admin.AdminClient;
-import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.Destroys;
-import io.lazuli.cli.local.ConnectionString;
 import io.lazuli.cli.terminal.ByteCount;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.InputText;
@@ -32,6 +27,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
@@ -66,8 +62,6 @@ public final class BlobCommand implements Runnable {
     abstract static class InAccount extends CloudCommand {
 
         private static final int MAX_PARALLEL = 64;
-        private static final int FORBIDDEN = 403;
-        private static final int NOT_FOUND = 404;
 
         @Option(names = "--account", paramLabel = "ACCOUNT", description = "The storage account (default: the project's own).")
         String account;
@@ -97,51 +91,11 @@ public final class BlobCommand implements Runnable {
 
         private BlobClient client() {
             AdminClient admin = admin();
-            if (account == null) {
-                account = ownAccount(admin);
-            }
-            // The token may be an operator's, and to ask for keys in vain would fill the audit log with refusals.
-            if (admin.hasLimitedToken() && admin.call(AccessApi.WHOAMI).grants().stream()
-                    .noneMatch(grant -> grant.role().equals("owner"))) {
-                return BlobClient.byProxy(admin, account);
-            }
-            AccountApi.Keys keys;
-            try {
-                keys = admin.call(AccountApi.KEYS, new OfAccount(account));
-            } catch (AdminException e) {
-                if (admin.hasLimitedToken() && e.status() == FORBIDDEN) {
-                    return BlobClient.byProxy(admin, account);
-                }
-                throw e;
-            }
-            keysOff = Boolean.TRUE.equals(keys.off());
-            if (keysOff) {
-                return BlobClient.byProxy(admin, account);
-            }
-            String key = keys.key1();
-            List<String> endpoints = new ArrayList<>();
-            for (StatusApi.Node node : admin.call(StatusApi.STATUS).nodes()) {
-                String endpoint = node.endpoints().getOrDefault("blob", "");
-                if (node.state().equals("up") && !endpoint.isEmpty()) {
-                    endpoints.add(endpoint + "/" + account);
-                }
-            }
-            if (endpoints.isEmpty() || key.isEmpty()) {
-                throw new CliException("no node that serves the blobs of " + account + " is up; 'lazuli status' shows the nodes");
-            }
-            return new BlobClient(endpoints, new AccountSignature(account, key), admin.trust());
-        }
-
-        /** Nodes of earlier releases do not tell it. */
-        private static String ownAccount(AdminClient admin) {
-            try {
-                return admin.ownAccount();
-            } catch (AdminException e) {
-                if (e.status() != NOT_FOUND || admin.mayBeInOtherProject()) {
-                    throw e;
-                }
-                return ConnectionString.ACCOUNT;
-            }
+            BlobRoute route = BlobRoute.find(admin, Optional.ofNullable(account));
+            account = route.account();
+            keysOff = route.keysOff();
+            return route.key().map(key -> new BlobClient(route.endpoints(), new AccountSignature(account, key), admin.trust()))
+                    .orElseGet(() -> BlobClient.byProxy(admin, route.endpoints()));
         }
 
         static ExecutorService workers(int parallel) {

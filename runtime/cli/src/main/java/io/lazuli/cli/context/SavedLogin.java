@@ -45,7 +45,10 @@ public final class SavedLogin implements RenewedToken {
 
     /** Asks the issuer with the refresh token of a person, or with the secret of a client. */
     public static Login next(IssuerClient issuer, String client, String secret, long nowMillis) {
-        String scope = issuer.issuer().managementScope();
+        return next(issuer, issuer.issuer().managementScope(), client, secret, nowMillis);
+    }
+
+    static Login next(IssuerClient issuer, String scope, String client, String secret, long nowMillis) {
         return of(client, secret, issuer.post("token", client.equals(IssuerApi.COMMAND_LINE_CLIENT)
                 ? Map.of("grant_type", "refresh_token", "client_id", client, "refresh_token", secret,
                         "scope", scope + " offline_access")

@@ -29,6 +29,11 @@ public interface Credential {
         return new SharedKeyCredential(service, account, key, machine);
     }
 
+    /** The same for blobs, with this machine's clock. */
+    static Credential blobKey(String account, String key) {
+        return sharedKey(StorageService.BLOB, account, key, Clock.SYSTEM);
+    }
+
     /** Sends a bearer token. The supplier is asked for each try, so it can renew the token. */
     static Credential bearer(Supplier<String> token) {
         return (method, uri, headers) -> {

@@ -43,6 +43,8 @@ public record LinkRoutes(AccountOperations accounts, Supplier<StorageIdentities>
         routes.serve(AccountApi.GRANTING_LINK, (request, call) -> link(call, request.account(), request.grant()));
         routes.serve(AccountApi.CONNECTION_STRING, this::connectionString);
         routes.serve(AccountApi.ENDPOINTS, this::endpoints);
+        routes.serve(AccountApi.BLOB_ADDRESS, (request, call) -> CompletableFuture.completedStage(
+                new AccountApi.BlobAddress(call.storageEndpoint(StorageService.BLOB.label(), "").toString())));
     }
 
     private CompletionStage<AccountApi.Link> link(Call call, String account, AccountApi.LinkGrant grant) {
