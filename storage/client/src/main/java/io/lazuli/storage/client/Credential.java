@@ -31,7 +31,7 @@ public interface Credential {
 
     /** The same for blobs, with this machine's clock. */
     static Credential blobKey(String account, String key) {
-        return sharedKey(StorageService.BLOB, account, key, Clock.SYSTEM);
+        return sharedKey(StorageService.BLOB, account, key, Clock.system());
     }
 
     /** Sends a bearer token. The supplier is asked for each try, so it can renew the token. */
