@@ -45,6 +45,7 @@ class RangeRowsTest {
                 .add("size key", RangeRows.sizeKey("account-7/12"))
                 .add("size", SIZE.encode())
                 .add("size of imported rows", new RangeSize(3, 1_000_000_000_000L, TICKS, true).encode())
+                .add("size with switches", new RangeSize(3, 1_000_000_000_000L, TICKS, false, 3).encode())
                 .add("entity key", RangeRows.entityKey(KEY.encode()))
                 .add("entity", RangeRows.entityValue(TICKS, EntityProperties.encode(properties())))
                 .add("answers key", RangeRows.calls("account-7/12").removal().fromInclusive())

@@ -147,6 +147,18 @@ class ContainerTransferTest {
     }
 
     @Test
+    void restoredContainerHasItsKeptVersionsAndGoesOnKeepingThem() throws IOException {
+        create("synced");
+        await(blobs.keepVersions(SOURCE, "synced"));
+        put("synced", "file");
+        put("synced", "file");
+        restore(TARGET, item(SOURCE, "synced"), entries(SOURCE, "synced"), AT_ONCE);
+        await(blobs.change(TARGET, "synced",
+                new BlobCommand.PutBlockBlob("file", DRAFT, new NewContent.Inline(new byte[1]), NONE, AccountRules.NONE)));
+        assertEquals(2, new BlobViews(blobs, TARGET, "synced").states().stream().filter(state -> state.kept() != null).count());
+    }
+
+    @Test
     void containerKeepsItsPropertiesAndOneThatWasDeletedCanBeUndeleted() throws IOException {
         create("$web");
         put("$web", "old");
