@@ -15,8 +15,8 @@ public record BlobFeed(String deployment, String role, String account, long crea
         implements WireMessage {
 
     /**
-     * The key of the metadata that ties a feed's cursors to its queue. A queue that is created again or restored lacks it, and may
-     * lack messages, so all blobs come again.
+     * The key of the metadata that ties a feed's cursors to its queue. A queue that is created again or restored lacks it, and
+     * may lack messages, so all blobs come again.
      */
     public static final String QUEUE_MARK = "lazuliblobfeed";
 

@@ -55,8 +55,8 @@ record ContainerSteps(BlobService blobs, String account, WatchedBlobs watched) {
     }
 
     /**
-     * The cursor is taken before the list begins, so no blob falls between them. Changes are read beside the list: a new blob does
-     * not wait for millions of old ones, and the cursor does not expire meanwhile. Cancelling the result ends its wait.
+     * The cursor is taken before the list begins, so no blob falls between them. Changes are read beside the list: a new blob
+     * does not wait for all old ones, and the cursor does not expire meanwhile. Cancelling the result ends its wait.
      */
     CompletableFuture<Step> after(String container, Position at) {
         CompletableFuture<ChangePage> changes = blobs.changes(account, container, new ChangeQuery(watched.prefix(),

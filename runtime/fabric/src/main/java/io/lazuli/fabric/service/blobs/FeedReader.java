@@ -12,8 +12,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves the changes of a role's containers into its queue. Each run is one round: it checks the queue, searches for containers, and
- * then moves what comes until the next round is due. After a failure it begins anew with what is stored. Runs do not overlap.
+ * Moves the changes of a role's containers into its queue. Each run is one round: it checks the queue, searches for containers,
+ * and then moves what comes until the next round is due. After a failure it begins anew with what is stored.
  */
 final class FeedReader implements Runnable {
 
