@@ -20,7 +20,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;
@@ -29,17 +28,17 @@ import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Queue roles with the key {@code blobs}, on one node. */
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Execution(ExecutionMode.CONCURRENT)
 class BlobTriggerTest {
 
-    private static final int MAX_BACKLOG = 20;
+    private static final int KEPT_CHANGES = 10;
 
     @TempDir
     static Path files;
@@ -53,7 +52,8 @@ class BlobTriggerTest {
         file = Files.writeString(files.resolve("file"), "text").toString();
         cloud = TestCloud.start(1, "lazuli.store.max-groups = 1",
                 "lazuli.host.role-host.jvm-options = [\"-XX:TieredStopAtLevel=1\"]",
-                "lazuli.fabric.blobs { search-interval = 100 ms, max-containers = 3, max-backlog = " + MAX_BACKLOG + " }");
+                "lazuli.fabric.blobs { search-interval = 100 ms, max-containers = 3, max-backlog = 20 }",
+                "lazuli.partition.blob-upkeep { interval = 500 ms, max-changes = " + KEPT_CHANGES + " }");
         user = TriggerCloud.through(cloud, "node-1");
     }
 
@@ -83,7 +83,6 @@ class BlobTriggerTest {
         String queue = user.awaitIdle("gallery");
         assertTrue(cloud.command("status").text()
                 .contains("gallery/work takes the blobs of pictures/in/. Backlog: 0 in the queue " + queue + "."));
-        cloud.command("rm", "gallery");
     }
 
     @Test
@@ -104,7 +103,6 @@ class BlobTriggerTest {
         user.blobs().deleteBlobContainer("site-b");
         Await.until("it is made again", () -> cloud.run("blob", "put", file, "site-b/docs/2").status() == 0);
         seen("sites", "written site-b/docs/2");
-        cloud.command("rm", "sites");
     }
 
     @Test
@@ -120,7 +118,6 @@ class BlobTriggerTest {
         user.queues().deleteQueue(full.get("queue").asText());
         cloud.command("scale", "slow", "work=2");
         user.awaitSeen("slow", all);
-        cloud.command("rm", "slow");
     }
 
     @Test
@@ -139,6 +136,7 @@ class BlobTriggerTest {
     }
 
     @Test
+    @Tag("long")
     void aRoleOfAProjectSeesOnlyItsOwnAccountAlsoAfterAMove() throws IOException {
         cloud.command("project", "create", "team", "--no-sandbox");
         cloud.command("blob", "put", file, "shared/theirs", "--account", "team");
@@ -152,12 +150,9 @@ class BlobTriggerTest {
                 () -> cloud.run("queue", "peek", "seen-mover", "--account", "team").text().contains("written shared/theirs"));
         Await.until("the former queue is gone", () -> !cloud.command("queue", "list").text().contains(queue));
         assertFalse(cloud.command("queue", "peek", "seen-mover", "--account", "team").text().contains("ours"));
-        cloud.command("rm", "mover");
     }
 
-    /** It is the last, because the SDKs' signatures are too old afterwards. */
     @Test
-    @Order(Order.DEFAULT + 1)
     void aStopRepeatsNothingButARestoreAndAnExpiredCursorBringAllBlobsAgain() throws IOException {
         user.upload("papers", "one");
         user.deploy(files, "index", Noting.class, "blobs = papers, isolation = node");
@@ -172,17 +167,17 @@ class BlobTriggerTest {
         cloud.command("backup", backup, "--account", TestCloud.ACCOUNT);
         for (String[] item : List.of(new String[] {"--container", "papers"}, new String[] {"--queue", queue})) {
             user.awaitIdle("index");
-            cloud.command("restore", backup, "--account", TestCloud.ACCOUNT, item[0], item[1], "--replace", "--yes");
+            cloud.command("restore", backup, "--account", TestCloud.ACCOUNT, item[0], item[1], "--replace");
             seen("index", "written papers/one", "written papers/two");
         }
 
         user.awaitIdle("index");
         cloud.command("stop", "index");
-        cloud.command("blob", "put", file, "papers/three");
-        cloud.advance(Duration.ofDays(9));
+        String cursor = cloud.command("blob", "changes", "papers", "--json").json().get("cursor").asText();
+        user.upload("papers", IntStream.rangeClosed(0, KEPT_CHANGES).mapToObj(i -> "more-" + i).toArray(String[]::new));
+        Await.until("cursors have expired", () -> cloud.run("blob", "changes", "papers", "--cursor", cursor).status() != 0);
         cloud.command("start", "index");
-        Await.until("all blobs have come again", () -> Stream.of("one", "two", "three")
-                .allMatch(cloud.command("queue", "peek", "seen-index", "-n", "32").text()::contains));
+        seen("index", "written papers/one", "written papers/more-0");
     }
 
     private static List<String> seen(String deployment, String... wanted) {

@@ -39,7 +39,8 @@ record TriggerCloud(TestCloud cloud, BlobServiceClient blobs, QueueServiceClient
         queues.getQueueClient("seen-" + name).createIfNotExists();
         String jar = TestPackage.of("roles.work { kind = queue, class = \"" + role.getName() + "\", " + keys + " }",
                 BlobRoles.class).write(directory.resolve(name + ".jar"));
-        cloud.command(Stream.concat(Stream.of("deploy", jar, "--name", name), Stream.of(options)).toArray(String[]::new));
+        cloud.command(Stream.concat(Stream.of("deploy", jar, "--no-wait", "--name", name), Stream.of(options))
+                .toArray(String[]::new));
     }
 
     /** Creates the container if it is missing. */
