@@ -42,6 +42,8 @@ import java.util.function.Predicate;
 final class LocalWriter {
 
     private static final System.Logger LOG = System.getLogger(LocalWriter.class.getName());
+    /** A large download leaves this much for the state and for small files. */
+    private static final long RESERVE_BYTES = 64 << 20;
     private static final Map<PosixFilePermission, PosixFilePermission> EXECUTE_FOR_READ =
             Map.of(OWNER_READ, OWNER_EXECUTE, GROUP_READ, GROUP_EXECUTE, OTHERS_READ, OTHERS_EXECUTE);
 
@@ -68,10 +70,14 @@ final class LocalWriter {
     }
 
     /** Where a download of this name goes. What an earlier try has left stays there, unless it is a file of the folder by now. */
-    Path draft(String name, boolean resume) throws IOException {
+    Path draft(String name, long length) throws IOException {
+        boolean large = length >= Stamp.LARGE;
         Path draft = drafts.resolve(HexFormat.of().formatHex(LocalFolder.digest().digest(name.getBytes(UTF_8))));
-        if (Files.exists(draft) && (!resume || (Integer) Files.getAttribute(draft, "unix:nlink") > 1 || !Files.isWritable(draft))) {
+        if (Files.exists(draft) && (!large || (Integer) Files.getAttribute(draft, "unix:nlink") > 1 || !Files.isWritable(draft))) {
             Files.delete(draft);
+        }
+        if (large && length + RESERVE_BYTES > drafts.toFile().getUsableSpace() + draft.toFile().length()) {
+            throw new IOException("the disk has no room for its " + length + " bytes");
         }
         return draft;
     }
@@ -104,11 +110,14 @@ final class LocalWriter {
     synchronized Stamp create(String name, Path draft) throws IOException {
         Stamp written = stamp(draft);
         makeFolder(Names.parent(name));
+        long start = Pace.now();
         if (!moveToFreeName(draft, folder.path(name))) {
             throw new LocalChange();
         }
-        // A write between the move and this look shows in the time, unless the time that was set is that of now.
-        return folder.look(name) instanceof Local.File(Stamp found) && found.isSameButMoved(written)
+        // A write before this look shows in the time, unless that was now anyway, or the writer had the leisure to set it back.
+        // The caller reads a small file again.
+        return folder.stat(folder.path(name)) instanceof Local.File(Stamp found) && found.isSameButMoved(written)
+                && (found.length() < Stamp.LARGE || isWithinTick(start, found))
                 && Duration.between(found.modified(), found.changed()).abs().compareTo(found.tick()) > 0 ? found : written.doubted();
     }
 
@@ -120,9 +129,11 @@ final class LocalWriter {
 
     /** Takes away a file that has this stamp and these bytes. */
     synchronized void remove(String name, Stamp old, String sha256) throws IOException {
+        long start = Pace.now();
         folder.expect(name, new Local.File(old));
         Path aside = moveAside(name, sha256);
-        if (!(folder.stat(aside) instanceof Local.File(Stamp found) && found.isSameButMoved(old))) {
+        if (!(folder.stat(aside) instanceof Local.File(Stamp found) && found.isSameButMoved(old)
+                && (isWithinTick(start, found) || sha256(aside).equals(Optional.of(sha256))))) {
             if (!moveToFreeName(aside, folder.path(name))) {
                 rescue(aside, name);
             }
@@ -210,7 +221,12 @@ final class LocalWriter {
             for (Path path : all) {
                 Aside aside = Aside.parse(path.getFileName().toString());
                 if (age.isZero() || aside.since().plus(age).isBefore(now)) {
-                    sweep(path, aside, open.contains(path));
+                    try {
+                        sweep(path, aside, open.contains(path));
+                    } catch (IOException e) {
+                        events.accept(SyncEvent.of(SyncEvent.Kind.PROBLEM, aside.name(),
+                                "an earlier form of it stays in " + path + ": " + LocalFolder.reason(e)));
+                    }
                 }
             }
         }
@@ -285,6 +301,10 @@ final class LocalWriter {
         pace.beforeStep().run();
         Files.delete(source);
         return true;
+    }
+
+    private static boolean isWithinTick(long start, Stamp stamp) {
+        return Pace.now() - start < stamp.tick().toMillis();
     }
 
     private Stamp stamp(Path file) throws LocalChange {

@@ -27,7 +27,7 @@ final class Planner {
     private final Direction direction;
     private final Pace pace;
     private final boolean once;
-    private Ignores ignores;
+    private final List<Ignores> ignores = new ArrayList<>();
 
     Planner(LocalFolder folder, Database database, DeletionGuard guard, Direction direction, Pace pace, boolean once) {
         this.folder = folder;
@@ -39,15 +39,22 @@ final class Planner {
         this.once = once;
     }
 
-    /** Returns whether the patterns differ from those so far. */
-    boolean ignore(Ignores patterns) {
-        boolean other = ignores == null || !ignores.lines().equals(patterns.lines());
-        ignores = patterns;
-        return other;
+    /** Earlier patterns hold too, until {@link #relax}: an editor that saves their file empties it for a moment. */
+    void ignore(Ignores patterns) {
+        ignores.removeIf(earlier -> earlier.lines().equals(patterns.lines()));
+        ignores.add(patterns);
+    }
+
+    boolean hasEarlierPatterns() {
+        return ignores.size() > 1;
+    }
+
+    void relax() {
+        ignores.subList(0, ignores.size() - 1).clear();
     }
 
     boolean isIgnored(String name, boolean isFolder) {
-        return ignores.has(name, isFolder);
+        return ignores.stream().anyMatch(patterns -> patterns.has(name, isFolder));
     }
 
     Job decide(String name) {
@@ -58,7 +65,7 @@ final class Planner {
     Job decide(Entry entry, Local local) {
         String name = entry.name();
         Action action = Decision.of(entry, local, direction);
-        if (action != Action.NOTHING && (isIgnored(name, name.endsWith("/") || entry.remoteIs(Remote.Kind.FOLDER)))) {
+        if (action != Action.NOTHING && isIgnored(name, name.endsWith("/") || entry.remoteIs(Remote.Kind.FOLDER))) {
             action = entry.base().isPresent() ? Action.FORGET : Action.NOTHING;
         } else if (action == Action.SEND_FOLDER && records.hasMarker(name)) {
             action = Action.NOTHING;
@@ -132,15 +139,19 @@ final class Planner {
             case SEND -> job.entry().remote().isEmpty() && records.hasRemoteBelow(name)
                     ? Optional.of("the container has a folder of this name") : fileAbove(job);
             case SEND_FOLDER -> agenda.hasBelow(name, Action.FETCH) || agenda.hasBelow(name, Action.FETCH_FOLDER)
-                    || agenda.hasBelow(name, Action.DELETE_LOCAL) ? Optional.of("it waits for the files in it") : fileAbove(job);
-            case FETCH, FETCH_FOLDER -> withAncestors(name).stream().filter(step -> !step.equals(name))
-                    .filter(step -> agenda.get(step).filter(task -> task.action() == Action.DELETE_LOCAL).isPresent())
+                    || agenda.hasBelow(name, Action.DELETE_LOCAL) || isLeaving(Names.bare(name))
+                    ? Optional.of("it waits for the files in it") : fileAbove(job);
+            case FETCH, FETCH_FOLDER -> withAncestors(name).stream().filter(this::isLeaving)
                     .findFirst().map(step -> "it waits for the deletion of " + step);
             case YIELD -> agenda.hasBelow(name + "/", Action.DELETE_LOCAL)
                     ? Optional.of("it waits for the deletion of a folder of this name") : Optional.empty();
             case NOTHING, REPORT, FORGET, RECORD_FOLDER, CHECK, SEND_ATTRIBUTES, DELETE_REMOTE, DELETE_LOCAL -> Optional.empty();
         };
         return obstacle.or(() -> job.entry().base().isPresent() ? Optional.empty() : otherSpelling(name, running));
+    }
+
+    private boolean isLeaving(String name) {
+        return agenda.get(name).filter(task -> task.action() == Action.DELETE_LOCAL).isPresent();
     }
 
     private Optional<String> fileAbove(Job job) {

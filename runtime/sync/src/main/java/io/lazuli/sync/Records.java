@@ -95,6 +95,10 @@ final class Records {
             database.run(EMPTY + " and name = ?", item.name());
             return;
         }
+        if (item.name().isEmpty()) {
+            // The marker of the prefix itself.
+            return;
+        }
         boolean marker = item.kind() == Remote.Kind.FILE && item.length() == 0 && item.name().endsWith("/");
         database.run("""
                 insert into entries (name, fold, kind, etag, remote_length) values (?1, ?2, ?3, ?4, ?5)

@@ -57,7 +57,7 @@ final class RemoteView {
             if (isUnconfirmed(item.name())) {
                 database.run("delete from unconfirmed where etag = ?2 and id = (select min(id) from unconfirmed where name = ?1)",
                         item.name(), etag);
-            } else {
+            } else if (!item.name().isEmpty()) {
                 Optional.ofNullable(shown.get(item.name())).ifPresent(etags -> etags.add(etag));
                 records.setRemote(item);
                 changed.accept(item.name());

@@ -51,6 +51,8 @@ final class Run {
     private long committedAt;
     private long scannedAt;
     private long scanMillis;
+    /** When the patterns have stayed the same for long enough to drop the earlier ones. */
+    private long relaxAt = Agenda.NEVER;
     private long sweepAt = Agenda.NEVER;
     private boolean sweeping;
     private boolean idle;
@@ -133,7 +135,10 @@ final class Run {
         while (true) {
             mailbox.checkStop();
             checkFolder();
-            scan(!once && Pace.now() >= nextScan() ? Set.of("") : watcher.take());
+            if (!once) {
+                scan(watcher.take());
+                scanIfDue();
+            }
             long now = Pace.now();
             long next = Agenda.NEVER;
             if (!dispatcher.isBusy(Lane.SMALL, now) && connection.isCurrent()) {
@@ -195,7 +200,7 @@ final class Run {
             rest();
             commit();
             teller.tell(SyncEvent.of(SyncEvent.Kind.IDLE, "", ""));
-        } else if (idle && agenda.has(Lane.REPORTED)) {
+        } else if (idle) {
             agenda.problems().forEach(teller::problem);
         }
     }
@@ -221,13 +226,25 @@ final class Run {
     }
 
     private long nextScan() {
-        return scannedAt + (watcher.isComplete() ? RESCAN_MILLIS : Math.max(MIN_POLL_MILLIS, scanMillis * POLL_FACTOR));
+        long pause = watcher.isComplete() ? RESCAN_MILLIS : Math.max(MIN_POLL_MILLIS, scanMillis * POLL_FACTOR);
+        return Math.min(relaxAt, scannedAt + pause);
+    }
+
+    private void scanIfDue() throws IOException {
+        long now = Pace.now();
+        if (now >= relaxAt) {
+            planner.relax();
+        }
+        if (now >= nextScan()) {
+            scan(Set.of(""));
+        }
     }
 
     private void scan(Set<String> names) throws IOException {
         boolean all = names.contains("");
-        if ((all || names.contains(Ignores.FILE)) && planner.ignore(Ignores.read(state.root(), options.ignore()))) {
-            all = true;
+        if (all || names.contains(Ignores.FILE)) {
+            planner.ignore(Ignores.read(state.root(), options.ignore()));
+            relaxAt = planner.hasEarlierPatterns() ? Pace.now() + 2 * pace.quiet().toMillis() : Agenda.NEVER;
         }
         if (all) {
             long start = Pace.now();

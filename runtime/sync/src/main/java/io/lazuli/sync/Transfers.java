@@ -87,7 +87,6 @@ final class Transfers {
         Stamp stamp = job.stamp().orElseThrow();
         Entry entry = job.entry();
         try (FileChannel file = folder.open(job.name())) {
-            file.force(true);
             FutureTask<String> hash = new FutureTask<>(() -> hash(job, file));
             if (stamp.length() >= Stamp.LARGE && records.withLength(stamp.length(), Optional.empty()).isEmpty()) {
                 // No synced file can have these bytes, so the upload need not wait for their hash.
@@ -154,7 +153,7 @@ final class Transfers {
             return Outcome.of(same.get().with(job.stamp().orElseThrow()));
         }
         boolean large = job.length() >= Stamp.LARGE;
-        Path draft = writer.draft(job.name(), large);
+        Path draft = writer.draft(job.name(), job.length());
         boolean resumable = false;
         try (FileChannel target = FileChannel.open(draft, CREATE, READ, WRITE); FileChannel similar = similar(job)) {
             Remote.Blob blob = remote.download(job.name(), entry.etag().orElseThrow(), Optional.ofNullable(similar), target);
@@ -208,7 +207,9 @@ final class Transfers {
         }
         Stamp stamp = merge == Decision.Merge.BOTH || job.stamp().isEmpty() ? writer.create(name, draft)
                 : writer.replace(name, job.stamp().get(), base.orElseThrow().sha256(), draft);
-        return Outcome.of(Base.of(blob, sha256, stamp)).telling(new SyncEvent(Kind.DOWNLOADED, name, "", blob.length(), sha256));
+        boolean intact = blob.length() >= Stamp.LARGE || LocalFolder.sha256(target).equals(sha256);
+        return Outcome.of(Base.of(blob, sha256, intact ? stamp : stamp.doubted()))
+                .telling(new SyncEvent(Kind.DOWNLOADED, name, "", blob.length(), sha256));
     }
 
     /** Both sides have the same bytes. The blob's attributes win, unless the executable bit was changed here. */
@@ -234,7 +235,6 @@ final class Transfers {
             return job.entry().base().map(Base::sha256);
         }
         try (FileChannel file = folder.open(job.name())) {
-            file.force(true);
             return job.entry().mayAgreeWith(stamp) || stamp.length() == job.length() ? Optional.of(hash(job, file)) : Optional.empty();
         }
     }
@@ -293,8 +293,10 @@ final class Transfers {
                 Optional.of(new Remote.Item(job.name(), blob.kind(), blob.etag(), blob.length())), Optional.empty());
     }
 
+    /** The bytes are on the disk afterwards. Else a power cut could turn a recorded file into an empty one, which would be sent. */
     private String hash(Job job, FileChannel file) throws IOException {
         String sha256 = LocalFolder.sha256(file);
+        file.force(true);
         folder.expect(job.name(), job.local());
         return sha256;
     }

@@ -1,0 +1,150 @@
+package io.lazuli.sync;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.sync.Question.Answer;
+import io.lazuli.sync.Question.Kind;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** What stops a folder, and what the answers do. */
+class QuestionsTest extends TwoDevices {
+
+    @Test
+    void manyDeletionsWaitForAnAnswerOnEachDevice() throws Exception {
+        shareMany();
+        DurableFiles.deleteTree(desk.root.resolve("many"));
+        assertEquals("Many files are gone from the folder, such as many/a. Sync would delete 3 in the container too.",
+                assertAsks(Kind.MANY_DELETIONS, desk.once()).text());
+        desk.deletionLimit = Integer.MAX_VALUE;
+        assertAsks(Kind.MANY_DELETIONS, desk.once());
+        assertAsks(Kind.MANY_DELETIONS, FolderSync.status(desk.root).orElseThrow());
+        assertEquals(6, cloud.texts().size());
+
+        FolderSync.answer(desk.root, Answer.DELETE);
+        desk.settle();
+        assertEquals(Set.of("x", "y", "z"), cloud.texts().keySet());
+        assertAsks(Kind.MANY_DELETIONS, laptop.once());
+        FolderSync.answer(laptop.root, Answer.MERGE);
+        assertEquals(6, laptop.settle().texts().size());
+        assertEquals(6, desk.settle().texts().size());
+        assertThrows(IOException.class, () -> FolderSync.answer(desk.root, Answer.MERGE));
+    }
+
+    @Test
+    void theQuestionGoesWhenTheFilesAreBack() throws Exception {
+        shareMany();
+        Path away = Files.move(desk.root.resolve("many"), dir.resolve("away"));
+        assertAsks(Kind.MANY_DELETIONS, desk.once());
+        Files.move(away, desk.root.resolve("many"));
+        assertEquals(List.of(), desk.settle().requests("delete"));
+    }
+
+    @Test
+    void deletionsThatTrickleInAddUp() throws Exception {
+        shareMany();
+        try (Device.Watching run = desk.watch()) {
+            for (String name : List.of("many/a", "many/b")) {
+                Files.delete(desk.root.resolve(name));
+                desk.await(SyncEvent.Kind.DELETED_REMOTE, name);
+            }
+            Files.delete(desk.root.resolve("many/c"));
+            assertAsks(Kind.MANY_DELETIONS, run.status());
+        }
+        assertTrue(cloud.texts().containsKey("many/c"));
+    }
+
+    @Test
+    void aFolderThatIsNotMountedStopsAndIsNotFilled() throws Exception {
+        share("a");
+        try (Device.Watching run = desk.watch()) {
+            desk.await(SyncEvent.Kind.IDLE, "");
+            Files.move(desk.root, dir.resolve("unmounted"));
+            Files.createDirectory(desk.root);
+            cloud.put("b", "b");
+            assertAsks(Kind.FOLDER_MISSING, run.status());
+        }
+        desk.syncedBefore = true;
+        assertAsks(Kind.FOLDER_MISSING, desk.once());
+        assertTrue(LocalFolder.isEmpty(desk.root));
+        FolderSync.answer(desk.root, Answer.MERGE);
+        assertEquals(Map.of("a", "a", "b", "b"), desk.settle().texts());
+    }
+
+    @Test
+    void anotherHistoryIsMergedAfterTheAnswer() throws Exception {
+        share("a");
+        int before = cloud.position();
+        desk.write("a", "new").write("b", "b").settle();
+        cloud.rollBack(before);
+        assertAsks(Kind.OTHER_HISTORY, desk.once());
+        assertThrows(IOException.class, () -> FolderSync.answer(desk.root, Answer.DELETE));
+        FolderSync.answer(desk.root, Answer.MERGE);
+        assertAllBecome(Map.of("a", "a", "a (conflict, desk)", "new", "b", "b"));
+    }
+
+    @Test
+    void aWriteThatTheChangesNeverShowMeansAnotherHistory() throws Exception {
+        share("a");
+        int before = cloud.position();
+        desk.write("a", "new").hook = at("after upload", () -> {
+            cloud.rollBack(before);
+            cloud.remove("a");
+        });
+        assertAsks(Kind.OTHER_HISTORY, desk.once());
+        assertAsks(Kind.OTHER_HISTORY, desk.once());
+        FolderSync.answer(desk.root, Answer.MERGE);
+        assertAllBecome(Map.of("a", "new"));
+    }
+
+    @Test
+    void aFolderIsBoundToItsContainer() throws Exception {
+        share("a");
+        desk.address = "account/other";
+        assertAsks(Kind.OTHER_CONTAINER, desk.once());
+        assertEquals(List.of(), desk.requests);
+        FolderSync.answer(desk.root, Answer.MERGE);
+        assertEquals("account/other", desk.once().address());
+    }
+
+    @Test
+    void anExpiredCursorMeansAListingAndNoQuestion() throws Exception {
+        share("a", "b", "c");
+        cloud.remove("a");
+        cloud.put("b", "new");
+        cloud.expireCursors();
+        assertEquals(Map.of("b", "new", "c", "c"), desk.settle().texts());
+        assertEquals(List.of("b"), desk.requests("download"));
+    }
+
+    @Test
+    void aSingleRunGivesUpOnACloudThatStaysAway() throws Exception {
+        desk.patience = Duration.ZERO;
+        desk.hook = refusing("cursor", "", RemoteException.Reason.UNREACHABLE);
+        assertThrows(RemoteException.class, desk::once);
+        SyncStatus status = FolderSync.status(desk.root).orElseThrow();
+        assertEquals("not this one", status.unreachable().orElseThrow());
+        assertFalse(status.running());
+    }
+
+    private void shareMany() throws Exception {
+        share("many/a", "many/b", "many/c", "x", "y", "z");
+        desk.deletionLimit = 2;
+        laptop.deletionLimit = 2;
+    }
+
+    private static Question assertAsks(Kind kind, SyncStatus status) {
+        assertEquals(kind, status.question().orElseThrow().kind());
+        return status.question().get();
+    }
+}
