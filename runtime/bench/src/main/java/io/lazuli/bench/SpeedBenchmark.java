@@ -39,7 +39,7 @@ public final class SpeedBenchmark implements Callable<Integer> {
 
     enum Part {
         START, PEER, ENTITIES, QUEUE_ROLE, BLOBS, SWAP, GATEWAY, TLS, WORKFLOWS, SLEEPERS, SANDBOX, DECISION, DATABASE, TOKEN,
-        SIGN_IN, RESTORE, ARCHIVE
+        SIGN_IN, RESTORE, ARCHIVE, CHANGES
     }
 
     @Option(names = "--distribution", required = true, description = "The distribution to measure.")
@@ -148,6 +148,9 @@ public final class SpeedBenchmark implements Callable<Integer> {
             }
             if (parts.contains(Part.TOKEN)) {
                 new TokenLoad(cloud(distribution, nodes), table).measure(rounds);
+            }
+            if (parts.contains(Part.CHANGES)) {
+                new ChangeLoad(cloud(distribution, nodes), table, connections).measure(rounds);
             }
             if (parts.contains(Part.DECISION)) {
                 new DecisionLoad(cloud(distribution, nodes), table).measure(Duration.ofSeconds((long) roundCount * seconds));

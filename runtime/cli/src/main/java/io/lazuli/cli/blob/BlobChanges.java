@@ -23,7 +23,8 @@ final class BlobChanges extends BlobCommand.InAccount {
     @Parameters(paramLabel = "CONTAINER[/PREFIX]", description = "The container, and what the names begin with.")
     private String address;
 
-    @Option(names = "--cursor", paramLabel = "CURSOR", description = "Begin behind this cursor, which an earlier run has printed.")
+    @Option(names = "--cursor", paramLabel = "CURSOR",
+            description = "Begin behind this cursor, which an earlier run has printed.")
     private String cursor = "";
 
     @Option(names = {"-f", "--follow"}, description = "Keep running and print new changes.")

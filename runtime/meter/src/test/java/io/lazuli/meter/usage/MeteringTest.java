@@ -143,6 +143,16 @@ class MeteringTest {
     }
 
     @Test
+    void aRequestForChangesIsAListUnlessItWaitsInVain() {
+        String changes = "GET /files?restype=container&comp=changes";
+        send(201, blobs, "PUT /files?restype=container", "");
+        send(200, blobs, "PUT /files?restype=container&comp=keepversions", "");
+        String cursor = send(200, blobs, changes, "").strip().substring("end ".length());
+        send(200, blobs, changes + "&wait=2&cursor=" + cursor, "");
+        assertEquals("{blob list=1, blob other=1, blob write=1}", used(Meter.TRANSACTIONS));
+    }
+
+    @Test
     void storedBytesAccrueByTierAndASuccessorGoesOnWhereTheCollectorStopped() {
         send(201, blobs, "PUT /files?restype=container", "");
         send(201, blobs, "PUT /files/a?", "x".repeat(40_000), TYPE, "BlockBlob", "x-ms-access-tier", "Cool");

@@ -64,8 +64,12 @@ class CloudDirectoryIT {
             original.keepLogs();
             original.command("queue", "create", QUEUE);
             original.command("queue", "put", QUEUE, "original");
+            putNote(original);
+            ChangeCursor shared = ChangeCursor.now(original, "notes");
             Path copied = original.data().resolveSibling(original.data().getFileName() + "-copy");
             copy(original.data(), copied);
+            putNote(original);
+            ChangeCursor later = ChangeCursor.now(original, "notes");
             try (LazuliCloud copy = new LazuliCloud(copied, 1, "")) {
                 Output refused = copy.run("up");
                 assertNotEquals(0, refused.status());
@@ -77,6 +81,11 @@ class CloudDirectoryIT {
                 nameItsPlaceAsTheFirstReleaseDid(copied.resolve("node-1"), original.data().resolve("node-1"));
                 copy.up();
                 copy.command("queue", "put", QUEUE, "copy");
+                // The older disks make as many changes as they have missed, and more.
+                later.assertIsOfOtherHistoryIn(copy);
+                putNote(copy);
+                putNote(copy);
+                later.assertIsOfOtherHistoryIn(copy);
                 copy.command("down");
             }
             // A power cut after the first 'up' of the first release left this.
@@ -87,10 +96,15 @@ class CloudDirectoryIT {
                 again.up();
                 String messages = again.command("queue", "peek", QUEUE, "-n", "10").text();
                 assertTrue(messages.contains("original") && !messages.contains("copy"), messages);
+                assertEquals(List.of("written note"), shared.changesIn(again));
             }
             original.deleteLogs();
             Files.createDirectory(original.data());
         }
+    }
+
+    private static void putNote(LazuliCloud cloud) {
+        cloud.command("blob", "put", cloud.data().resolve("node-1/node.conf").toString(), "notes/note");
     }
 
     private static void nameItsPlaceAsTheFirstReleaseDid(Path node, Path named) throws IOException {

@@ -62,13 +62,12 @@ class RecoverIT {
     void theLastDiskHasAllThatWasAcknowledgedAndGrowsToThreeNodesAgain() throws Exception {
         try (LazuliCloud lost = SharedCloud.MENDING.take()) {
             lost.keepLogs();
-            writeAndKill(lost);
-            recover(lost);
+            recover(lost, writeAndKill(lost));
             lost.deleteLogs();
         }
     }
 
-    private void recover(LazuliCloud lost) throws IOException, InterruptedException {
+    private void recover(LazuliCloud lost, ChangeCursor cursor) throws IOException, InterruptedException {
         Path old = lost.data();
         Path survivor = old.resolve("node-3");
         Path target = root.resolve("new");
@@ -91,6 +90,7 @@ class RecoverIT {
                     acknowledged.size(), acknowledged.stream().filter(found::contains).count(), found.size(), recoverMillis,
                     servesMillis);
             assertEquals(Set.of(), missing(found));
+            cursor.assertIsOfOtherHistoryIn(cloud);
             try (RawHub hub = new RawHub(cloud.workflowEndpoint("node-1"), "recovered")) {
                 hub.answer(hub.work().next(), RawHub.end("after the recovery"));
                 assertEquals("after the recovery", hub.finished("one").getOutput().getValue());
@@ -108,13 +108,15 @@ class RecoverIT {
         }
     }
 
-    private void writeAndKill(LazuliCloud cloud) throws InterruptedException {
+    /** Returns a cursor from before the writes. */
+    private ChangeCursor writeAndKill(LazuliCloud cloud) throws InterruptedException {
         Clients clients = new Clients(cloud.connectionString("node-3"));
         for (int item = 0; item < ITEMS; item++) {
             clients.queue(item).create();
             clients.table(item).createTable();
             clients.container(item).create();
         }
+        ChangeCursor cursor = ChangeCursor.now(cloud, "item0");
         IntStream.range(0, ROUNDS).forEach(number -> write(clients, number));
         cloud.awaitBlobsWhole(PATIENCE_MILLIS);
         // From here on each acknowledged write needs node-3, and with it all that came before in its group.
@@ -138,6 +140,7 @@ class RecoverIT {
         killed.set(true);
         load.interrupt();
         load.join();
+        return cursor;
     }
 
     private void write(Clients clients, int number) {

@@ -9,6 +9,7 @@ import com.azure.data.tables.TableServiceClientBuilder;
 import com.azure.storage.blob.BlobContainerClient;
 import com.azure.storage.blob.BlobServiceClientBuilder;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.storage.conformance.cloud.ChangeCursor;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Call;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Operation;
@@ -49,7 +50,7 @@ class BackupIT {
     private Path backups;
 
     /** @param acknowledged the numbers of the requests that had succeeded when the last backup began */
-    private record Before(BitSet acknowledged, String keys) {}
+    private record Before(BitSet acknowledged, String keys, ChangeCursor cursor) {}
 
     @Test
     void allThatWasAcknowledgedBeforeABackupIsInTheNewCloud() throws Exception {
@@ -74,6 +75,7 @@ class BackupIT {
                     before.acknowledged().cardinality(), missing.cardinality());
             assertEquals(new BitSet(), missing);
             assertEquals(before.keys(), cloud.command("account", "keys", "shop", "--json").text());
+            before.cursor().assertIsOfOtherHistoryIn(cloud);
             assertDeploymentWaitsForItsStart(cloud);
             assertOneTableComesBackAndNothingIsOverwritten(cloud);
             cloud.deleteLogs();
@@ -87,6 +89,7 @@ class BackupIT {
         cloud.command("queue", "create", NAME);
         tables(cloud).createTable(NAME);
         container(cloud).create();
+        ChangeCursor cursor = ChangeCursor.now(cloud, NAME);
         bulk.write(cloud);
         printMemory(cloud);
         long beganNanos;
@@ -110,7 +113,7 @@ class BackupIT {
                 .filter(request -> request.refusal() == null && request.answeredNanos() + 1_000_000 < beganNanos)
                 .forEach(request -> acknowledged.set(request.number()));
         assertFalse(acknowledged.isEmpty());
-        return new Before(acknowledged, cloud.command("account", "keys", "shop", "--json").text());
+        return new Before(acknowledged, cloud.command("account", "keys", "shop", "--json").text(), cursor);
     }
 
     /** The command is killed and called again. Then the node that it talks to is killed, and it must go on by itself. */

@@ -6,7 +6,7 @@ import io.lazuli.storage.partition.blob.ChangePage;
 import java.nio.charset.StandardCharsets;
 
 /**
- * A page of changes as text: a line {@code KIND ETAG LENGTH MILLIS NAME} for each, then {@code more CURSOR} or {@code end CURSOR}.
+ * Changes as text: a line {@code KIND ETAG LENGTH MILLIS NAME} for each, then {@code more CURSOR} or {@code end CURSOR}.
  * XML would be four times as long, and cannot hold every name.
  */
 final class ChangeBody {

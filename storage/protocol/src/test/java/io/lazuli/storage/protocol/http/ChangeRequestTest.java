@@ -44,7 +44,8 @@ class ChangeRequestTest extends BlobEdgeFixture {
     private static final String WAIT = "cursor=AQ&wait=60&";
     private static final String TOKEN = "Authorization: Bearer good";
     private static final ChangePage NOTHING = new ChangePage(List.of(), "AQ", false);
-    private static final ChangePage ONE = new ChangePage(List.of(new BlobChange("a", Kind.WRITTEN, "\"0x1\"", 2, 3)), "Ag", false);
+    private static final ChangePage ONE =
+            new ChangePage(List.of(new BlobChange("a", Kind.WRITTEN, "\"0x1\"", 2, 3)), "Ag", false);
     private static final int MAX_PLACES = 4;
 
     private final FakeDirectory directory = new FakeDirectory();
