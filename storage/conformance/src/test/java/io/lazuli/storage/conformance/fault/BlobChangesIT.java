@@ -33,6 +33,7 @@ import io.lazuli.storage.client.Credential;
 import io.lazuli.storage.client.Retries;
 import io.lazuli.storage.client.StorageAnswer;
 import io.lazuli.storage.client.StorageClient;
+import io.lazuli.storage.client.StorageRequest;
 import io.lazuli.storage.conformance.cloud.ChangeCursor;
 import io.lazuli.storage.conformance.cloud.Clouds;
 import io.lazuli.storage.conformance.cloud.LongForm;
@@ -55,6 +56,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -185,6 +187,10 @@ class BlobChangesIT {
                 .listBlobs(new ListBlobsOptions().setDetails(new BlobListDetails().setRetrieveVersions(true)), null).stream()
                 .map(item -> blob.getVersionClient(item.getVersionId())).toList();
         assertEquals(List.of("first", "second"), versions.stream().map(version -> version.downloadContent().toString()).toList());
+        StorageAnswer list = client.send(
+                StorageRequest.of("GET", "/kept?restype=container&comp=list&include=versions"), Await.PATIENCE, PATIENT);
+        assertEquals(2, Pattern.compile("<ReplacedTime>[-0-9T:.]+Z<").matcher(new String(list.body(), StandardCharsets.UTF_8))
+                .results().count());
         assertShows(Kind.WRITTEN, blob,
                 () -> blob.beginCopy(versions.getFirst().getBlobUrl(), Duration.ofMillis(10)).waitForCompletion());
         assertEquals("first", blob.downloadContent().toString());

@@ -10,6 +10,7 @@ import io.lazuli.storage.protocol.http.ServiceVersion;
 import io.lazuli.storage.protocol.xml.Utf8;
 import io.lazuli.storage.protocol.xml.XmlWriter;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.Locale;
 import java.util.Map;
@@ -159,6 +160,9 @@ final class BlobListBody {
         if (blob.deleted() != null) {
             xml.element("DeletedTime", HttpDates.format(blob.deleted().sinceMillis()))
                     .element("RemainingRetentionDays", remainingDays(blob.deleted().sinceMillis(), blob.deleted().retentionDays(), nowMillis));
+        }
+        if (blob.kept() != null) {
+            xml.element("ReplacedTime", Instant.ofEpochMilli(blob.kept().sinceMillis()).toString());
         }
         if (!noTags(blob)) {
             xml.element("TagCount", blob.tags().size());

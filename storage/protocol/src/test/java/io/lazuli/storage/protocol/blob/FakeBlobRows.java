@@ -34,7 +34,7 @@ final class FakeBlobRows {
     /** @throws StorageException if it is refused */
     BlobReply.Done change(BlobCommand command) {
         long ticks = Math.max(lastTicks + 1, Ticks.ofEpochMillis(clock.epochMillis()));
-        RangeLogic.Stamp stamp = new RangeLogic.Stamp(ticks, ticks, clock.epochMillis(), clock.recentStep());
+        RangeLogic.Stamp stamp = new RangeLogic.Stamp(ticks, ticks, clock.epochMillis(), clock.recentStep(), new byte[0], 0);
         RangeReply reply = switch (decisions.decide(command, this::seen, stamp)) {
             case RangeLogic.Outcome.Made made -> {
                 made.ops().forEach(this::apply);
