@@ -29,6 +29,7 @@ import io.lazuli.storage.workflow.proto.Started;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.RoleJar;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testing.webdav.Dav;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -170,6 +171,8 @@ class RunningServicesTest {
         cloud.command("queue", "put", DOOMED, DOOMED, "--account", DOOMED_ACCOUNT);
         cloud.command("blob", "put", blob.toString(), DOOMED + "/" + DOOMED, "--account", DOOMED_ACCOUNT);
         setMotto(DOOMED_ACCOUNT, DOOMED);
+        Dav.ofNewUser(cloud, "locker", "blob-data-contributor", "account/" + DOOMED_ACCOUNT)
+                .lock(DOOMED_ACCOUNT + "/" + DOOMED + "/" + DOOMED);
         Blocking.await(TOY.node().require(Hubs.class).creatingClient(new HubName(DOOMED_ACCOUNT, DOOMED))
                 .start(DOOMED, Started.newBuilder().setName(DOOMED).build(), List.of()));
         Partitions.Services storage = TOY.node().require(Partitions.Services.class);
