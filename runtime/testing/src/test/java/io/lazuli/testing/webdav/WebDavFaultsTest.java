@@ -37,12 +37,16 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(DriveCloud.Shared.class)
 class WebDavFaultsTest {
 
+    private static final BlobDraft PLAIN = new BlobDraft(BlobHeaders.NONE, Map.of(), null, null, null, false);
+
     private final DriveCloud shared;
     private final DavServer server;
     private final HttpEdge edge;
     private final Dav account;
     /** Runs before each call of the storage, with its name and arguments. What it throws is the call's failure. */
     private volatile BiConsumer<String, List<Object>> before = (call, arguments) -> { };
+    /** The answers of calls that do not reach the storage. */
+    private final Map<String, Supplier<CompletionStage<?>>> instead = new ConcurrentHashMap<>();
 
     WebDavFaultsTest(DriveCloud shared) {
         this.shared = shared;
@@ -50,7 +54,8 @@ class WebDavFaultsTest {
         BlobService faulty = (BlobService) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {BlobService.class}, (proxy, method, arguments) -> {
                     before.accept(method.getName(), arguments == null ? List.of() : Arrays.asList(arguments));
-                    return method.invoke(shared.blobs(), arguments);
+                    return instead.containsKey(method.getName()) ? instead.get(method.getName()).get()
+                            : method.invoke(shared.blobs(), arguments);
                 });
         server = new DavServer(faulty, node.rows(), node.require(AccountKeys.class), node.clock());
         edge = await(server.listen(node.require(Vertx.class), HttpEdgeSettings.of(node.config()), "127.0.0.1", 0,
@@ -116,12 +121,39 @@ class WebDavFaultsTest {
     @Test
     void aCopyInTheBackgroundIsAwaited() {
         Dav dav = account.inNew("pending");
-        await(shared.blobs().change(DriveCloud.ACCOUNT, "pending", new BlobCommand.PutPageBlob("disk",
-                new BlobDraft(BlobHeaders.NONE, Map.of(), null, null, null, false), 32 << 20, 0, BlobConditions.NONE,
-                await(shared.blobs().rules(DriveCloud.ACCOUNT)))));
+        await(shared.blobs().change(DriveCloud.ACCOUNT, "pending",
+                new BlobCommand.PutPageBlob("disk", PLAIN, 32 << 20, 0, BlobConditions.NONE, rules())));
         dav.transfer(201, "MOVE", "disk", "moved");
         assertEquals(BlobState.CopyStatus.SUCCESS, shared.blob("pending", "moved").copy().status());
         assertEquals(List.of("moved"), dav.list(""));
+    }
+
+    @Test
+    void aCopyThatFailsInTheBackgroundLeavesNothingAndIsNeverReadAsEmpty() {
+        Dav dav = account.inNew("aborted");
+        dav.create("a", "content");
+        instead.put("beginCopy", () -> CompletableFuture.completedStage(abortedCopy("b")));
+        dav.transfer(409, "MOVE", "a", "b");
+        assertEquals(List.of("a"), dav.list(""));
+
+        abortedCopy("c");
+        dav.expect(409, "GET", "c", "");
+        dav.transfer(409, "MOVE", "c", "a");
+        assertEquals("content", dav.read("a"));
+    }
+
+    /** Returns the answer that it was begun with. */
+    private BlobReply.Done abortedCopy(String name) {
+        CopyOrigin origin = new CopyOrigin.Here(DriveCloud.ACCOUNT, "aborted", new BlobTarget("a"), "\"other\"");
+        BlobReply.Done begun = await(shared.blobs().change(DriveCloud.ACCOUNT, "aborted", new BlobCommand.BeginCopy(name, PLAIN,
+                BlobKind.BLOCK, new BlobCommand.CopySource("a", 7, origin), BlobConditions.NONE, rules())));
+        await(shared.blobs().change(DriveCloud.ACCOUNT, "aborted",
+                new BlobCommand.AbortCopy(name, begun.state().copy().id(), BlobConditions.NONE)));
+        return begun;
+    }
+
+    private AccountRules rules() {
+        return await(shared.blobs().rules(DriveCloud.ACCOUNT));
     }
 
     @Test

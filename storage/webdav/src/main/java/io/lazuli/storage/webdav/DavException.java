@@ -62,6 +62,7 @@ final class DavException extends RuntimeException {
             case BLOB_ALREADY_EXISTS -> conditionFailed();
             case ACCOUNT_REQUIRES_HTTPS -> new DavException(403, "This port takes passwords only over HTTPS.");
             case NO_AUTHENTICATION_INFORMATION -> new DavException(401, "Sign in with your name and a device password.");
+            case OPERATION_TIMED_OUT -> busy("The request has taken too long. It may have been done or not.");
             case UPGRADE_NOT_FINISHED -> busy("Nothing can be changed over WebDAV until all nodes are upgraded.");
             default -> new DavException(error.error().status(), error.details().getOrDefault("Reason",
                     error.details().getOrDefault("AuthenticationErrorDetail", error.error().message())));

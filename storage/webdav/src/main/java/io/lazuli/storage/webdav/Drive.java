@@ -35,6 +35,7 @@ final class Drive {
 
     private static final BlobService.Include CURRENT = new BlobService.Include(false, false, false, false);
     private static final NewContent EMPTY = new NewContent.Inline(new byte[0]);
+    private static final Logger LOG = LoggerFactory.getLogger(Drive.class);
 
     private final BlobService blobs;
 
@@ -177,8 +178,13 @@ final class Drive {
     /** A folder that other programs have filled has no blob of its own. It must not vanish with its last file. */
     void keepParent(DavPath removed) {
         DavPath parent = removed.parent();
-        if (parent.isInContainer() && !resolve(parent, true).exists()) {
-            markFolder(parent);
+        try {
+            if (parent.isInContainer() && !resolve(parent, true).exists()) {
+                markFolder(parent);
+            }
+        } catch (StorageException failure) {
+            // The request itself has succeeded, also on a full disk.
+            LOG.info("an empty folder in {}/{} is not kept: {}", parent.account(), parent.container(), failure.getMessage());
         }
     }
 

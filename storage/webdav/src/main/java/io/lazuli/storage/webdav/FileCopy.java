@@ -44,8 +44,8 @@ record FileCopy(Drive drive, DavPath from, BlobState source, DavPath to, boolean
 
     /** Only owners may read and write tags. So they stay with a file, and do not spread. */
     private BlobDraft draft() {
-        return new BlobDraft(source.headers(), source.metadata(),
-                move && from.sharesContainerWith(to) ? source.tags() : null, null, null, false);
+        return new BlobDraft(source.headers(), source.metadata(), move && from.sharesContainerWith(to) ? source.tags() : null,
+                move && !source.tierInferred() ? source.tier() : null, null, false);
     }
 
     private void toNewBlob(BlobConditions absent) {

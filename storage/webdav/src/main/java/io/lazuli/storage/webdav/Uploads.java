@@ -45,8 +45,7 @@ final class Uploads {
             place(parts, call);
         }
         Drive drive = parts.drive();
-        Received received = drive.receive(
-                path, body.lengthBytes(), upload -> body.pipeTo(upload::write).toCompletableFuture().join());
+        Received received = drive.receive(path, body.lengthBytes(), upload -> pipe(body, upload));
         requireWhole(call, received);
         call.require(DataAction.WRITE_BLOBS, path);
         Instant modified = stated.orElseGet(() -> Instant.ofEpochMilli(parts.clock().epochMillis()));
@@ -58,6 +57,15 @@ final class Uploads {
             Reply reply = Reply.empty(place.found().exists() ? 204 : 201).header("ETag", stored.etag());
             return stated.isPresent() ? reply.header("X-OC-Mtime", "accepted") : reply;
         });
+    }
+
+    /** The edge limits how long it takes. A client that gives up is no failure of the server. */
+    private static void pipe(BodyStream body, BlobService.Upload upload) {
+        body.pipeTo(upload::write).exceptionally(failure -> {
+            Throwable cause = Failures.cause(failure);
+            throw cause instanceof StorageException ended && ended.error() == StorageErrorCode.OPERATION_TIMED_OUT
+                    ? new DavException(408, "The upload has broken off.") : Failures.unchecked(cause);
+        }).toCompletableFuture().join();
     }
 
     /** Clients name types at random, so the extension decides, as it does for sync. */
