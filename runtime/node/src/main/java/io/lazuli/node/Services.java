@@ -39,6 +39,7 @@ import io.lazuli.storage.service.NodeAccounts;
 import io.lazuli.storage.service.NodeFrontEnds;
 import io.lazuli.storage.service.NodeStorage;
 import io.lazuli.storage.webdav.service.NodeWebDav;
+import io.lazuli.storage.webdav.service.NodeWebDavLocks;
 import io.lazuli.storage.workflow.service.NodeWorkflowPort;
 import io.lazuli.storage.workflow.service.NodeWorkflowRoutes;
 import io.lazuli.storage.workflow.service.NodeWorkflows;
@@ -62,6 +63,7 @@ public final class Services {
                 new NodeStorage(),
                 new NodeMonitoring(),
                 new NodeWorkflows(),
+                new NodeWebDavLocks(),
                 new NodeWorkflowLinks(),
                 new NodeSecrets(),
                 new NodeDatabaseTunnel(),

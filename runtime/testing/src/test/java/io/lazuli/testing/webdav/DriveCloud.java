@@ -30,8 +30,7 @@ final class DriveCloud implements Service, AutoCloseable {
 
     static final String ACCOUNT = Cloud.ACCOUNT;
 
-    final TestCloud cloud = TestCloud.startWith(() -> List.of(this), 1, "lazuli.store.max-groups = 1",
-            "lazuli.meter.check-interval = 1s");
+    final TestCloud cloud = TestCloud.startWith(() -> List.of(this), 1, "lazuli.store.max-groups = 1");
     /** May write in the whole account, and stands at its address. */
     final Dav ann = Dav.ofNewUser(cloud, "ann", "blob-data-contributor", "account/" + ACCOUNT).at(ACCOUNT + "/");
     final Dav bob = Dav.ofNewUser(cloud, "bob", "blob-data-contributor", "account/" + ACCOUNT).at(ACCOUNT + "/");

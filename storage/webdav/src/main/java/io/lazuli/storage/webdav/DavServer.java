@@ -24,18 +24,14 @@ import java.util.stream.Stream;
 /** WebDAV on one node. It keeps no state: any node answers for every file and lock. */
 public final class DavServer implements AutoCloseable {
 
-    /** Of the names of the partitions that hold locks. */
-    public static final String LOCK_PARTITIONS = LockRows.PREFIX;
-
     private final ExecutorService threads = Executors.newThreadPerTaskExecutor(Thread.ofVirtual().name("webdav").factory());
     private final Map<Integer, LongAdder> requests = new ConcurrentHashMap<>();
-    private final LockRows rows;
     private final DavParts parts;
 
     public DavServer(BlobService blobs, RowStore store, AccountKeys accounts, Clock clock) {
         Drive drive = new Drive(blobs);
-        this.rows = new LockRows(store);
-        this.parts = new DavParts(drive, new Locks(rows, drive, clock), new Members(threads), accounts, threads, clock);
+        Locks locks = new Locks(new LockRows(store), drive, clock);
+        this.parts = new DavParts(drive, locks, new Members(threads), accounts, threads, clock);
     }
 
     /**
@@ -54,10 +50,6 @@ public final class DavServer implements AutoCloseable {
     /** To be called every second. It blocks. */
     public void expireLocks() {
         parts.locks().expire();
-    }
-
-    public CompletionStage<Void> purge(String account) {
-        return rows.purge(account);
     }
 
     /** Of the whole cloud, as this node has last seen them. */

@@ -29,10 +29,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** The rows of locks: one partition for each account. A change claims it, which fences other nodes. Most methods block. */
-final class LockRows {
+public final class LockRows {
 
     /** Of the names of the partitions. */
-    static final String PREFIX = "webdav-locks of ";
+    public static final String PREFIX = "webdav-locks of ";
 
     private static final int GROUP = 0;
     private static final int MAX_ATTEMPTS = 30;
@@ -44,7 +44,7 @@ final class LockRows {
     /** Changes of one node wait for each other, so that they do not fence each other. */
     private final List<ReentrantLock> turns = Stream.generate(() -> new ReentrantLock(true)).limit(TURNS).toList();
 
-    LockRows(RowStore store) {
+    public LockRows(RowStore store) {
         this.store = store;
     }
 
@@ -133,7 +133,7 @@ final class LockRows {
     }
 
     /** Does not block. */
-    CompletionStage<Void> purge(String account) {
+    public CompletionStage<Void> purge(String account) {
         PartitionId partition = partition(account);
         return store.scan(partition, RowRange.ascending(new byte[0], null, 1), ReadPoint.latest()).thenCompose(page -> {
             if (page.rows().isEmpty()) {

@@ -10,6 +10,7 @@ import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.partition.blob.BlobConditions;
 import io.lazuli.storage.partition.blob.BlobDraft;
 import io.lazuli.storage.partition.blob.BlobHeaders;
+import io.lazuli.storage.partition.blob.BlobService;
 import io.lazuli.storage.partition.blob.BlobService.Received;
 import io.lazuli.storage.partition.blob.BlobState;
 import io.lazuli.storage.partition.blob.ContainerCommand;
