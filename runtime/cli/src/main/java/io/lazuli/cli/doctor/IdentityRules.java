@@ -59,9 +59,6 @@ final class IdentityRules {
         if (problem.length == 2) {
             diagnosis.add(WARNING, Check.WEBDAV, "", "users have device passwords, but " + problem[0],
                     "no device can mount a container", problem[1]);
-        } else if (webDav.url().startsWith("http:") && !LOOPBACK.matcher(webDav.url()).matches()) {
-            diagnosis.add(WARNING, Check.WEBDAV, "", "devices mount containers by plain HTTP, at " + webDav.url(),
-                    "whoever listens in gets their passwords and files", "set lazuli.tls.webdav = required");
         }
     }
 

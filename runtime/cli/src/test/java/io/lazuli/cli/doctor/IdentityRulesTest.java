@@ -63,8 +63,6 @@ class IdentityRulesTest {
         assertEquals(List.of(), problems(drives("https://10.0.0.1:10091", "no TLS; add it", false)));
         assertEquals(List.of("users have device passwords, but no TLS"),
                 problems(drives("https://10.0.0.1:10091", "no TLS; add it", true)));
-        assertEquals(List.of("devices mount containers by plain HTTP, at http://10.0.0.1:10091"),
-                problems(drives("http://10.0.0.1:10091", "", true)));
         assertEquals(List.of(), problems(drives("http://127.0.0.1:10091", "", true)));
     }
 

@@ -15,7 +15,6 @@ import io.lazuli.identity.directory.Names;
 import io.lazuli.identity.directory.Principals;
 import io.lazuli.identity.directory.Randoms;
 import io.lazuli.identity.directory.Secret;
-import io.lazuli.identity.directory.Urls;
 import io.lazuli.identity.manage.Management;
 import io.lazuli.identity.token.Keys;
 import io.lazuli.kernel.FormatLevel;
@@ -125,7 +124,7 @@ public record DeviceRoutes(
         DataAction.Need reading = DataAction.READ_BLOBS.on(null);
         List<String> paths = who.grants().stream().filter(grant -> reading.accountOf(grant).isPresent())
                 .map(grant -> grant.scope().replaceFirst("^account/([^/]+)(?:/container(/.+))?$", "/$1$2/")).distinct().toList();
-        List<String> warnings = warnings();
+        List<String> warnings = new ArrayList<>(warnings());
         if (paths.isEmpty()) {
             warnings.add(who.text() + " has no data role on any container, so the drive is empty; see 'lazuli grant --help'");
         }
@@ -162,13 +161,7 @@ public record DeviceRoutes(
     }
 
     private List<String> warnings() {
-        List<String> warnings = new ArrayList<>();
-        if (!drive.problem().isEmpty()) {
-            warnings.add(drive.problem());
-        } else if (Urls.secure(drive.url()).isEmpty()) {
-            warnings.add("the address of WebDAV is plain HTTP, so passwords travel in clear; set lazuli.tls.webdav = required");
-        }
-        return warnings;
+        return drive.problem().isEmpty() ? List.of() : List.of(drive.problem());
     }
 
     private Directory directory() {

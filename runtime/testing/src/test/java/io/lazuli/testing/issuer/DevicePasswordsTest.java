@@ -167,6 +167,7 @@ class DevicePasswordsTest {
         assertEquals(cloud.webDavEndpoint("node-1") + "/" + Cloud.ACCOUNT + "/", added.path("address").asText());
         assertEquals(List.of("blob-data-contributor"), holder(added.path("user").asText(), added.path("password").asText(), "a")
                 .grants().stream().map(RoleGrant::role).toList());
+        assertFalse(cloud.status().toString().contains("drives are not served"), "both nodes share that port");
     }
 
     @Test
