@@ -13,6 +13,7 @@ import io.lazuli.api.ApiJson;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.Endpoint.Transport;
 import io.lazuli.api.Permission;
+import io.lazuli.api.identity.DeviceApi;
 import io.lazuli.api.server.ServerApi;
 import io.lazuli.net.listen.Listeners;
 import io.lazuli.testing.TestCloud;
@@ -170,6 +171,8 @@ class DeclarationsTest {
     @Test
     void whoMayOnlyReadChangesNothingAndSeesNoSecret() {
         assertEquals(List.of(), endpoints.stream().filter(endpoint -> endpoint.permission() == Permission.READ)
+                // These need no grant, and concern only the caller's own passwords.
+                .filter(endpoint -> !DeviceApi.OF_THE_CALLER.contains(endpoint))
                 .filter(endpoint -> endpoint.changes() || endpoint.discloses()).toList());
     }
 

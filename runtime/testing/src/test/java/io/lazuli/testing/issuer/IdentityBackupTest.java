@@ -45,8 +45,8 @@ class IdentityBackupTest {
     private static final String PASSWORD = "correct horse battery";
     private static final String PROVIDER_SECRET = "WhatTheProviderHasGivenUs";
     private static final Map<String, String> PASSPHRASE = Map.of("LAZULI_BACKUP_PASSPHRASE", "a passphrase for the backup");
-    /** A piece of a hash, seed or key. The parts of an id are shorter. */
-    private static final Pattern PIECE = Pattern.compile("[A-Za-z0-9]{16,}");
+    /** A piece of a hash, seed or key. The parts of an id are shorter, and an epoch is a number. */
+    private static final Pattern PIECE = Pattern.compile("(?!\\d+\\b)[A-Za-z0-9]{16,}");
     private static final List<String> LISTS =
             List.of("user show ada", "group show staff", "client list", "grant list", "provider list");
 
