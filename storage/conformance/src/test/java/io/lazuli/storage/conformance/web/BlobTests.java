@@ -141,7 +141,7 @@ abstract class BlobTests extends ConsoleTests {
         link("it's empty").click();
         assertThat(page.getByText("This folder is empty")).isVisible();
         button("Sync or mount").click();
-        assertThat(dialog()).containsText("lazuli sync synced 'synced/it'\\''s empty' --account devstoreaccount1");
+        assertThat(dialog()).containsText("lazuli sync ./synced 'synced/it'\\''s empty' --account devstoreaccount1");
         assertThat(dialog()).containsText(cloud.webDavEndpoint("node-1") + "/devstoreaccount1/synced/it's%20empty/");
     }
 

@@ -13,7 +13,7 @@ export async function showHowToConnect({ account, container }, folder) {
   const target = forShell(`${container}/${folder}`.slice(0, -1));
   showResult('Sync or mount', [
     h('h3', 'Keep a folder in sync'),
-    copyField(`lazuli sync ${forShell(container)} ${target} --account ${account}`, 'command'),
+    copyField(`lazuli sync ${forShell(`./${container}`)} ${target} --account ${account}`, 'command'),
     h('p', { class: 'muted' }, 'The first name is the folder on your computer. Changes go both ways while the command runs.'),
     h('h3', 'Mount it as a drive'),
     copyField(address, 'address'),
