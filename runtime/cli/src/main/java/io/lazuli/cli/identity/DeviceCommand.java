@@ -56,7 +56,8 @@ final class DeviceCommand extends CloudCommand {
 
         @Override
         protected void run() {
-            DeviceApi.Added added = isOwn() ? show(DeviceApi.ADD_OWN, own(), Add::text) : show(DeviceApi.ADD, others(), Add::text);
+            DeviceApi.Added added = isOwn() ? show(DeviceApi.ADD_OWN, own(), Add::text)
+                    : show(DeviceApi.ADD, others(), Add::text);
             Long end = added.device().expiresAtMillis();
             hint("Give these to Finder (Go, Connect to Server), Explorer (Map network drive) or an app that speaks WebDAV.\n"
                     + "The password is not shown again" + (end == null ? "." : ", and works until " + time(end) + "."));

@@ -31,6 +31,12 @@ abstract class ConsoleSignInTests extends ConsoleTests {
         assertThat(page.locator(".whoami")).containsText("Kim <b>Keeper</b>");
 
         grantAndTakeAwayADataRole();
+        page.locator(".menu").getByText("Devices").click();
+        button("Add a device").click();
+        dialog().getByLabel("Name").fill("tablet");
+        dialogButton("Make a password").click();
+        dialogButton("Done").click();
+        assertThat(row("tablet")).containsText("by user/keeper");
 
         button("Sign out").click();
         button("Continue with your account").click();
