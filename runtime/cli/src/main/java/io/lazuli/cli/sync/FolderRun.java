@@ -142,7 +142,8 @@ final class FolderRun {
         }
         teller.question(question, mode == Mode.SERVICE);
         while (mode == Mode.SERVICE && !isStoppedWithin(ANSWER_POLL)) {
-            if (!command.folders().hasQuestion(folder.path())) {
+            // Whoever answers holds the folder's lock for a moment.
+            if (Folders.status(folder.path()).filter(now -> now.question().isEmpty() && !now.running()).isPresent()) {
                 return true;
             }
         }

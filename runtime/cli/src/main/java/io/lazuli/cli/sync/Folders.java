@@ -116,12 +116,8 @@ record Folders(Path directory) {
     }
 
     void answer(Path folder, Question.Answer answer) {
-        if (isMissing(folder)) {
-            if (answer != Question.Answer.MERGE) {
-                throw new CliException(folder + " is missing or has lost its state, so nothing is deleted; the answer is 'merge'");
-            }
-            save(find(folder).orElseThrow().withSynced(false));
-            return;
+        if (!hasQuestion(folder)) {
+            throw new CliException("sync has no question about " + folder);
         }
         try {
             FolderSync.answer(folder, answer);

@@ -25,13 +25,13 @@ import java.util.stream.Stream;
  *
  * @param cloud the options that name it
  */
-record Person(Path home, List<String> cloud) {
+public record Person(Path home, List<String> cloud) {
 
-    static final String PASSWORD = "a password of some length";
+    public static final String PASSWORD = "a password of some length";
 
     private static final Pattern PROMPT = Pattern.compile("Open (\\S+) in a browser, and enter the code (\\S+)\n");
 
-    Output run(String... command) {
+    public Output run(String... command) {
         return run(Map.of(), command);
     }
 
@@ -42,13 +42,13 @@ record Person(Path home, List<String> cloud) {
     }
 
     /** Of a command that must succeed. */
-    String text(String... command) {
+    public String text(String... command) {
         Output output = run(command);
         assertEquals(0, output.status(), output.error());
         return output.text();
     }
 
-    void signIn(String name) {
+    public void signIn(String name) {
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         CompletableFuture<Integer> login = CompletableFuture.supplyAsync(
                 () -> CommandLine.run(said, said, Map.of("HOME", home.toString()), line("login")), Thread::startVirtualThread);
@@ -61,7 +61,7 @@ record Person(Path home, List<String> cloud) {
     }
 
     /** In which the command line keeps its tokens. */
-    Path loginFile() throws IOException {
+    public Path loginFile() throws IOException {
         try (Stream<Path> files = Files.list(home.resolve(".config/lazuli/logins"))) {
             return files.filter(file -> file.toString().endsWith(".json")).findAny().orElseThrow();
         }
