@@ -75,6 +75,14 @@ class LauncherTest {
     }
 
     @Test
+    void syncGetsTheBetterCompilerAndNativeAccess() throws Exception {
+        Run run = run(launcher, Map.of("LAZULI_JAVA_HOME", jdk("asked", "25").toString()), "--context", "home", "sync", "dir");
+        for (String option : List.of("[-XX:TieredStopAtLevel=4]", "[-Xmx512m]", "[--enable-native-access=ALL-UNNAMED]")) {
+            assertTrue(run.output().contains(option), run.output());
+        }
+    }
+
+    @Test
     void aNodeGetsItsOptionsAndThoseOfItsOwner() throws Exception {
         Path jdk = jdk("asked", "25");
         Path conf = Files.createFile(root.resolve("node.conf"));

@@ -33,8 +33,10 @@ public record Versions(Connection cloud) {
 
         /** What the name held then. It is empty if that was nothing, or is kept no longer. */
         public Optional<Version> at(Instant time) {
-            return versions.stream().filter(version -> version.usable() && !version.written().isAfter(time))
-                    .reduce((earlier, later) -> later).filter(version -> version.replaced().map(time::isBefore).orElse(true));
+            List<Version> before = versions.stream().filter(one -> one.usable() && !one.written().isAfter(time)).toList();
+            // The time of the current one has only whole seconds, so one that is known to have lasted goes first.
+            return before.stream().filter(one -> one.replaced().filter(time::isBefore).isPresent()).findFirst()
+                    .or(() -> before.reversed().stream().findFirst().filter(last -> last.replaced().isEmpty()));
         }
     }
 
