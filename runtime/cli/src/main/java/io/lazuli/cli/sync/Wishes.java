@@ -22,7 +22,7 @@ import picocli.CommandLine.Parameters;
 /** Which folders are synced, and how. A run and a unit take the same words. */
 final class Wishes {
 
-    private static final int MAX_FOLDERS = 32;
+    private static final int MAX_FOLDERS = 12;
     private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
 
     @Parameters(arity = "0..*", paramLabel = "DIR TARGET", parameterConsumer = Words.class, description = {

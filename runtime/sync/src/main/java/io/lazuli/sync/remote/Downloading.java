@@ -54,8 +54,14 @@ record Downloading(Connection cloud, String name, String etag, FileChannel targe
 
     /** This is all of a small blob. An empty one has no range. */
     private Head beginning() throws RemoteException {
-        StorageAnswer answer = cloud.send(BlobCalls.range(cloud.path(name), 0, Uploading.MAX_SMALL_BYTES).with("If-Match", etag));
-        return answer.code().equals("InvalidRange") ? cloud.head(name, etag) : new Head(name, cloud.require(answer));
+        Room room = Room.take(Uploading.MAX_SMALL_BYTES);
+        try {
+            StorageAnswer answer =
+                    cloud.send(BlobCalls.range(cloud.path(name), 0, Uploading.MAX_SMALL_BYTES).with("If-Match", etag));
+            return answer.code().equals("InvalidRange") ? cloud.head(name, etag) : new Head(name, cloud.require(answer));
+        } finally {
+            room.giveBack();
+        }
     }
 
     private void byRanges(long from, long lengthBytes) throws RemoteException, IOException {

@@ -113,7 +113,15 @@ public record HttpRemote(Connection cloud) implements Remote {
     @Override
     public Blob upload(String name, Optional<String> expected, Upload upload) throws RemoteException, IOException {
         Uploading uploading = new Uploading(cloud, name, expected, upload);
-        return upload.length() <= Uploading.MAX_SMALL_BYTES ? uploading.small() : uploading.large();
+        if (upload.length() > Uploading.MAX_SMALL_BYTES) {
+            return uploading.large();
+        }
+        Room room = Room.take((int) upload.length());
+        try {
+            return uploading.small();
+        } finally {
+            room.giveBack();
+        }
     }
 
     @Override

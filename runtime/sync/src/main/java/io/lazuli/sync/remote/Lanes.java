@@ -28,14 +28,19 @@ final class Lanes implements AutoCloseable {
     private long bytesUnderWay;
 
     /** Waits for room. It throws the failure of an earlier step. */
-    void add(long bytes, Step step) throws RemoteException, IOException {
+    void add(int bytes, Step step) throws RemoteException, IOException {
         while (!begun.isEmpty() && (begun.size() == MAX_STEPS || bytesUnderWay + bytes > MAX_BYTES)) {
             awaitOldest();
         }
         bytesUnderWay += bytes;
+        Room room = Room.take(bytes);
         begun.add(new Begun(threads.submit(() -> {
-            step.run();
-            return null;
+            try {
+                step.run();
+                return null;
+            } finally {
+                room.giveBack();
+            }
         }), bytes));
     }
 
