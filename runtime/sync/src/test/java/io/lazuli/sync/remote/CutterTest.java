@@ -27,7 +27,7 @@ class CutterTest {
     /** If this fails, every large file that was synced before would travel again. */
     @Test
     void theBlocksOfAFileAreTheSameInEveryRelease() throws IOException {
-        assertEquals("GOLDEN", Blocks.hash(cut(random(1, 9 * MIB))));
+        assertEquals("M7v1UoYrSQ96csOzrd7S", Blocks.hash(cut(random(1, 9 * MIB))));
     }
 
     @Test
