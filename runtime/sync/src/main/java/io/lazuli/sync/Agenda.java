@@ -57,8 +57,8 @@ final class Agenda {
 
     void put(Task task) {
         database.run("insert or replace into agenda values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", task.name(), task.action(),
-                task.premise(), task.lane(), task.length(), task.inode(), task.since(), task.changes(), task.due(), task.failures(),
-                task.problem().orElse(null));
+                task.premise(), task.lane(), task.length(), task.inode(), task.since(), task.changes(), task.due(),
+                task.failures(), task.problem().orElse(null));
     }
 
     void remove(String name) {
@@ -82,7 +82,8 @@ final class Agenda {
     }
 
     void postpone(String name, long due, int failures, Optional<String> problem) {
-        database.run("update agenda set due = ?, failures = ?, problem = ? where name = ?", due, failures, problem.orElse(null), name);
+        database.run("update agenda set due = ?, failures = ?, problem = ? where name = ?",
+                due, failures, problem.orElse(null), name);
     }
 
     /** The task fits no job any more. A next one for the name still learns from it how long the file has been changing. */

@@ -76,14 +76,16 @@ final class Decision {
         if (entry.remote().isEmpty()) {
             return Action.DELETE_LOCAL;
         }
-        return entry.base().orElseThrow().attributes().equals(file.stamp().attributes()) ? Action.NOTHING : Action.SEND_ATTRIBUTES;
+        return entry.base().orElseThrow().attributes().equals(file.stamp().attributes())
+                ? Action.NOTHING : Action.SEND_ATTRIBUTES;
     }
 
     private static Action onlyUp(Action action, Entry entry, Local local) {
         return switch (action) {
             case FETCH -> isChanged(entry, local) ? action : Action.NOTHING;
             case FETCH_FOLDER, DELETE_LOCAL -> Action.NOTHING;
-            case NOTHING, REPORT, FORGET, RECORD_FOLDER, CHECK, SEND, SEND_ATTRIBUTES, SEND_FOLDER, YIELD, DELETE_REMOTE -> action;
+            case NOTHING, REPORT, FORGET, RECORD_FOLDER, CHECK, SEND, SEND_ATTRIBUTES, SEND_FOLDER,
+                    YIELD, DELETE_REMOTE -> action;
         };
     }
 

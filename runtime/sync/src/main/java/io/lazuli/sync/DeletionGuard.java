@@ -19,8 +19,9 @@ final class DeletionGuard {
     /** A file whose bytes and time do not stay under another name. */
     private static final String LOSES = """
              and exists (select 1 from entries e where e.name = agenda.name and e.sha256 > '' and not exists (
-                select 1 from entries t where t.sha256 = e.sha256 and t.agreed_modified = e.agreed_modified and t.etag = t.base_etag
-                and not exists (select 1 from agenda d where d.name = t.name and d.action in ('DELETE_LOCAL', 'DELETE_REMOTE'))))""";
+                select 1 from entries t where t.sha256 = e.sha256 and t.agreed_modified = e.agreed_modified
+                and t.etag = t.base_etag and not exists (
+                    select 1 from agenda d where d.name = t.name and d.action in ('DELETE_LOCAL', 'DELETE_REMOTE'))))""";
     private static final String ASKED = "lane = 'ASKED'";
 
     private record Batch(long at, long count) {}
@@ -101,8 +102,8 @@ final class DeletionGuard {
     private String describe(Action action, String from, String to) {
         String which = ASKED + " and action = '" + action + "'" + LOSES;
         long count = count(which);
-        return database.text("select name from agenda where " + which).map(example -> "Many files are gone from " + from + ", such as "
-                + example + ". Sync would delete " + count + " in " + to + " too. ").orElse("");
+        return database.text("select name from agenda where " + which).map(example -> "Many files are gone from " + from
+                + ", such as " + example + ". Sync would delete " + count + " in " + to + " too. ").orElse("");
     }
 
     private long count(String condition) {

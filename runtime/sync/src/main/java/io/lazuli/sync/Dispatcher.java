@@ -161,7 +161,7 @@ final class Dispatcher {
         outcome.base().ifPresentOrElse(base -> records.setBase(name, base), () -> records.forgetBase(name));
         recorded.accept(name);
         outcome.event().ifPresent(teller::tell);
-        if (outcome.written().isPresent() || job.action() == Action.FETCH) {
+        if (outcome.written().isPresent() || (job.action() == Action.FETCH && outcome.event().isPresent())) {
             connection.answered();
         }
     }
@@ -194,8 +194,8 @@ final class Dispatcher {
         boolean passing = backoff.equals(pace.retry()) && (failures < MAX_QUIET_FAILURES || !connection.isCurrent());
         Optional<String> problem = passing ? Optional.empty() : Optional.of(LocalFolder.reason(failure));
         problem.ifPresent(text -> teller.problem(new SyncStatus.Problem(task.name(), text)));
-        agenda.postpone(task.name(), once && problem.isPresent() ? Agenda.NEVER : Pace.now() + backoff.delayMillis(failures), failures,
-                problem);
+        long due = once && problem.isPresent() ? Agenda.NEVER : Pace.now() + backoff.delayMillis(failures);
+        agenda.postpone(task.name(), due, failures, problem);
     }
 
     /** A condition keeps failing although the changes show nothing. What the blob really is, is merged as in a first run. */

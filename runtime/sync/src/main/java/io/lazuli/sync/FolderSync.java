@@ -54,7 +54,8 @@ public final class FolderSync {
         }
         Path scratch = Files.createTempDirectory("lazuli-sync-");
         try {
-            Path root = Files.exists(options.folder()) ? options.folder().toRealPath() : Files.createDirectory(scratch.resolve("none"));
+            Path root = Files.exists(options.folder()) ? options.folder().toRealPath()
+                    : Files.createDirectory(scratch.resolve("none"));
             Optional<Database> real = Database.peek(StateFolder.database(root));
             if (real.isPresent()) {
                 try (Database original = real.get()) {
@@ -109,7 +110,8 @@ public final class FolderSync {
         if (question.isPresent() && !question.get().answers().contains(answer)) {
             throw new IOException("the question is not about deletions: " + question.get().text());
         }
-        try (StateFolder state = StateFolder.lock(folder); Database database = Database.open(StateFolder.database(state.root()), () -> {})) {
+        try (StateFolder state = StateFolder.lock(folder);
+                Database database = Database.open(StateFolder.database(state.root()), () -> {})) {
             Records records = new Records(database);
             if (question.filter(asked -> asked.kind() == Question.Kind.MANY_DELETIONS).isPresent()) {
                 DeletionGuard.answer(database, answer);

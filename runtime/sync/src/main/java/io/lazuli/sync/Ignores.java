@@ -17,8 +17,8 @@ record Ignores(List<String> lines, List<IgnoreRule> rules) {
 
     private static final int MAX_FILE_BYTES = 1 << 20;
     private static final List<String> DEFAULTS = List.of("*~", ".*.sw[a-px]", ".#*", "\\#*#", "~$*", "~*.tmp", ".~lock.*#",
-            ".goutputstream-*", "*.kate-swp", "*___jb_tmp___", "*___jb_old___", "*.crdownload", "*.part", ".DS_Store", "Thumbs.db",
-            "/.Trash-*/", "/.Trashes/", "/.Spotlight-V100/", "/.fseventsd/", "/lost+found/");
+            ".goutputstream-*", "*.kate-swp", "*___jb_tmp___", "*___jb_old___", "*.crdownload", "*.part", ".DS_Store",
+            "Thumbs.db", "/.Trash-*/", "/.Trashes/", "/.Spotlight-V100/", "/.fseventsd/", "/lost+found/");
 
     /** A file of patterns that cannot be read is an error, since without it private files would be sent. */
     static Ignores read(Path root, List<String> more) throws IOException {

@@ -41,7 +41,8 @@ record Job(Action action, Entry entry, Local local) {
 
     /** While this stays the same, neither side has changed. */
     String premise() {
-        return stamp().map(stamp -> Records.nanos(stamp.changed()) + " " + stamp.inode()).orElse("") + "|" + entry.etag().orElse("");
+        return stamp().map(stamp -> Records.nanos(stamp.changed()) + " " + stamp.inode()).orElse("")
+                + "|" + entry.etag().orElse("");
     }
 
     /** Of what is transferred, read or deleted. */

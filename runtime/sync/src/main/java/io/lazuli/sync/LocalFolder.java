@@ -75,7 +75,8 @@ final class LocalFolder {
             for (String ancestor : Names.ancestors(name)) {
                 Local above = stat(path(ancestor));
                 if (!(above instanceof Local.Folder)) {
-                    return above instanceof Local.Blocked no ? new Local.Blocked(ancestor + ": " + no.reason()) : new Local.Absent();
+                    return above instanceof Local.Blocked no ? new Local.Blocked(ancestor + ": " + no.reason())
+                            : new Local.Absent();
                 }
             }
             Local found = stat(path(name));

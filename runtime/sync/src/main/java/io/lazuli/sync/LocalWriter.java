@@ -9,7 +9,6 @@ import static java.nio.file.attribute.PosixFilePermission.OTHERS_READ;
 import static java.nio.file.attribute.PosixFilePermission.OWNER_EXECUTE;
 import static java.nio.file.attribute.PosixFilePermission.OWNER_READ;
 
-import io.lazuli.kernel.files.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryNotEmptyException;
@@ -73,7 +72,8 @@ final class LocalWriter {
     Path draft(String name, long length) throws IOException {
         boolean large = length >= Stamp.LARGE;
         Path draft = drafts.resolve(HexFormat.of().formatHex(LocalFolder.digest().digest(name.getBytes(UTF_8))));
-        if (Files.exists(draft) && (!large || (Integer) Files.getAttribute(draft, "unix:nlink") > 1 || !Files.isWritable(draft))) {
+        if (Files.exists(draft)
+                && (!large || (Integer) Files.getAttribute(draft, "unix:nlink") > 1 || !Files.isWritable(draft))) {
             Files.delete(draft);
         }
         if (large && length + RESERVE_BYTES > drafts.toFile().getUsableSpace() + draft.toFile().length()) {
@@ -118,7 +118,8 @@ final class LocalWriter {
         // The caller reads a small file again.
         return folder.stat(folder.path(name)) instanceof Local.File(Stamp found) && found.isSameButMoved(written)
                 && (found.length() < Stamp.LARGE || isWithinTick(start, found))
-                && Duration.between(found.modified(), found.changed()).abs().compareTo(found.tick()) > 0 ? found : written.doubted();
+                && Duration.between(found.modified(), found.changed()).abs().compareTo(found.tick()) > 0
+                ? found : written.doubted();
     }
 
     /** Puts the draft in the place of a file that has this stamp and these bytes. */
@@ -160,7 +161,7 @@ final class LocalWriter {
 
     /** With the folders on the way. A file that has one of their names becomes a conflict copy. */
     synchronized void makeFolder(String name) throws IOException {
-        for (String step : Names.ancestors(name.isEmpty() ? "" : Names.bare(name) + "/.")) {
+        for (String step : Names.steps(name)) {
             Path path = folder.path(step);
             Local found = folder.stat(path);
             if (found instanceof Local.Blocked blocked) {
@@ -276,8 +277,22 @@ final class LocalWriter {
         if (!moveToFreeName(aside, folder.path(copy))) {
             throw new LocalChange();
         }
-        DurableFiles.sync(folder.path(Names.parent(copy)));
         events.accept(SyncEvent.of(SyncEvent.Kind.CONFLICT, name, copy));
+        sync(Names.parent(copy));
+    }
+
+    /** Puts the entries of a folder onto the disk, unless the user has taken it away. */
+    void sync(String name) throws IOException {
+        FileChannel entries;
+        try {
+            entries = FileChannel.open(folder.path(name).resolve("."), StandardOpenOption.READ);
+        } catch (FileSystemException e) {
+            LOG.log(System.Logger.Level.DEBUG, "cannot open the folder " + name, e);
+            return;
+        }
+        try (entries) {
+            entries.force(true);
+        }
     }
 
     /** Returns false if the name is taken. A link cannot replace anything; without links, a look must do. */

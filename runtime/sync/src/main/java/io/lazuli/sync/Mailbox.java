@@ -34,7 +34,8 @@ final class Mailbox {
 
     private final BlockingQueue<Letter> letters = new LinkedBlockingQueue<>();
     private final CompletableFuture<Void> stop;
-    private final ExecutorService threads = Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("sync-", 1).factory());
+    private final ExecutorService threads =
+            Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("sync-", 1).factory());
 
     Mailbox(CompletableFuture<Void> stop) {
         this.stop = stop;

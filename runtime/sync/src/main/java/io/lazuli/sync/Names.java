@@ -54,6 +54,11 @@ final class Names {
         return all;
     }
 
+    /** The ancestors, and the name itself unless it is empty. */
+    static List<String> steps(String name) {
+        return name.isEmpty() ? List.of() : ancestors(bare(name) + "/.");
+    }
+
     /** The same for names that differ only in case or Unicode form. */
     static String fold(String name) {
         String plain = Normalizer.normalize(name, Normalizer.Form.NFD);

@@ -17,8 +17,8 @@ final class Planner {
     /** And by half the time for which it has been changing. After a minute of that, any pause will do. */
     private static final long MAX_SETTLE_MILLIS = 1_500;
     private static final long RESTLESS_MILLIS = 60_000;
-    /** A single run gives up on a file that has changed so often. */
-    private static final int MAX_CHANGES_ONCE = 8;
+    /** A file that has changed so often is a problem: at once in a single run, and else after that minute. */
+    private static final int MAX_CHANGES = 8;
 
     private final LocalFolder folder;
     private final Records records;
@@ -88,7 +88,8 @@ final class Planner {
             case REPORT -> report(name, job.local() instanceof Local.Blocked blocked ? blocked.reason()
                     : job.entry().remoteIs(Remote.Kind.INCOMPLETE) ? "a copy to this blob is pending or has failed"
                     : "a blob whose name ends with a slash cannot be a file");
-            case CHECK, SEND, SEND_ATTRIBUTES, SEND_FOLDER, FETCH, FETCH_FOLDER, YIELD, DELETE_REMOTE, DELETE_LOCAL -> schedule(job);
+            case CHECK, SEND, SEND_ATTRIBUTES, SEND_FOLDER, FETCH, FETCH_FOLDER, YIELD,
+                    DELETE_REMOTE, DELETE_LOCAL -> schedule(job);
         }
     }
 
@@ -109,27 +110,33 @@ final class Planner {
         Optional<Task> same = earlier.filter(task -> task.action() == job.action());
         long since = same.map(Task::since).orElse(now);
         int changes = same.map(task -> task.changes() + 1).orElse(0);
-        if (once && changes > MAX_CHANGES_ONCE) {
-            agenda.put(new Task(job.name(), job.action(), job.premise(), Lane.SMALL, job.length(), 0, since, changes, Agenda.NEVER, 0,
-                    Optional.of("it keeps changing")));
-            return;
-        }
+        boolean restless = changes > MAX_CHANGES && !job.action().deletes() && (once || now - since > RESTLESS_MILLIS);
         Lane lane = job.action().deletes() ? Lane.UNJUDGED : job.length() >= Stamp.LARGE ? Lane.LARGE : Lane.SMALL;
         if (job.action().deletes()) {
             guard.note(now);
         }
         long inode = job.stamp().or(() -> job.entry().base().map(Base::stamp)).map(Stamp::inode).orElse(0L);
-        long wait = job.stamp().filter(stamp -> !job.entry().agreesWith(stamp)).map(stamp -> settle(stamp, now - since)).orElse(0L);
-        agenda.put(new Task(job.name(), job.action(), job.premise(), lane, job.length(), inode, since, changes, now + wait, 0,
-                Optional.empty()));
+        long due = restless && once ? Agenda.NEVER : now + settle(job, now - since);
+        agenda.put(new Task(job.name(), job.action(), job.premise(), lane, job.length(), inode, since, changes, due, 0,
+                restless ? Optional.of("it keeps changing") : Optional.empty()));
     }
 
     /** A file is read only when its ctime lies a tick back. Then every write from there on changes its stamp. */
-    private long settle(Stamp stamp, long changingMillis) {
-        long forLength = Math.min(stamp.length() / Stamp.LARGE * SETTLE_MILLIS_PER_MIB, MAX_SETTLE_FOR_LENGTH_MILLIS);
+    private long settle(Job job, long changingMillis) {
+        if (!(job.local() instanceof Local.File(Stamp stamp)) || job.entry().agreesWith(stamp)) {
+            return 0;
+        }
+        long forLength = job.entry().fileBase().filter(base -> isGrowing(base.stamp(), stamp)).isPresent() ? MAX_SETTLE_MILLIS
+                : Math.min(stamp.length() / Stamp.LARGE * SETTLE_MILLIS_PER_MIB, MAX_SETTLE_FOR_LENGTH_MILLIS);
         long forChanges = changingMillis > RESTLESS_MILLIS ? 0 : Math.min(changingMillis / 2, MAX_SETTLE_MILLIS);
         long wanted = Math.max(stamp.tick().toMillis(), Math.max(pace.settle().toMillis() + forLength, forChanges));
         return Math.clamp(wanted - Duration.between(stamp.changed(), pace.clock().instant()).toMillis(), 0, wanted);
+    }
+
+    /** A large file whose writer had only paused when it was sent. */
+    private static boolean isGrowing(Stamp sent, Stamp now) {
+        return now.length() >= Stamp.LARGE && now.length() > sent.length() && now.inode() == sent.inode()
+                && now.modified().isBefore(sent.modified().plusMillis(MAX_SETTLE_MILLIS));
     }
 
     /** Why the job must wait for another name. */
@@ -141,7 +148,7 @@ final class Planner {
             case SEND_FOLDER -> agenda.hasBelow(name, Action.FETCH) || agenda.hasBelow(name, Action.FETCH_FOLDER)
                     || agenda.hasBelow(name, Action.DELETE_LOCAL) || isLeaving(Names.bare(name))
                     ? Optional.of("it waits for the files in it") : fileAbove(job);
-            case FETCH, FETCH_FOLDER -> withAncestors(name).stream().filter(this::isLeaving)
+            case FETCH, FETCH_FOLDER -> Names.steps(name).stream().filter(this::isLeaving)
                     .findFirst().map(step -> "it waits for the deletion of " + step);
             case YIELD -> agenda.hasBelow(name + "/", Action.DELETE_LOCAL)
                     ? Optional.of("it waits for the deletion of a folder of this name") : Optional.empty();
@@ -162,12 +169,8 @@ final class Planner {
 
     private Optional<String> otherSpelling(String name, Collection<String> running) {
         List<String> others = new ArrayList<>(running);
-        withAncestors(name).forEach(step -> records.spelling(step).ifPresent(others::add));
+        Names.steps(name).forEach(step -> records.spelling(step).ifPresent(others::add));
         return others.stream().filter(other -> Names.clash(name, other)).findFirst()
                 .map(other -> "the name differs only in case or Unicode form from " + other);
-    }
-
-    private static List<String> withAncestors(String name) {
-        return Names.ancestors(Names.bare(name) + "/.");
     }
 }

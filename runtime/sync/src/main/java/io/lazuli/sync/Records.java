@@ -50,8 +50,8 @@ final class Records {
 
     /** The next names that begin with the prefix, behind {@code after} if that is given. */
     List<String> page(String prefix, Optional<String> after) {
-        return database.all("select name from entries where name between ?2 and ?1 || x'ff' and name is not ?3 order by name limit "
-                + PAGE, row -> row.getString(1), prefix, after.orElse(prefix), after.orElse(null));
+        return database.all("select name from entries where name between ?2 and ?1 || x'ff' and name is not ?3"
+                + " order by name limit " + PAGE, row -> row.getString(1), prefix, after.orElse(prefix), after.orElse(null));
     }
 
     long count(String prefix) {
@@ -73,8 +73,9 @@ final class Records {
                     agreed_executable, md5) values (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12)
                 on conflict do update set base_etag = ?3, sha256 = ?4, length = ?5, modified = ?6, changed = ?7, inode = ?8,
                     executable = ?9, agreed_modified = ?10, agreed_executable = ?11, md5 = ?12""",
-                name, Names.fold(name), base.etag(), base.sha256(), stamp.length(), nanos(stamp.modified()), nanos(stamp.changed()),
-                stamp.inode(), stamp.executable(), nanos(base.attributes().modified()), base.attributes().executable(), base.md5());
+                name, Names.fold(name), base.etag(), base.sha256(), stamp.length(), nanos(stamp.modified()),
+                nanos(stamp.changed()), stamp.inode(), stamp.executable(), nanos(base.attributes().modified()),
+                base.attributes().executable(), base.md5());
     }
 
     /** Without its base a name is merged as in a first run. */
@@ -159,7 +160,8 @@ final class Records {
         String name = row.getString(1);
         String etag = row.getString(3);
         String baseEtag = row.getString(5);
-        Remote.Item remote = etag == null ? null : new Remote.Item(name, Remote.Kind.valueOf(row.getString(2)), etag, row.getLong(4));
+        Remote.Item remote = etag == null ? null
+                : new Remote.Item(name, Remote.Kind.valueOf(row.getString(2)), etag, row.getLong(4));
         Base base = baseEtag == null ? null : new Base(baseEtag, row.getString(6),
                 new Stamp(row.getLong(7), instant(row.getLong(8)), instant(row.getLong(9)), row.getLong(10), row.getBoolean(11)),
                 new Remote.Attributes(instant(row.getLong(12)), row.getBoolean(13)), row.getString(14));

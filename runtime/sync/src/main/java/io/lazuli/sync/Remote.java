@@ -8,12 +8,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The blobs below one prefix of one container. Every method blocks, may be called by many threads at once, and ends when its thread
- * is interrupted.
+ * The blobs below one prefix of one container. Every method blocks, may be called by many threads at once, and ends when
+ * its thread is interrupted.
  *
  * <p>Names are relative to the prefix and otherwise as the cloud has them. An ETag has the same spelling in every answer, and the
- * one that a write returns is the one that the changes show for it. {@code expected} is the ETag that the blob must have; if it is
- * empty, the blob must not exist. The cloud's failures are {@link RemoteException}s. An {@link IOException} is the local file's.
+ * one that a write returns is the one that the changes show for it. {@code expected} is the ETag that the blob must have;
+ * if it is empty, the blob must not exist. The cloud's failures are {@link RemoteException}s.
+ * An {@link IOException} is the local file's.
  */
 public interface Remote {
 
@@ -71,9 +72,10 @@ public interface Remote {
      * Writes the bytes that have this ETag into {@code target}, which is open for reading too and may hold bytes of an earlier
      * try. It writes nothing unless the result is of the kind FILE.
      *
-     * @param similar a local file that may have some of the blocks; it may change meanwhile, so each block is verified as it is used
+     * @param similar a local file that may have some of the blocks; it may change, so each block is verified as it is used
      */
-    Blob download(String name, String etag, Optional<FileChannel> similar, FileChannel target) throws RemoteException, IOException;
+    Blob download(String name, String etag, Optional<FileChannel> similar, FileChannel target)
+            throws RemoteException, IOException;
 
     /**
      * Copies inside the cloud, and returns when this very copy has succeeded.

@@ -1,14 +1,8 @@
 package io.lazuli.sync;
 
-import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.sync.Agenda.Lane;
 import io.lazuli.sync.Records.Fact;
 import java.io.IOException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
-import java.nio.file.LinkOption;
-import java.nio.file.NoSuchFileException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
@@ -17,7 +11,6 @@ import java.util.concurrent.CompletableFuture;
 /** One run over a locked folder: the loop of the thread that decides, and its commits. */
 final class Run {
 
-    private static final System.Logger LOG = System.getLogger(Run.class.getName());
     private static final long COMMIT_MILLIS = 250;
     /** Some writes cause no event: those through mapped memory, and those of other machines on a network drive. */
     private static final long RESCAN_MILLIS = 3_600_000;
@@ -72,7 +65,7 @@ final class Run {
         mailbox = new Mailbox(stop);
         folder = new LocalFolder(state.root(), StateFolder.hasExecutableBit(state.root()));
         writer = new LocalWriter(state, folder, records, options.device(), pace, event -> mailbox.post(() -> {
-            rescued = true;
+            rescued |= event.kind() == SyncEvent.Kind.CONFLICT;
             teller.tell(event);
         }));
         view = new RemoteView(database);
@@ -136,8 +129,8 @@ final class Run {
             mailbox.checkStop();
             checkFolder();
             if (!once) {
-                scan(watcher.take());
                 scanIfDue();
+                scan(watcher.take());
             }
             long now = Pace.now();
             long next = Agenda.NEVER;
@@ -166,7 +159,7 @@ final class Run {
         }
     }
 
-    /** Nothing is under way. Returns whether that is the end: the changes confirm all own writes, and have brought nothing new. */
+    /** Nothing is under way. Returns whether that is the end: the changes confirm all own writes, and bring nothing new. */
     private boolean finishOnce(long next) throws IOException, RemoteException {
         mailbox.read(next == Agenda.NEVER ? 0 : next);
         idle = true;
@@ -287,14 +280,7 @@ final class Run {
 
     private void commit() throws IOException {
         for (String name : unsynced) {
-            Path path = folder.path(name);
-            try {
-                if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-                    DurableFiles.sync(path);
-                }
-            } catch (NoSuchFileException | AccessDeniedException e) {
-                LOG.log(System.Logger.Level.DEBUG, "the user has just taken away " + path, e);
-            }
+            writer.sync(name);
         }
         unsynced.clear();
         pace.beforeStep().run();

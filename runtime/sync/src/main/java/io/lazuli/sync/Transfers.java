@@ -60,7 +60,8 @@ final class Transfers {
             }
             case FETCH_FOLDER -> {
                 writer.makeFolder(name);
-                yield Outcome.of(Base.ofFolder(job.entry().etag().orElseThrow())).telling(SyncEvent.of(Kind.DOWNLOADED, name, ""));
+                yield Outcome.of(Base.ofFolder(job.entry().etag().orElseThrow()))
+                        .telling(SyncEvent.of(Kind.DOWNLOADED, name, ""));
             }
             case DELETE_REMOTE -> {
                 folder.expect(name, job.local());
@@ -127,8 +128,8 @@ final class Transfers {
             return Optional.empty();
         }
         try {
-            Remote.Blob blob = writable().copy(source.get().name(), source.get().etag().orElseThrow(), job.name(), job.entry().etag(),
-                    stamp.attributes());
+            Remote.Blob blob = writable().copy(source.get().name(), source.get().etag().orElseThrow(), job.name(),
+                    job.entry().etag(), stamp.attributes());
             return Optional.of(stored(job, blob, sha256, Kind.COPIED, source.get().name()));
         } catch (RemoteException e) {
             if (e.reason() == RemoteException.Reason.UNREACHABLE) {
@@ -235,7 +236,8 @@ final class Transfers {
             return job.entry().base().map(Base::sha256);
         }
         try (FileChannel file = folder.open(job.name())) {
-            return job.entry().mayAgreeWith(stamp) || stamp.length() == job.length() ? Optional.of(hash(job, file)) : Optional.empty();
+            return job.entry().mayAgreeWith(stamp) || stamp.length() == job.length()
+                    ? Optional.of(hash(job, file)) : Optional.empty();
         }
     }
 
@@ -293,7 +295,7 @@ final class Transfers {
                 Optional.of(new Remote.Item(job.name(), blob.kind(), blob.etag(), blob.length())), Optional.empty());
     }
 
-    /** The bytes are on the disk afterwards. Else a power cut could turn a recorded file into an empty one, which would be sent. */
+    /** The bytes are on the disk afterwards. Else a power cut could empty a recorded file, and that would be sent. */
     private String hash(Job job, FileChannel file) throws IOException {
         String sha256 = LocalFolder.sha256(file);
         file.force(true);

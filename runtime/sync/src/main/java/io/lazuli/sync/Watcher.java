@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Collects the names that must be scanned. Where events are lost, it names the folder above; where there are none, it says so. */
+/** Collects the names that must be scanned. Where events are lost, it names their folder; where there are none, it says so. */
 final class Watcher implements AutoCloseable {
 
     private static final System.Logger LOG = System.getLogger(Watcher.class.getName());

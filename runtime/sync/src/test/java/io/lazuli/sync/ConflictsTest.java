@@ -27,7 +27,8 @@ class ConflictsTest extends TwoDevices {
         share("report.odt", "a", "b");
         Files.delete(desk.write("report.odt", "desk's").write("a", "changed").root.resolve("b"));
         Files.delete(laptop.write("report.odt", "laptop's").write("b", "changed").root.resolve("a"));
-        assertAllBecome(Map.of("report.odt", "desk's", "report (conflict, laptop).odt", "laptop's", "a", "changed", "b", "changed"));
+        assertAllBecome(Map.of("report.odt", "desk's", "report (conflict, laptop).odt", "laptop's",
+                "a", "changed", "b", "changed"));
     }
 
     @Test
@@ -81,6 +82,17 @@ class ConflictsTest extends TwoDevices {
         desk.write("a", "half").hook = at("read", () -> sneak(desk.root.resolve("a"), "full"));
         assertEquals(List.of("a"), desk.settle().requests("upload"));
         assertEquals(Map.of("a", "full"), cloud.texts());
+    }
+
+    @Test
+    void aSingleRunGivesUpOnAFileThatAlwaysChanges() throws Exception {
+        desk.write("a", "0").write("b", "b").hook = (request, name) -> {
+            if (request.equals("read") && name.equals("a")) {
+                take(() -> sneak(desk.root.resolve("a"), "a" + desk.requests.size()));
+            }
+        };
+        assertEquals(List.of("a"), paths(desk.once()));
+        assertEquals(Map.of("b", "b"), cloud.texts());
     }
 
     @Test

@@ -10,6 +10,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.ZoneOffset;
@@ -71,7 +72,8 @@ final class Device {
             hook.at(request, name);
         });
         String name = root.getFileName().toString();
-        return new FolderSync(new SyncOptions(root, direction, name, List.of(), deletionLimit, syncedBefore), remote, events::add, pace);
+        return new FolderSync(new SyncOptions(root, direction, name, List.of(), deletionLimit, syncedBefore),
+                remote, events::add, pace);
     }
 
     SyncStatus once() throws IOException, RemoteException {
@@ -116,7 +118,8 @@ final class Device {
     Device write(String name, String text) {
         try {
             Files.createDirectories(root.resolve(name).getParent());
-            Files.writeString(root.resolve(name), text);
+            Path whole = Files.writeString(root.resolveSibling(root.getFileName() + ".new"), text);
+            Files.move(whole, root.resolve(name), StandardCopyOption.ATOMIC_MOVE);
             return this;
         } catch (IOException e) {
             throw new UncheckedIOException(e);

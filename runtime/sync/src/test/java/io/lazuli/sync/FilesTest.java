@@ -124,8 +124,47 @@ class FilesTest extends TwoDevices {
     }
 
     @Test
+    void whatCannotBeReadIsReportedAndNotDeleted() throws Exception {
+        share("closed/a", "file");
+        Path closed = Files.setPosixFilePermissions(desk.root.resolve("closed"), Set.of());
+        Files.setPosixFilePermissions(desk.root.resolve("file"), Set.of());
+        cloud.remove("file");
+        // Root reads everything.
+        assertEquals(Files.isReadable(closed) ? List.of() : List.of("closed/", "closed/a", "file"), paths(desk.once()));
+        assertEquals(Set.of("closed/a"), cloud.texts().keySet());
+        assertEquals(!Files.isReadable(closed), Files.exists(desk.root.resolve("file")));
+    }
+
+    @Test
+    void unchangedFilesAreCheckedWithoutARequestForAny() throws Exception {
+        int count = Boolean.getBoolean("lazuli.fault.long") ? 100_000 : 1_200;
+        desk.settle();
+        LocalFolder folder = new LocalFolder(desk.root, true);
+        try (Database database = Database.open(StateFolder.database(desk.root), () -> {})) {
+            Records records = new Records(database);
+            for (int i = 0; i < count; i++) {
+                String name = "folder" + i / 1000 + "/file" + i;
+                Files.createDirectories(folder.path(name).getParent());
+                Stamp stamp = ((Local.File) folder.stat(Files.createFile(folder.path(name)))).stamp();
+                records.setBase(name, new Base("etag", "hash" + i, stamp, stamp.attributes(), ""));
+                records.setRemote(new Remote.Item(name, Remote.Kind.FILE, "etag", 0));
+            }
+            database.commit();
+        }
+        long start = System.nanoTime();
+        assertEquals(count, desk.once().files());
+        System.out.println(count + " unchanged files: " + (System.nanoTime() - start) / 1_000_000 + " ms");
+        assertEquals(Set.of("changes ", "after changes ", "versions ", "after versions "), Set.copyOf(desk.requests));
+
+        Files.delete(folder.path("folder1/file1199"));
+        desk.hook = refusing("delete", "folder1/file1199", Reason.REFUSED);
+        assertEquals(List.of("folder1/file1199"), paths(desk.once()));
+    }
+
+    @Test
     void aNameThatIsNoUtf8IsReported() throws Exception {
-        assertEquals(0, new ProcessBuilder("sh", "-c", "echo x > \"$(printf 'a\\377')\"").directory(desk.root.toFile()).start().waitFor());
+        assertEquals(0, new ProcessBuilder("sh", "-c", "echo x > \"$(printf 'a\\377')\"")
+                .directory(desk.root.toFile()).start().waitFor());
         assertEquals(1, desk.once().problemCount());
         assertEquals(Map.of(), cloud.texts());
     }
@@ -161,7 +200,8 @@ class FilesTest extends TwoDevices {
         for (Reason reason : List.of(Reason.LEASED, Reason.REFUSED, Reason.UNREACHABLE)) {
             desk.write("bad", "x").write("good", reason.name()).hook = refusing("upload", "bad", reason);
             desk.once();
-            assertEquals(List.of(new SyncStatus.Problem("bad", "not this one")), FolderSync.status(desk.root).orElseThrow().problems());
+            assertEquals(List.of(new SyncStatus.Problem("bad", "not this one")),
+                    FolderSync.status(desk.root).orElseThrow().problems());
             assertEquals(Map.of("good", reason.name()), cloud.texts());
         }
     }

@@ -82,7 +82,8 @@ final class MemoryCloud {
     }
 
     private Remote.Blob write(String name, Remote.Kind kind, byte[] bytes, Remote.Attributes attributes) {
-        Stored stored = new Stored(new Remote.Blob(kind, "e" + ++lastId, bytes.length, attributes, "m" + Arrays.hashCode(bytes)), bytes);
+        Stored stored =
+                new Stored(new Remote.Blob(kind, "e" + ++lastId, bytes.length, attributes, "m" + Arrays.hashCode(bytes)), bytes);
         blobs.put(name, stored);
         log.add(new Change(lastId, name, stored));
         notifyAll();
@@ -119,7 +120,8 @@ final class MemoryCloud {
         }
         int to = Math.min(log.size(), from + PAGE);
         List<Remote.Item> items = log.subList(from, to).stream().map(change -> item(change.name(), change.stored()))
-                .map(item -> item.kind() == Remote.Kind.FOLDER ? new Remote.Item(item.name(), Remote.Kind.FILE, item.etag(), 0) : item)
+                .map(item -> item.kind() == Remote.Kind.FOLDER
+                        ? new Remote.Item(item.name(), Remote.Kind.FILE, item.etag(), 0) : item)
                 .toList();
         return new Remote.Changes(items, cursorAt(to), to < log.size());
     }
@@ -225,7 +227,8 @@ final class MemoryCloud {
 
         @Override
         public String setAttributes(String name, String etag, Attributes attributes) throws RemoteException {
-            return call("attributes", name, () -> write(name, Kind.FILE, require(name, Optional.of(etag)).bytes(), attributes).etag());
+            return call("attributes", name,
+                    () -> write(name, Kind.FILE, require(name, Optional.of(etag)).bytes(), attributes).etag());
         }
 
         @Override

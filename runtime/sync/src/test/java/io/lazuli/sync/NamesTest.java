@@ -45,7 +45,8 @@ class NamesTest {
         long seed = Long.getLong("lazuli.seed", System.nanoTime());
         System.out.println("-Dlazuli.seed=" + seed);
         Random random = new Random(seed);
-        List<String> pieces = List.of("/", ".", "..", "a", "%", "+", " ", "-", "*", "\n", "\u00e9", "\uD83D\uDE00", "x".repeat(120));
+        List<String> pieces =
+                List.of("/", ".", "..", "a", "%", "+", " ", "-", "*", "\n", "\u00e9", "\uD83D\uDE00", "x".repeat(120));
         for (int i = 0; i < 2000; i++) {
             String name = Names.bare(random.ints(1 + random.nextInt(8), 0, pieces.size()).mapToObj(pieces::get)
                     .collect(Collectors.joining()));

@@ -69,7 +69,7 @@ class SimulationTest {
                 act(pick(devices));
             }
             switch (random.nextInt(40)) {
-                case 0 -> cloud.rollBack(Math.max(0, cloud.position() - random.nextInt(10)));
+                case 0 -> rollBack();
                 case 1 -> Files.deleteIfExists(StateFolder.database(device.root));
                 default -> device.direction = random.nextInt(8) == 0 ? pick(List.of(Direction.values())) : Direction.BOTH;
             }
@@ -102,6 +102,16 @@ class SimulationTest {
             runs.forEach(Device.Watching::close);
             check();
         }
+    }
+
+    /** What only the cloud has is lost with it. */
+    private void rollBack() throws IOException {
+        Set<String> local = new TreeSet<>();
+        for (Device device : devices) {
+            local.addAll(device.texts().values());
+        }
+        cloud.texts().values().stream().filter(text -> !local.contains(text)).forEach(work::remove);
+        cloud.rollBack(Math.max(0, cloud.position() - random.nextInt(10)));
     }
 
     private void run(Device device) throws IOException, RemoteException {
@@ -213,7 +223,8 @@ class SimulationTest {
 
     private Path existing(Device device) throws IOException {
         try (Stream<Path> all = Files.walk(device.root)) {
-            List<Path> files = all.filter(path -> !path.toString().contains(StateFolder.NAME) && !path.toString().contains("beat-"))
+            List<Path> files = all
+                    .filter(path -> !path.toString().contains(StateFolder.NAME) && !path.toString().contains("beat-"))
                     .filter(Files::isRegularFile).sorted().toList();
             return files.isEmpty() ? device.root.resolve(name()) : pick(files);
         }
