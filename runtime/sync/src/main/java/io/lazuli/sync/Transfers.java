@@ -120,7 +120,11 @@ final class Transfers {
     /** A small file is copied only from a name that has lost it, since an upload is as quick. */
     private Optional<Outcome> copy(Job job, String sha256) throws RemoteException {
         Stamp stamp = job.stamp().orElseThrow();
-        Optional<Entry> source = stamp.length() == 0 ? Optional.empty() : records.withContent(sha256, stamp.modified()).stream()
+        if (stamp.length() == 0 || job.entry().remoteIs(Remote.Kind.INCOMPLETE)) {
+            // A copy that has failed once may fail for ever.
+            return Optional.empty();
+        }
+        Optional<Entry> source = records.withContent(sha256, stamp.modified()).stream()
                 .filter(other -> stamp.length() >= Stamp.LARGE
                         || !(folder.look(other.name()) instanceof Local.File(Stamp there) && other.agreesWith(there)))
                 .findFirst();

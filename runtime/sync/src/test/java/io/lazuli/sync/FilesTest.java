@@ -83,7 +83,12 @@ class FilesTest extends TwoDevices {
         desk.hook = (request, name) -> refusing(request, "new", Reason.REFUSED).at(request, name);
         assertEquals(List.of("new"), paths(desk.once()));
         assertEquals(Set.of("old"), cloud.texts().keySet());
-        desk.hook = refusing("copy", "new", Reason.REFUSED);
+        desk.hook = (request, name) -> {
+            if (request.equals("copy")) {
+                cloud.put(name, Remote.Kind.INCOMPLETE);
+                throw new RemoteException(Reason.REFUSED, "the copy has failed");
+            }
+        };
         assertAllBecome(Map.of("new", "old"));
     }
 
