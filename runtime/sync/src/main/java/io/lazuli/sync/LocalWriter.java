@@ -32,7 +32,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.Predicate;
 
 /**
  * Changes the folder. It never replaces or deletes a file by its name, since that could hit one that was saved a moment ago.
