@@ -19,6 +19,7 @@ import io.lazuli.storage.partition.blob.BlobCommand;
 import io.lazuli.storage.partition.blob.BlobConditions;
 import io.lazuli.storage.partition.blob.BlobDraft;
 import io.lazuli.storage.partition.blob.BlobHeaders;
+import io.lazuli.storage.partition.blob.BlobLimits;
 import io.lazuli.storage.partition.blob.BlobService;
 import io.lazuli.storage.partition.blob.BlobTarget;
 import io.lazuli.storage.partition.blob.ChangePage;
@@ -45,6 +46,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -88,7 +90,7 @@ class ChangeLogTest {
                 lazuli.partition.blob { report-interval = 100ms, tick-interval = 20ms, min-restart-backoff = 10ms }
                 lazuli.partition.container-directory { check-interval = 20ms, reads-interval = 50ms, split-bytes = 64 KiB,
                   load-window = 100ms, merge-after = 100ms, move-again-after = 100ms }
-                lazuli.partition.blob-upkeep { interval = 200ms }
+                lazuli.partition.blob-upkeep { interval = 200ms, page-rows = 20 }
                 """);
         probe = cluster.kit.createTestProbe();
         MemoryChunkStore chunks = new MemoryChunkStore();
@@ -119,7 +121,8 @@ class ChangeLogTest {
         Random random = new Random(SEED);
         Map<String, List<String>> made = new TreeMap<>();
         CompletableFuture<Map<String, List<String>>> followed =
-                CompletableFuture.supplyAsync(() -> follow("busy", first, 1_000), task -> Thread.ofPlatform().daemon().start(task));
+                CompletableFuture.supplyAsync(() -> follow("busy", first, 1_000),
+                        task -> Thread.ofPlatform().daemon().start(task));
         for (int round = 0; round < 2; round++) {
             writeUntil(made, random, 2_500, ranges -> ranges.size() >= 4
                     && ranges.stream().map(range -> PartitionId.parse(range.partition()).group()).distinct().count() == 2);
@@ -232,9 +235,30 @@ class ChangeLogTest {
         now(reader.keepVersions(ACCOUNT, "kept"));
         put("kept", "a", 3);
         delete("kept", "a");
-        BlobService.BlobListing listing = now(reader.list(ACCOUNT, "kept",
-                new BlobService.BlobQuery("", null, null, null, 10, new BlobService.Include(false, true, false, false))));
-        assertEquals(List.of(2L, 3L), listing.items().stream().map(item -> item.state().lengthBytes()).toList());
+        assertEquals(List.of(2L, 3L), lengthsOfVersions("kept"));
+    }
+
+    @Test
+    void expiredVersionsGoAlsoOfABlobThatIsSavedAllTheTime() {
+        create("hot");
+        now(blobs.keepVersions(ACCOUNT, "hot"));
+        CLOCK_BEHIND_MILLIS.set(Duration.ofDays(BlobLimits.KEPT_VERSION_DAYS + 1).toMillis());
+        try {
+            IntStream.range(0, 50).forEach(i -> put("hot", "a", 1));
+        } finally {
+            CLOCK_BEHIND_MILLIS.set(0);
+        }
+        probe.awaitAssert(PATIENCE, Duration.ofMillis(1), () -> {
+            put("hot", "a", 2);
+            assertEquals(1, lengthsOfVersions("hot").stream().filter(length -> length == 1).count());
+            return null;
+        });
+    }
+
+    private static List<Long> lengthsOfVersions(String container) {
+        BlobService.BlobListing listing = now(reader.list(ACCOUNT, container,
+                new BlobService.BlobQuery("", null, null, null, 100, new BlobService.Include(false, true, false, false))));
+        return listing.items().stream().map(item -> item.state().lengthBytes()).toList();
     }
 
     private static void create(String container) {

@@ -116,7 +116,7 @@ public final class BlobDecisions implements RangeLogic<BlobCommand> {
     @Override
     public Outcome decide(BlobCommand command, Rows rows, Stamp stamp) {
         try {
-            LogHead log = ContainerSwitch.RECORDS_CHANGES.isIn(stamp.switches())
+            LogHead log = ContainerSwitch.RECORDS_CHANGES.isIn(stamp.switches()) && ChangeLogDecisions.mayShow(command)
                     ? ChangeLogDecisions.ownHead(rows, stamp, randomIds) : null;
             BlobEdit edit = new BlobEdit(command.blob(), rows, stamp);
             Outcome outcome = switch (command) {

@@ -80,7 +80,7 @@ public record BlobState(
     }
 
     /** Whether upkeep is to destroy it, because its retention is over. */
-    boolean isExpired(long settledMillis) {
+    public boolean isExpired(long settledMillis) {
         return deleted != null ? deleted.isOver(settledMillis) : kept != null && kept.isOver(settledMillis) && !isImmutable(settledMillis);
     }
 

@@ -18,6 +18,11 @@ final class ChangeLogDecisions {
 
     private ChangeLogDecisions() {}
 
+    /** False of frequent commands that never make an entry, so that they need not read the head. */
+    static boolean mayShow(BlobCommand command) {
+        return !(command instanceof BlobCommand.PutBlock || command instanceof BlobCommand.Lease);
+    }
+
     /** The head of the range's own log, or a new one. */
     static LogHead ownHead(RangeLogic.Rows rows, RangeLogic.Stamp stamp, Supplier<UUID> randomIds) {
         String anchor = new String(stamp.low(), StandardCharsets.UTF_8);

@@ -47,13 +47,17 @@ final class FormerStates {
         }
         // After a wrong clock, several states may have one date. Their ETags differ.
         long version = ContainerDecisions.etag(was.modifiedTicks()).equals(was.etag()) ? was.modifiedTicks() : was.change();
-        // A blob that was undeleted has its version already, and a client may have protected that.
-        BlobState earlier = was.contentShared() ? edit.version(version) : null;
-        if (earlier == null || !earlier.isImmutable(edit.nowMillis())) {
+        if (!hasImmutableVersion(edit, was, version)) {
             edit.putAside(new BlobStateBuilder(was).aside(0, version).contentShared(was.contentShared() || staysDeleted)
                     .kept(new Deleted(edit.nowMillis(), BlobLimits.KEPT_VERSION_DAYS)));
         }
         return true;
+    }
+
+    /** A blob that was undeleted has a kept version already, and a client may have protected that. */
+    private static boolean hasImmutableVersion(BlobEdit edit, BlobState was, long version) {
+        BlobState earlier = was.contentShared() && was.hasFormer() && was.versionTicks() == 0 ? edit.version(version) : null;
+        return earlier != null && earlier.isImmutable(edit.nowMillis());
     }
 
     /** Whether a state that is replaced or deleted stays as a version. Those that are versions stay, also after versioning was switched off. */
@@ -63,7 +67,9 @@ final class FormerStates {
 
     /** @param shared whether another state has its content, too */
     static void asVersion(BlobEdit edit, BlobState was, boolean shared) {
-        edit.putAside(new BlobStateBuilder(was).aside(0, versionOf(was)).contentShared(shared));
+        if (!hasImmutableVersion(edit, was, versionOf(was))) {
+            edit.putAside(new BlobStateBuilder(was).aside(0, versionOf(was)).contentShared(shared));
+        }
     }
 
     /** Under which a state is known as a version: one that was written without versioning, by when that was. */

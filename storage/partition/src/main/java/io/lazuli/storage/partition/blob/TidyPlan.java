@@ -4,6 +4,7 @@ import io.lazuli.storage.model.RowScanner;
 import io.lazuli.storage.partition.blob.BlobCommand.FormerPages;
 import io.lazuli.storage.partition.blob.BlobContent.Pages;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,7 +27,9 @@ public final class TidyPlan {
     private final String blob;
     private final long settledMillis;
     private final long nowMillis;
-    private final List<BlobState> staying = new ArrayList<>();
+    /** Of the states that stay: their contents, and those that are pages. A blob may have very many states. */
+    private final Set<Long> named = new HashSet<>();
+    private final List<Pages> stayingPages = new ArrayList<>();
     private final List<Long> snapshotTicks = new ArrayList<>();
     private final List<Long> versionTicks = new ArrayList<>();
     private final Set<Long> contents = new LinkedHashSet<>();
@@ -66,8 +69,6 @@ public final class TidyPlan {
     /** The command that does it, if anything is to be done. */
     public Optional<BlobCommand.Tidy> command() {
         endWindow();
-        Set<Long> named = new LinkedHashSet<>();
-        staying.forEach(state -> named.add(state.content().contentId()));
         List<Long> orphans = contents.stream().filter(content -> !named.contains(content)).limit(MAX_NAMED).toList();
         List<FormerPages> pages = unneeded.stream().filter(row -> named.contains(row.contentId())).limit(MAX_NAMED).toList();
         boolean placeUnused = current != null && !current.hasContent() && alone && !hasUncommitted;
@@ -80,29 +81,32 @@ public final class TidyPlan {
 
     private void current(BlobState state) {
         current = state;
-        if (isOver(state)) {
+        if (state.isExpired(settledMillis)) {
             due = true;
         } else {
-            staying.add(state);
+            stays(state);
             due |= state.isRehydrated(nowMillis);
         }
     }
 
     private void aside(BlobState state, List<Long> listed, long ticks) {
-        boolean over = isOver(state);
+        boolean over = state.isExpired(settledMillis);
         boolean listable = listed.size() < BlobLimits.MAX_SNAPSHOTS_AT_ONCE;
         if ((over || state.isRehydrated(nowMillis)) && listable) {
             listed.add(ticks);
             due = true;
         }
         if (!over || !listable) {
-            staying.add(state);
+            stays(state);
             alone = false;
         }
     }
 
-    private boolean isOver(BlobState state) {
-        return state.isExpired(settledMillis);
+    private void stays(BlobState state) {
+        named.add(state.content().contentId());
+        if (state.content() instanceof Pages pages) {
+            stayingPages.add(pages);
+        }
     }
 
     private void pages(BlobRowKey.Pages row, byte[] value) {
@@ -119,8 +123,8 @@ public final class TidyPlan {
     /** Of the rows of a window, each state needs the first that is not newer than itself; the current state its present row in any case. */
     private void endWindow() {
         Set<FormerPages> needed = new LinkedHashSet<>();
-        for (BlobState state : staying) {
-            if (state.content() instanceof Pages pages && window != null && pages.contentId() == window.contentId()) {
+        for (Pages pages : stayingPages) {
+            if (window != null && pages.contentId() == window.contentId()) {
                 generationsOfWindow.entrySet().stream()
                         .filter(row -> row.getValue() <= pages.generation())
                         .findFirst()

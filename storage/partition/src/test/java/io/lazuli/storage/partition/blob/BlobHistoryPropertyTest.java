@@ -345,6 +345,10 @@ class BlobHistoryPropertyTest {
     private void tidy() {
         driver.tidy(BLOB).ifPresent(driver::done);
         long now = driver.nowMillis;
+        if (!driver.rows.containsKey(BlobRows.uncommittedKey(BLOB))) {
+            // They were older than a week.
+            uncommitted = new ArrayList<>();
+        }
         snapshots.values().removeIf(copy -> copy.over(now));
         versions.values().removeIf(copy -> copy.over(now));
         if (current != null && current.over(now)) {

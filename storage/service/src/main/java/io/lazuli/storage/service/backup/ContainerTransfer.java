@@ -9,6 +9,7 @@ import io.lazuli.api.backup.Page;
 import io.lazuli.api.backup.RestoreOptions;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.backup.ContainerItems;
 import io.lazuli.service.backup.FrozenRows;
 import io.lazuli.storage.chunk.ChunkStore;
@@ -58,6 +59,7 @@ public final class ContainerTransfer implements ContainerItems {
 
     private final ContainerImport containers;
     private final BlobService blobs;
+    private final FormatLevel level;
     private final ChunkStore chunks;
     private final Clock clock;
 
@@ -71,6 +73,7 @@ public final class ContainerTransfer implements ContainerItems {
                 new ContainerImport.Needs(ranges, stores.rowStore(), chunks, stores.leaderBoard(), working, clock),
                 Duration.ofMillis(settings.requestTimeoutMillis()), settings.blobService().maxUnnamedMillis());
         this.blobs = blobs;
+        this.level = stores.rowStore().formatLevel();
         this.chunks = chunks;
         this.clock = clock;
     }
@@ -146,6 +149,10 @@ public final class ContainerTransfer implements ContainerItems {
     @Override
     public void check(Item item, RestoreOptions options) {
         ContainerState state = ContainerJson.stateOf(item);
+        if (ContainerJson.keepsVersions(item) && !level.hasReached(FormatLevel.SYNC)) {
+            // A cloud that has just started reaches the level within seconds.
+            throw new BackupException(Reason.BUSY, "not all nodes can keep versions for a time; finish the upgrade");
+        }
         if (options.replace() && state.version() == null && containers.holdsImmutableBlob(item.account(), state.name())) {
             throw new BackupException(Reason.FAILED, "it holds immutable blobs and cannot be replaced");
         }

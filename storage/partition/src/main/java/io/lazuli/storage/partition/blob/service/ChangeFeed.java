@@ -181,6 +181,9 @@ final class ChangeFeed {
             hasWaited = true;
             CompletableFuture<Object> woken = waits.next(view).completeOnTimeout(page, leftNanos, TimeUnit.NANOSECONDS);
             waiting = woken;
+            if (result.isDone()) {
+                woken.complete(null);
+            }
             readOn(woken.thenCompose(outcome -> {
                 if (outcome instanceof ChangePage unchanged) {
                     result.complete(unchanged);

@@ -179,10 +179,29 @@ final class UpkeepPass {
             if (page.next() == null) {
                 ended.addAll(walk.end());
             }
-            return each(ranges, ended, page.served() && !staged).thenCompose(done -> page.next() == null
+            boolean served = page.served() && !staged;
+            CompletionStage<Void> tidied = each(ranges, ended, served)
+                    .thenCompose(done -> age(ranges, served ? expiredOfUnfinishedBlob(page) : new ArrayDeque<>()));
+            return tidied.thenCompose(done -> page.next() == null
                     ? CompletableFuture.completedStage(null)
                     : pause(page.rows().size()).thenComposeAsync(over -> pages(container, ranges, walk, page.next()), needs.working));
         });
+    }
+
+    /**
+     * A blob is tidied only if it did not change while its rows were read. One that is saved all the time has pages of kept
+     * versions and is never that calm, so its expired versions are deleted one by one.
+     */
+    private Deque<BlobWalk.Aged> expiredOfUnfinishedBlob(BlobReads.Page page) {
+        Deque<BlobWalk.Aged> expired = new ArrayDeque<>();
+        if (page.next() != null && !page.rows().isEmpty()) {
+            String blob = BlobRows.nameOf(page.rows().getLast().key());
+            page.rows().reversed().stream().takeWhile(row -> BlobRows.nameOf(row.key()).equals(blob))
+                    .filter(row -> BlobRows.isState(row.key())).map(row -> BlobRows.state(row.key(), row.value()))
+                    .filter(state -> state.deleted() == null && state.isExpired(settledMillis))
+                    .forEach(state -> expired.add(new BlobWalk.Aged(state, LifecycleRules.Action.DELETE)));
+        }
+        return expired;
     }
 
     private CompletionStage<Void> pause(int rowsRead) {
@@ -274,7 +293,8 @@ final class UpkeepPass {
         BlobTarget target = new BlobTarget(state.name(), state.snapshotTicks(), isFormerVersion ? state.versionTicks() : 0);
         BlobConditions unchanged = LifecycleRules.unchanged(state);
         return switch (aged.action()) {
-            case DELETE -> new BlobCommand.Delete(target, DeleteSnapshots.NONE, List.of(), 0, false, unchanged, accountRules);
+            case DELETE -> new BlobCommand.Delete(target, DeleteSnapshots.NONE, List.of(), 0, false, unchanged,
+                    state.kept() == null ? accountRules : AccountRules.NONE);
             case TO_ARCHIVE -> new BlobCommand.SetTier(target, AccessTier.ARCHIVE, false, unchanged);
             case TO_COLD -> new BlobCommand.SetTier(target, AccessTier.COLD, false, unchanged);
             case TO_COOL -> new BlobCommand.SetTier(target, AccessTier.COOL, false, unchanged);
