@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class BlobTriggerIT {
 
-    private static final int CONTAINERS = 300;
+    private static final int CONTAINERS = Integer.getInteger("lazuli.trigger.containers", 300);
 
     private final List<String> wanted = new ArrayList<>();
 

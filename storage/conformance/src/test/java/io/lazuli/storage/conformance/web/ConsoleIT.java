@@ -42,6 +42,9 @@ class ConsoleIT {
     class Deployments extends DeploymentTests {}
 
     @Nested
+    class BlobSources extends BlobSourceTests {}
+
+    @Nested
     class Entities extends EntityTests {}
 
     @Nested
