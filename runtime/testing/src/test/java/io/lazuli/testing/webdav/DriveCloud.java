@@ -61,8 +61,8 @@ final class DriveCloud implements Service, AutoCloseable {
     /** Writes a blob as an SDK does. */
     void put(String container, String name, String content, Map<String, String> metadata) {
         await(blobs().change(ACCOUNT, container, new BlobCommand.PutBlockBlob(name,
-                new BlobDraft(BlobHeaders.NONE, metadata, null, null, null, false), new NewContent.Inline(content.getBytes(UTF_8)),
-                BlobConditions.NONE, await(blobs().rules(ACCOUNT)))));
+                new BlobDraft(BlobHeaders.NONE, metadata, null, null, null, false),
+                new NewContent.Inline(content.getBytes(UTF_8)), BlobConditions.NONE, await(blobs().rules(ACCOUNT)))));
     }
 
     void lease(String container, String name, BlobCommand.LeaseAction action, String id) {

@@ -64,7 +64,8 @@ class WebDavClientsTest {
         assertTrue(stranger.expect(401, "PROPFIND", "/", "", "Depth", "0").headers().firstValue("WWW-Authenticate").orElseThrow()
                 .startsWith("Basic realm="));
         for (String folder : List.of("/", "/" + DriveCloud.ACCOUNT, "/" + DriveCloud.ACCOUNT + "/explorer")) {
-            assertTrue(dav.expect(207, "PROPFIND", folder, "", "Depth", "0", "translate", "f").body().contains("<D:collection/>"));
+            assertTrue(dav.expect(207, "PROPFIND", folder, "", "Depth", "0", "translate", "f")
+                    .body().contains("<D:collection/>"));
         }
         dav.expect(201, "MKCOL", "New%20folder", "");
         dav.expect(207, "PROPPATCH", "New%20folder", WINDOWS_TIMES);
@@ -134,7 +135,8 @@ class WebDavClientsTest {
         assertEquals("234", dav.expect(206, "GET", "film.mp4", "", "Range", "bytes=2-4", "If-Range", etag).body());
         assertEquals("789", dav.expect(206, "GET", "film.mp4", "", "Range", "bytes=-3").body());
         assertEquals("bytes 8-9/10",
-                dav.expect(206, "GET", "film.mp4", "", "Range", "bytes=8-99").headers().firstValue("Content-Range").orElseThrow());
+                dav.expect(206, "GET", "film.mp4", "", "Range", "bytes=8-99")
+                        .headers().firstValue("Content-Range").orElseThrow());
         assertEquals("0123456789", dav.expect(200, "GET", "film.mp4", "", "Range", "bytes=2-", "If-Range", "\"old\"").body());
         dav.expect(416, "GET", "film.mp4", "", "Range", "bytes=10-");
         dav.expect(304, "GET", "film.mp4", "", "If-None-Match", etag);

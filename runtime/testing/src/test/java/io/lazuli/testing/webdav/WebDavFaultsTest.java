@@ -210,7 +210,8 @@ class WebDavFaultsTest {
         // Each page is the first one, so the folder has no end.
         before = (call, arguments) -> {
             if (call.equals("list") && arguments.get(2) instanceof BlobQuery query) {
-                arguments.set(2, new BlobQuery(query.prefix(), query.delimiter(), null, null, query.maxResults(), query.include()));
+                arguments.set(2,
+                        new BlobQuery(query.prefix(), query.delimiter(), null, null, query.maxResults(), query.include()));
             }
         };
         assertTrue(dav.expect(403, "DELETE", "dir/", "").body().contains("more than 10000"));

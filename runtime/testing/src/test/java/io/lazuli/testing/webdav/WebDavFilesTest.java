@@ -51,7 +51,8 @@ class WebDavFilesTest {
     @Test
     void oddNamesWorkOrAreRefused(DriveCloud shared) {
         Dav dav = shared.ann.inNew("names");
-        for (String name : List.of("a b", "100%", "a+b", "#1?", "Grüße 🙂", "<&>\"'", "Icon\r", "bell\007", "a\\b", "%2F", "...")) {
+        for (String name : List.of("a b", "100%", "a+b", "#1?", "Grüße 🙂", "<&>\"'", "Icon\r", "bell\007",
+                "a\\b", "%2F", "...")) {
             String escaped = PercentCoding.encode(name);
             dav.create(escaped, name);
             assertEquals(name, shared.blob("names", name).name());
@@ -195,7 +196,8 @@ class WebDavFilesTest {
         Dav dav = Dav.ofNewUser(shared.cloud, "max", "blob-data-contributor", "account/metered").at("metered/").inNew("box");
         dav.create("a", "x".repeat(2_000));
         dav.list("");
-        assertTrue(shared.cloud.http("node-1", "GET", "/metrics", "").body().contains("lazuli_webdav_requests_total{status=\"207\""));
+        assertTrue(shared.cloud.http("node-1", "GET", "/metrics", "").body()
+                .contains("lazuli_webdav_requests_total{status=\"207\""));
         Await.until("the list and the bytes are on the bill", () -> {
             String usage = shared.cloud.command("usage", "--for", "account/metered", "--json").text().toLowerCase(Locale.ROOT);
             return usage.contains("\"list\"") && usage.contains("ingress");

@@ -104,7 +104,8 @@ class WebDavLocksTest {
         dav.lock("a.txt");
         shared.cloud.command("backup", backups.toString(), "--account", "saved");
         shared.cloud.command("restore", backups.toString(), "--account", "saved", "--as", "restored");
-        assertEquals(LeaseState.NONE, await(shared.blobs().find("restored", "box", new BlobTarget("a.txt"))).orElseThrow().lease());
+        assertEquals(LeaseState.NONE,
+                await(shared.blobs().find("restored", "box", new BlobTarget("a.txt"))).orElseThrow().lease());
 
         await(shared.blobs().changeContainer("saved", "box", new ContainerCommand.Delete(BlobConditions.NONE, 0)));
         Await.until("the name is free", () -> dav.send("MKCOL", "", "").statusCode() == 201);

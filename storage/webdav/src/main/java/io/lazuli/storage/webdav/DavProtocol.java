@@ -147,7 +147,8 @@ final class DavProtocol implements StorageProtocol {
             case COPY, MOVE -> PlannedRequest.lasting(
                     progress -> run(call, () -> new Transfer(parts, call, progress, method == DavMethod.MOVE).run()));
             case PROPFIND -> new PlannedRequest(MAX_XML_BYTES, body -> run(call, () -> PropertySearch.find(parts, call, body)));
-            case PROPPATCH -> new PlannedRequest(MAX_XML_BYTES, body -> run(call, () -> PropertyChanges.patch(parts, call, body)));
+            case PROPPATCH ->
+                    new PlannedRequest(MAX_XML_BYTES, body -> run(call, () -> PropertyChanges.patch(parts, call, body)));
             case LOCK -> new PlannedRequest(MAX_XML_BYTES, body -> run(call, () -> LockRequests.lock(parts, call, body)));
             case UNLOCK -> new PlannedRequest(0, body -> run(call, () -> LockRequests.unlock(parts, call)));
         };

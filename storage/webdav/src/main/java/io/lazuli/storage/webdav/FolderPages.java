@@ -84,7 +84,8 @@ final class FolderPages {
                 continue;
             }
             if (blob == null) {
-                members.add(parts.drive().find(folder.withName(item.prefix())).thenApply(mark -> new Resource.Folder(path, mark)));
+                members.add(parts.drive().find(folder.withName(item.prefix()))
+                        .thenApply(mark -> new Resource.Folder(path, mark)));
             } else if (Resource.marksFolder(blob)) {
                 marked.add(path.name());
                 members.add(CompletableFuture.completedStage(new Resource.Folder(path, Optional.of(blob))));

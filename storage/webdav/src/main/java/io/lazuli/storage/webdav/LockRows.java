@@ -140,7 +140,8 @@ public final class LockRows {
                 return CompletableFuture.completedStage(null);
             }
             return store.claim(partition).thenCompose(claim -> store.commit(
-                    new RowBatch(partition, claim.epoch(), List.of(new RowOp.DeleteRange(new byte[0], null))))).thenRun(() -> { });
+                    new RowBatch(partition, claim.epoch(), List.of(new RowOp.DeleteRange(new byte[0], null)))))
+                    .thenRun(() -> { });
         });
     }
 

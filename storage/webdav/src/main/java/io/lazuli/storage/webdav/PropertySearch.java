@@ -7,6 +7,7 @@ import io.lazuli.storage.protocol.http.Reply;
 import io.lazuli.storage.protocol.http.ReplyBody;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -117,10 +118,13 @@ final class PropertySearch implements ReplyBody {
         Map<QName, String> present = LiveProperties.of(resource, folderMillis, locks, parts.clock().epochMillis());
         FileMetadata.properties(resource.metadata()).forEach((name, property) -> present.put(name, property.write()));
         Map<Integer, String> byStatus = new HashMap<>();
-        Stream.concat(wanted.all() ? present.keySet().stream() : Stream.empty(), wanted.named().stream()).distinct().forEach(name ->
-                byStatus.merge(present.containsKey(name) ? 200 : 404,
-                        present.containsKey(name) && !wanted.onlyNames() ? present.get(name) : Xml.element(name, ""),
-                        String::concat));
+        Set<QName> names = new LinkedHashSet<>(wanted.all() ? present.keySet() : Set.of());
+        names.addAll(wanted.named());
+        for (QName name : names) {
+            String value = present.get(name);
+            byStatus.merge(value == null ? 404 : 200, value == null || wanted.onlyNames() ? Xml.element(name, "") : value,
+                    String::concat);
+        }
         unsent.append(Multistatus.response(resource, byStatus.isEmpty() ? Map.of(200, "") : byStatus));
     }
 }

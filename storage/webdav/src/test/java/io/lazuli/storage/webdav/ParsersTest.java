@@ -26,7 +26,8 @@ class ParsersTest {
 
     private static final int ROUNDS = 1_000;
     private static final List<String> PIECES =
-            List.of("a", "Z", " ", "%", "+", "#", "?", "&", "<", ">", "\"", "'", "]]>", "ü", "🙂", "\r", "\n", "\t", "\\", ".x", ";");
+            List.of("a", "Z", " ", "%", "+", "#", "?", "&", "<", ">", "\"", "'", "]]>", "ü", "🙂",
+                    "\r", "\n", "\t", "\\", ".x", ";");
 
     private final Random random = seeded();
 
@@ -69,7 +70,8 @@ class ParsersTest {
         Function<String, IfHeader.State> states = address -> address.equals("/other") ? IfHeader.State.NOTHING
                 : new IfHeader.State(Optional.of("\"1\""), Set.of("t:1"));
         Map.of("(<t:1> [\"1\"])", true, "(<t:1> [\"2\"])", false, "(<t:2>) (Not <DAV:no-lock>)", true, "(Not <t:1>)", false,
-                "</other> (<t:1>)", false, "</other> (Not [\"1\"])", true, "</other> (<t:1>) </this> (<t:1>)", true, "([1])", true)
+                "</other> (<t:1>)", false, "</other> (Not [\"1\"])", true,
+                "</other> (<t:1>) </this> (<t:1>)", true, "([1])", true)
                 .forEach((text, holds) -> assertEquals(holds, IfHeader.parse(text).holds(states), text));
     }
 
