@@ -56,9 +56,9 @@ final class Agenda {
     }
 
     void put(Task task) {
-        database.run("insert or replace into agenda values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?)", task.name(), task.action(),
-                task.premise(), task.lane(), task.length(), task.inode(), task.since(), task.changes(), task.due(),
-                task.failures(), task.problem().orElse(null));
+        database.run("insert or replace into agenda values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0)", task.name(),
+                task.action(), task.premise(), task.lane(), task.length(), task.inode(), task.since(), task.changes(),
+                task.due(), task.failures(), task.problem().orElse(null));
     }
 
     void remove(String name) {
@@ -84,6 +84,13 @@ final class Agenda {
     void postpone(String name, long due, int failures, Optional<String> problem) {
         database.run("update agenda set due = ?, failures = ?, problem = ? where name = ?",
                 due, failures, problem.orElse(null), name);
+    }
+
+    /** Returns how many failures of this sort are now in a row. A cloud that was away says nothing about a lost race. */
+    int fail(Task task, boolean unanswered) {
+        boolean otherSort = database.run("update agenda set unanswered = ?1 where name = ?2 and unanswered <> ?1", unanswered,
+                task.name()) > 0;
+        return otherSort ? 1 : task.failures() + 1;
     }
 
     /** The task fits no job any more. A next one for the name still learns from it how long the file has been changing. */

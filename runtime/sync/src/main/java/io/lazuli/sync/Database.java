@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
 
 /** One connection to the SQLite file of a folder. What is not committed is lost when it closes. Failures are unchecked. */
 final class Database implements AutoCloseable {
@@ -44,8 +45,8 @@ final class Database implements AutoCloseable {
             "create index unconfirmed_by_name on unconfirmed (name)",
             """
             create table agenda (name text primary key, action text not null, premise text not null, lane text not null,
-                length integer, inode integer, since integer, changes integer, due integer, failures integer, problem text)
-                without rowid""",
+                length integer, inode integer, since integer, changes integer, due integer, failures integer, problem text,
+                unanswered integer) without rowid""",
             "create index agenda_by_turn on agenda (lane, due)",
             "create index agenda_by_length on agenda (action, length)",
             "pragma user_version = " + VERSION);
@@ -78,6 +79,12 @@ final class Database implements AutoCloseable {
             Files.deleteIfExists(file.resolveSibling(file.getFileName() + suffix));
         }
         return connect(file, true).orElseThrow(() -> new IOException("cannot make the state " + file));
+    }
+
+    /** Whether the state could not be written for lack of room. SQLite has a code of its own for that of its index of the WAL. */
+    static boolean isFull(IOException failure) {
+        return failure.getCause() instanceof SQLiteException cause && (cause.getResultCode() == SQLiteErrorCode.SQLITE_FULL
+                || cause.getResultCode() == SQLiteErrorCode.SQLITE_IOERR_SHMSIZE);
     }
 
     /** For a reader beside a run. Empty if there is no usable state. */

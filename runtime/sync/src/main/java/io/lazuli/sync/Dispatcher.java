@@ -167,7 +167,8 @@ final class Dispatcher {
     }
 
     private void retry(Task task, Job job, Exception failure) throws RemoteException {
-        int failures = task.failures() + 1;
+        int failures = agenda.fail(task,
+                failure instanceof RemoteException lost && lost.reason() == RemoteException.Reason.UNREACHABLE);
         Backoff backoff = PROBLEM_RETRY;
         if (failure instanceof RemoteException refusal) {
             switch (refusal.reason()) {

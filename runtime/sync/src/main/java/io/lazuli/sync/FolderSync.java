@@ -1,6 +1,7 @@
 package io.lazuli.sync;
 
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.kernel.files.SystemErrors;
 import io.lazuli.sync.Records.Fact;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -42,9 +44,19 @@ public final class FolderSync {
         return run(true);
     }
 
-    /** Runs until {@link #stop} or a question. After an answer it may be called again. */
+    /** Runs until {@link #stop} or a question, and outlasts a full disk. After an answer it may be called again. */
     public SyncStatus watch() throws IOException, RemoteException {
-        return run(false);
+        while (true) {
+            try {
+                return run(false);
+            } catch (IOException e) {
+                if (stopped || !(Database.isFull(e) || SystemErrors.isNoSpace(e))) {
+                    throw e;
+                }
+                teller.problem(new SyncStatus.Problem(StateFolder.NAME, "the disk is full; sync goes on when there is room"));
+                stop.copy().completeOnTimeout(null, pace.grace().toMillis(), TimeUnit.MILLISECONDS).join();
+            }
+        }
     }
 
     /** Tells by events what {@link #once} would do, and changes neither side. */

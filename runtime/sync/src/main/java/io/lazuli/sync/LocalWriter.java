@@ -26,6 +26,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.temporal.ChronoField;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Map;
@@ -40,8 +41,8 @@ import java.util.function.Consumer;
 final class LocalWriter {
 
     private static final System.Logger LOG = System.getLogger(LocalWriter.class.getName());
-    /** A large download leaves this much for the state and for small files. */
-    private static final long RESERVE_BYTES = 64 << 20;
+    /** A large download leaves this much, or a quarter of a small disk. A small one leaves half of that for the state. */
+    private static final long MAX_RESERVE_BYTES = 64 << 20;
     private static final Map<PosixFilePermission, PosixFilePermission> EXECUTE_FOR_READ =
             Map.of(OWNER_READ, OWNER_EXECUTE, GROUP_READ, GROUP_EXECUTE, OTHERS_READ, OTHERS_EXECUTE);
 
@@ -53,6 +54,8 @@ final class LocalWriter {
     private final boolean hasExecutableBit;
     private final Path drafts;
     private final Path asides;
+    /** Zero if the file system does not tell its size. */
+    private final long reserveBytes;
     private long counter;
 
     LocalWriter(StateFolder state, LocalFolder folder, Records records, String device, Pace pace, Consumer<SyncEvent> events)
@@ -65,6 +68,7 @@ final class LocalWriter {
         this.hasExecutableBit = StateFolder.hasExecutableBit(state.root());
         this.drafts = state.subfolder("drafts");
         this.asides = state.subfolder("aside");
+        this.reserveBytes = Math.min(MAX_RESERVE_BYTES, drafts.toFile().getTotalSpace() / 4);
     }
 
     /** Where a download of this name goes. What an earlier try has left stays there, unless it is a file of the folder by now. */
@@ -75,7 +79,8 @@ final class LocalWriter {
                 && (!large || (Integer) Files.getAttribute(draft, "unix:nlink") > 1 || !Files.isWritable(draft))) {
             Files.delete(draft);
         }
-        if (large && length + RESERVE_BYTES > drafts.toFile().getUsableSpace() + draft.toFile().length()) {
+        long reserve = large ? reserveBytes : reserveBytes / 2;
+        if (reserve > 0 && length + reserve > drafts.toFile().getUsableSpace() + (large ? draft.toFile().length() : 0)) {
             throw new IOException("the disk has no room for its " + length + " bytes");
         }
         return draft;
@@ -93,7 +98,9 @@ final class LocalWriter {
     void setAttributes(Path file, Path like, Remote.Attributes attributes) throws IOException {
         pace.beforeStep().run();
         PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class, NOFOLLOW_LINKS);
-        view.setTimes(FileTime.from(attributes.modified()), null, null);
+        Instant time = attributes.modified();
+        // Java cannot set a fraction of a second before 1970.
+        view.setTimes(FileTime.from(time.isBefore(Instant.EPOCH) ? time.with(ChronoField.NANO_OF_SECOND, 0) : time), null, null);
         Set<PosixFilePermission> wanted = new HashSet<>(Files.getPosixFilePermissions(like, NOFOLLOW_LINKS));
         if (!attributes.executable()) {
             wanted.removeAll(EXECUTE_FOR_READ.values());

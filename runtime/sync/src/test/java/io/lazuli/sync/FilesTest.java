@@ -36,6 +36,26 @@ class FilesTest extends TwoDevices {
     }
 
     @Test
+    void aTimeBefore1970ArrivesToTheSecond() throws Exception {
+        cloud.put("moon", "landed");
+        Remote remote = cloud.remote("", (request, name) -> {});
+        remote.setAttributes("moon", remote.stat("moon").orElseThrow().etag(),
+                new Remote.Attributes(Instant.parse("1969-07-20T20:17:40.123Z"), false));
+        assertEquals("1969-07-20T20:17:40Z", Files.getLastModifiedTime(desk.settle().root.resolve("moon")).toString());
+    }
+
+    @Test
+    void unansweredRequestsDoNotMakeALostRaceAProblem() throws Exception {
+        desk.write("a", "a").hook = (request, name) -> {
+            int tries = desk.requests("upload").size();
+            if (request.equals("upload") && tries <= 6) {
+                throw new RemoteException(tries < 6 ? Reason.UNREACHABLE : Reason.CHANGED, "not now");
+            }
+        };
+        assertAllBecome(Map.of("a", "a"));
+    }
+
+    @Test
     void aReplacedFileStaysPrivate() throws Exception {
         share("secret");
         Path file = Files.setPosixFilePermissions(laptop.root.resolve("secret"), PosixFilePermissions.fromString("rw-------"));

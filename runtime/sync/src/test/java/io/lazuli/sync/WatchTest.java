@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.sync.RemoteException.Reason;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -25,6 +26,8 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.sqlite.SQLiteErrorCode;
+import org.sqlite.SQLiteException;
 
 /** Runs that go on until they are stopped. */
 class WatchTest extends TwoDevices {
@@ -84,6 +87,18 @@ class WatchTest extends TwoDevices {
         desk.write("a", "a").await(NOTICE, "");
         desk.hook = (request, name) -> {};
         desk.await(UPLOADED, "a");
+    }
+
+    @Test
+    void aRunOutlastsADiskThatIsTooFullForItsState() throws Exception {
+        desk.beforeStep = () -> {
+            throw new UncheckedIOException(new IOException(new SQLiteException("full", SQLiteErrorCode.SQLITE_FULL)));
+        };
+        runs.add(desk.watch());
+        desk.await(PROBLEM, StateFolder.NAME);
+        desk.beforeStep = () -> {};
+        cloud.put("a", "a");
+        desk.await(DOWNLOADED, "a");
     }
 
     @Test
