@@ -63,7 +63,8 @@ public record DeviceRoutes(
 
     private Optional<User> userOf(Caller caller, Directory directory) {
         return developer.standsFor(caller) ? directory.named(User.class, Developer.NAME)
-                : caller.signIn().flatMap(signIn -> directory.find(User.class, signIn.principalId()));
+                : caller.signIn().filter(any -> caller.isInPerson())
+                        .flatMap(signIn -> directory.find(User.class, signIn.principalId()));
     }
 
     private String checked(String newName) {
@@ -173,7 +174,7 @@ public record DeviceRoutes(
     }
 
     private static ApiException noUser() {
-        return new ApiException(400, "NotAUser", "only users have device passwords, and no token or application makes one for"
+        return new ApiException(400, "NotAUser", "only users have device passwords, and no token or application manages"
                 + " them; sign in at the console or with 'lazuli login', or as an owner of the cloud name a user");
     }
 }

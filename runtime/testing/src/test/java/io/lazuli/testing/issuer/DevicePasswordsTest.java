@@ -114,6 +114,7 @@ class DevicePasswordsTest {
         for (String narrow : List.of(token(browser, "app"), named)) {
             assertEquals(200, send("GET", "/whoami", narrow).statusCode());
             assertTrue(send("PUT", "/devices/phone", narrow).body().contains("NotAUser"));
+            assertTrue(send("DELETE", "/devices/phone", narrow).body().contains("NotAUser"));
         }
         assertEquals(List.of(), devices("bea"));
     }
