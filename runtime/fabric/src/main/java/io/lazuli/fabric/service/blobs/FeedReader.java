@@ -4,6 +4,7 @@ import io.lazuli.fabric.api.BlobFeed;
 import io.lazuli.host.WatchedBlobs;
 import io.lazuli.kernel.Blocking;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
@@ -26,11 +27,15 @@ final class FeedReader implements Runnable {
     private final FeedId id;
     private final FeedQueue queue;
     private final ContainerSteps steps;
+    /** Empty unless the last round has failed. */
+    private String failure = "";
+    private long failingSinceNanos;
+    /** As it was stored last; null before. */
+    private FeedRows.Status status;
     /** Null before the first round and after a failure. The fields below belong to it. */
     private Followers followers;
     private FeedRows rows;
     private String mark;
-    private FeedRows.Status status;
 
     FeedReader(FeedNeeds needs, BlobFeed feed) {
         this.needs = needs;
@@ -45,9 +50,11 @@ final class FeedReader implements Runnable {
         try {
             try {
                 round();
+                failure = "";
             } catch (RuntimeException e) {
                 close();
                 Thread.sleep(PAUSE_AFTER_FAILURE);
+                note(e);
                 throw e;
             }
         } catch (InterruptedException e) {
@@ -63,7 +70,7 @@ final class FeedReader implements Runnable {
             open();
         }
         rows.forget(followers.follow(steps.containers()));
-        report(followers.status());
+        report(followers.status().or(lastingFailure()));
         long endNanos = needs.clock().nanos() + TimeUnit.MILLISECONDS.toNanos(needs.settings().roundMillis());
         long room = 0;
         do {
@@ -82,7 +89,6 @@ final class FeedReader implements Runnable {
     /** The mark is read before any message is put. So all messages of stored positions have gone to a queue with that mark. */
     private void open() {
         rows = FeedRows.claim(needs.store(), id);
-        status = null;
         mark = queue.mark().orElseGet(() -> {
             String fresh = UUID.randomUUID().toString();
             rows.register();
@@ -93,13 +99,33 @@ final class FeedReader implements Runnable {
                 rows.positions(mark + " " + feed.createdAtMillis() + " " + steps.watched().prefix()));
     }
 
+    /** The next round may not come as far as its report, so a failure that lasts is stored here. */
+    private void note(RuntimeException cause) {
+        if (failure.isEmpty()) {
+            failingSinceNanos = needs.clock().nanos();
+        }
+        failure = "they cannot be moved into its queue: " + cause.toString().lines().findFirst().orElse("?");
+        if (!lastingFailure().isEmpty()) {
+            try {
+                rows = FeedRows.claim(needs.store(), id);
+                report(Objects.requireNonNullElse(status, new FeedRows.Status(0, 0, "")).or(failure));
+            } catch (RuntimeException unstored) {
+                cause.addSuppressed(unstored);
+            }
+        }
+    }
+
+    private String lastingFailure() {
+        return needs.clock().nanos() - failingSinceNanos >= Followers.PROBLEM_AFTER_NANOS ? failure : "";
+    }
+
     private void report(FeedRows.Status now) {
         if (!now.problem().isEmpty() && (status == null || !now.problem().equals(status.problem()))) {
             LOG.warn("{}/{} does not get all changes of {}: {}", id.deployment(), id.role(), feed.source(), now.problem());
         }
         if (!now.equals(status)) {
-            status = now;
             rows.put(now);
+            status = now;
         }
     }
 

@@ -38,7 +38,13 @@ record FeedRows(RowStore store, PartitionId partition, long epoch) {
      * @param listing how many of the containers are not listed to their end yet
      * @param problem one line; empty if there is none
      */
-    record Status(int containers, int listing, String problem) {}
+    record Status(int containers, int listing, String problem) {
+
+        /** With this problem, unless it has one. */
+        Status or(String other) {
+            return problem.isEmpty() ? new Status(containers, listing, other) : this;
+        }
+    }
 
     static FeedRows claim(RowStore store, FeedId id) {
         return new FeedRows(store, id.rows(), Blocking.await(store.claim(id.rows())).epoch());
