@@ -149,7 +149,7 @@ final class Connection {
     /** Returns if it is worth trying again later. */
     void failed(RemoteException failure) throws RemoteException {
         if (failure.reason() == Reason.OTHER_HISTORY) {
-            throw view.otherHistory(failure.getMessage());
+            throw view.otherHistory("The cloud says: " + failure.getMessage() + ".");
         }
         long now = Pace.now();
         if (failure.reason() != Reason.UNREACHABLE || (once && failures > 0 && now - awaySince > pace.patience().toMillis())) {

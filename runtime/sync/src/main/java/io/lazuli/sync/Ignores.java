@@ -1,8 +1,8 @@
 package io.lazuli.sync;
 
+import io.lazuli.kernel.config.TextEncoding;
 import io.lazuli.packing.IgnoreRule;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -28,7 +28,10 @@ record Ignores(List<String> lines, List<IgnoreRule> rules) {
             if (bytes.length > MAX_FILE_BYTES) {
                 throw new IOException("it is longer than " + MAX_FILE_BYTES + " bytes");
             }
-            text = new String(bytes, StandardCharsets.UTF_8).replaceFirst("^\uFEFF", "");
+            text = TextEncoding.decode(bytes);
+            if (text.contains("\uFFFD")) {
+                throw new IOException("it has bytes that are no UTF-8; save it as UTF-8");
+            }
         } catch (NoSuchFileException none) {
             text = "";
         } catch (IOException e) {

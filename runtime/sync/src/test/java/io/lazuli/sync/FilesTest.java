@@ -2,10 +2,13 @@ package io.lazuli.sync;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.sync.RemoteException.Reason;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -218,6 +221,15 @@ class FilesTest extends TwoDevices {
         Files.delete(desk.root.resolve(Ignores.FILE));
         desk.settle();
         assertEquals(Set.of("build/out", "a.log", "b.log", "keep.log"), cloud.texts().keySet());
+    }
+
+    @Test
+    void patternsInAnotherEncodingHoldOrStopTheFolder() throws Exception {
+        Path patterns = desk.write("private", "p").root.resolve(Ignores.FILE);
+        Files.writeString(patterns, "private\r\n", StandardCharsets.UTF_16);
+        assertEquals(List.of(Ignores.FILE), desk.settle().requests("upload"));
+        Files.writeString(patterns, "priv\u00e9\n", StandardCharsets.ISO_8859_1);
+        assertTrue(assertThrows(IOException.class, desk::once).getMessage().endsWith("save it as UTF-8"));
     }
 
     @Test
