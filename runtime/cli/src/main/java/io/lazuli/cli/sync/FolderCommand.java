@@ -34,8 +34,8 @@ abstract class FolderCommand extends CloudCommand {
     public final Integer call() throws InterruptedException {
         if (spec.parent().userObject() instanceof SyncCommand && !spec.parent().commandLine().getParseResult().matchedArgs()
                 .stream().allMatch(ArgSpec::inherited)) {
-            throw misunderstood("write '" + spec.name() + "' directly after 'sync'; for a folder of that name write ./" + spec.name()
-                    + ", and for a container " + spec.name() + "/");
+            throw misunderstood("write '" + spec.name() + "' directly after 'sync'; for a folder of that name write ./"
+                    + spec.name() + ", and for a container " + spec.name() + "/");
         }
         try {
             return run();
@@ -66,8 +66,8 @@ abstract class FolderCommand extends CloudCommand {
         if (options().context().isPresent()) {
             return List.of("--context=" + options().context().get().name());
         }
-        return !options().givenEndpoints().isEmpty() ? options().givenEndpoints().stream().map(url -> "--endpoint=" + url).toList()
-                : List.of("--data=" + options().data().toAbsolutePath().normalize());
+        return options().givenEndpoints().isEmpty() ? List.of("--data=" + options().data().toAbsolutePath().normalize())
+                : options().givenEndpoints().stream().map(url -> "--endpoint=" + url).toList();
     }
 
     /** Another cloud may have a container of the same name. */

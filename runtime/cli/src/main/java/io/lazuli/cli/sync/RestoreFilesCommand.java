@@ -64,7 +64,7 @@ final class RestoreFilesCommand extends FolderCommand {
                     new HttpRemote(connection).keepVersions();
                 }
                 versions.visit(name, history -> restore(versions, history, time.isPresent() ? history.at(time.get())
-                        : history.versions().stream().filter(version -> version.name().equals(name) && version.id().equals(id)).findAny()));
+                        : history.versions().stream().filter(one -> one.name().equals(name) && one.id().equals(id)).findAny()));
             }
         }
         if (found == 0) {
@@ -85,8 +85,9 @@ final class RestoreFilesCommand extends FolderCommand {
             return;
         }
         console().print(oneLine(history.name() + (history.current().isPresent() ? "" : " (deleted)")));
-        history.versions().reversed().stream().filter(Version::usable).forEach(version -> console().print(oneLine("  %s  %9s  %s"
-                .formatted(written(version), ByteCount.of(version.lengthBytes()), version.current() ? "current" : version.id()))));
+        history.versions().reversed().stream().filter(Version::usable).map(version -> "  %s  %9s  %s".formatted(
+                        written(version), ByteCount.of(version.lengthBytes()), version.current() ? "current" : version.id()))
+                .forEach(line -> console().print(oneLine(line)));
     }
 
     private void restore(Versions versions, History history, Optional<Version> wanted) throws RemoteException {

@@ -47,7 +47,8 @@ final class SyncStatusCommand extends FolderCommand {
         if (json) {
             printJson(all);
         } else {
-            console().print(paths.isEmpty() ? "No folder is synced. Begin with 'lazuli sync DIR CONTAINER'." : String.join("\n", lines));
+            console().print(paths.isEmpty() ? "No folder is synced. Begin with 'lazuli sync DIR CONTAINER'."
+                    : String.join("\n", lines));
         }
         return 0;
     }
@@ -74,9 +75,10 @@ final class SyncStatusCommand extends FolderCommand {
     }
 
     private static void describe(SyncStatus status, Path folder, List<String> lines) {
+        String last = status.lastInSync()
+                .map(time -> "; last in sync " + Age.of(System.currentTimeMillis() - time.toEpochMilli()) + " ago").orElse("");
         lines.add(oneLine("  " + status.address() + ": " + Teller.files(status)
-                + (status.pending() == 0 ? "" : "; " + status.pending() + " waiting") + status.lastInSync()
-                        .map(time -> "; last in sync " + Age.of(System.currentTimeMillis() - time.toEpochMilli()) + " ago").orElse("")));
+                + (status.pending() == 0 ? "" : "; " + status.pending() + " waiting") + last));
         status.unreachable().ifPresent(why -> lines.add(oneLine("  " + why)));
         status.problems().forEach(problem -> lines.add(oneLine("  not synced: " + problem.path() + ": " + problem.reason())));
         if (status.problemCount() > status.problems().size()) {

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
-/** A command that a service manager keeps running for a user. Sources: systemd.service(5), systemd.syntax(7), launchd.plist(5). */
+/** A command that a service manager keeps running. Sources: systemd.service(5), systemd.syntax(7), launchd.plist(5). */
 record Unit(List<String> command, Map<String, String> environment) {
 
     String forSystemd() {

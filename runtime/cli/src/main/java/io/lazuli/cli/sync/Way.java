@@ -46,7 +46,8 @@ record Way(Place place, Access access, Signer signer) {
                     .map(grant -> grant.scope().split("/")).filter(scope -> scope.length == 2 || scope[3].equals(container))
                     .map(scope -> scope[1]).filter(account -> named.map(account::equals).orElse(true)).distinct().toList();
             if (accounts.size() > 1) {
-                throw new IllegalArgumentException("you have roles in " + String.join(" and ", accounts) + "; name one with --account");
+                throw new IllegalArgumentException(
+                        "you have roles in " + String.join(" and ", accounts) + "; name one with --account");
             }
             if (accounts.size() == 1) {
                 login.get().token();

@@ -37,10 +37,12 @@ final class Wishes {
     @Option(names = "--only", paramLabel = "up|down", description = "Change only the container (up), or only the folder (down).")
     private Direction direction = Direction.BOTH;
 
-    @Option(names = "--ignore", paramLabel = "PATTERN", description = "Leave out these files, as DIR/.syncignore does; may be repeated.")
+    @Option(names = "--ignore", paramLabel = "PATTERN",
+            description = "Leave out these files, as DIR/.syncignore does; may be repeated.")
     private List<String> ignore = new ArrayList<>();
 
-    @Option(names = "--device", paramLabel = "NAME", description = "This computer in the names of conflicts (default: its host name).")
+    @Option(names = "--device", paramLabel = "NAME",
+            description = "This computer in the names of conflicts (default: its host name).")
     private String device;
 
     @Option(names = "--max-deletions", paramLabel = "N",
@@ -76,7 +78,8 @@ final class Wishes {
         List<Folder> all = new ArrayList<>();
         for (int i = 0; i < words.size(); i += 2) {
             Folder folder = folder(command, command.pathOf(words.get(i)), words.get(i + 1));
-            if (all.stream().anyMatch(other -> other.path().startsWith(folder.path()) || folder.path().startsWith(other.path()))) {
+            if (all.stream()
+                    .anyMatch(other -> other.path().startsWith(folder.path()) || folder.path().startsWith(other.path()))) {
                 throw command.misunderstood(folder + " overlaps another of the folders");
             }
             all.add(folder);
@@ -123,7 +126,8 @@ final class Wishes {
     }
 
     SyncOptions options(Folder folder) {
-        return new SyncOptions(folder.path(), direction, device == null ? hostName() : device, ignore, maxDeletions, folder.synced());
+        return new SyncOptions(
+                folder.path(), direction, device == null ? hostName() : device, ignore, maxDeletions, folder.synced());
     }
 
     boolean uploads() {

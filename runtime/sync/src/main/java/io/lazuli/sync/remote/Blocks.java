@@ -63,8 +63,9 @@ record Blocks(List<Block> committed, List<Block> uncommitted) {
 
     static Blocks read(byte[] body) throws IOException {
         Blocks blocks = new Blocks(new ArrayList<>(), new ArrayList<>());
-        XmlRecords.read(body, "BlockList", (part, entry) -> (part.equals("CommittedBlocks") ? blocks.committed : blocks.uncommitted)
-                .add(new Block(entry.text("Name"), Long.parseLong(entry.text("Size")))));
+        XmlRecords.read(body, "BlockList", (part, entry) ->
+                (part.equals("CommittedBlocks") ? blocks.committed : blocks.uncommitted)
+                        .add(new Block(entry.text("Name"), Long.parseLong(entry.text("Size")))));
         return blocks;
     }
 

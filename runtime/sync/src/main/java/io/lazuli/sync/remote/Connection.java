@@ -19,8 +19,8 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
- * Sends the requests for one place. It repeats them only briefly, each time at the next node. After a failure it asks anew how the
- * container is reached, because nodes come and go and credentials change while sync runs. Any thread.
+ * Sends the requests for one place. It repeats them only briefly, each time at the next node. After a failure it asks anew how
+ * the container is reached, because nodes come and go and credentials change while sync runs. Any thread.
  */
 public final class Connection implements AutoCloseable {
 

@@ -90,7 +90,8 @@ record Downloading(Connection cloud, String name, String etag, FileChannel targe
     private long noted(long lengthBytes) throws IOException {
         long size = target.size();
         String note = new String(Cutter.read(target, lengthBytes, MAX_NOTE_BYTES), StandardCharsets.US_ASCII);
-        if (size <= lengthBytes + MAX_NOTE_BYTES && note.startsWith(etag) && note.substring(etag.length()).matches(" \\d{1,18}\n")) {
+        if (size <= lengthBytes + MAX_NOTE_BYTES && note.startsWith(etag)
+                && note.substring(etag.length()).matches(" \\d{1,18}\n")) {
             return Math.min(lengthBytes, Long.parseLong(note.substring(etag.length()).strip()));
         }
         if (size > Uploading.MAX_SMALL_BYTES) {
@@ -104,7 +105,8 @@ record Downloading(Connection cloud, String name, String etag, FileChannel targe
         if (head.seal().isEmpty() || !head.text("x-ms-blob-type").equals("BlockBlob")) {
             return false;
         }
-        Blocks blocks = cloud.read(cloud.send(Blocks.request(cloud.path(name), "committed").with("If-Match", etag)), Blocks::read);
+        Blocks blocks =
+                cloud.read(cloud.send(Blocks.request(cloud.path(name), "committed").with("If-Match", etag)), Blocks::read);
         if (!head.seals(blocks) || blocks.committed().stream().mapToLong(Block::lengthBytes).sum() != head.lengthBytes()
                 || blocks.committed().stream().anyMatch(block -> block.lengthBytes() > MAX_BLOCK_BYTES)) {
             return false;

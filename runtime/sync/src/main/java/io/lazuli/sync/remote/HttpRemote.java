@@ -83,14 +83,16 @@ public record HttpRemote(Connection cloud) implements Remote {
     /** One page of the blobs whose names below the prefix begin so. Returns the marker of the next. */
     static Optional<String> page(Connection cloud, String beginning, String include, Optional<String> marker,
             Consumer<XmlRecords.Entry> handler) throws RemoteException {
-        StorageRequest list = BlobCalls.list("", cloud.place().prefix() + beginning, "", marker.orElse(""), OptionalInt.of(PAGE_BLOBS));
+        StorageRequest list =
+                BlobCalls.list("", cloud.place().prefix() + beginning, "", marker.orElse(""), OptionalInt.of(PAGE_BLOBS));
         String next = cloud.read(cloud.send(StorageRequest.of("GET", list.resource() + "&include=" + include)),
                 body -> XmlRecords.read(body, "EnumerationResults", (part, blob) -> handler.accept(blob))).text("NextMarker");
         return Optional.of(next).filter(text -> !text.isEmpty());
     }
 
     static Kind kind(XmlRecords.Entry blob) {
-        return Head.kind(blob.text("Name"), Long.parseLong(blob.text("Content-Length")), blob.metadata(), blob.text("CopyStatus"));
+        return Head.kind(
+                blob.text("Name"), Long.parseLong(blob.text("Content-Length")), blob.metadata(), blob.text("CopyStatus"));
     }
 
     /** As headers spell it. */

@@ -36,7 +36,7 @@ public record Share(Place place, String name, boolean folder, boolean writable, 
             StorageAnswer answer = account.send(
                     StorageRequest.of("POST", "/?restype=service&comp=userdelegationkey").withBody(body, body.length));
             if (answer.status() == HttpURLConnection.HTTP_FORBIDDEN) {
-                throw new RemoteException(RemoteException.Reason.REFUSED, "to make links you need a role that an owner gives with "
+                throw new RemoteException(RemoteException.Reason.REFUSED, "to make links you need a role; an owner gives it with "
                         + "'lazuli grant user/NAME blob-delegator --scope account/" + place.account() + "'");
             }
             XmlRecords.Entry key = account.read(answer, xml -> XmlRecords.read(xml, "UserDelegationKey", (part, none) -> { }));

@@ -102,7 +102,8 @@ record Uploading(Connection cloud, String name, Optional<String> expected, Remot
         return cut((hash, bytes) -> {
             String id = Blocks.id(hash, idBytes);
             if (!committed.contains(hash) && staged.add(new Block(id, bytes.length))) {
-                cloud.call(BlobCalls.putBlock(path(), id, bytes, Base64.getEncoder().encodeToString(BlobCalls.md5().digest(bytes))));
+                String md5 = Base64.getEncoder().encodeToString(BlobCalls.md5().digest(bytes));
+                cloud.call(BlobCalls.putBlock(path(), id, bytes, md5));
             }
         });
     }
@@ -147,7 +148,7 @@ record Uploading(Connection cloud, String name, Optional<String> expected, Remot
     /** Replaces what takes none of our blocks: a blob of another type, or one with uncommitted blocks whose ids are too short. */
     private Remote.Blob whole() throws RemoteException, IOException {
         if (file.length() > MAX_WHOLE_BYTES) {
-            throw new RemoteException(Reason.REFUSED, "the blob of this name takes no blocks of sync; delete it or rename the file");
+            throw new RemoteException(Reason.REFUSED, "its blob takes no blocks of sync; delete it or rename the file");
         }
         AtomicReference<IOException> failure = new AtomicReference<>();
         StorageRequest put = new StorageRequest("PUT", path(), Map.of("x-ms-blob-type", "BlockBlob"),

@@ -65,7 +65,8 @@ final class XmlRecords {
                     encoded = "true".equals(xml.getAttributeValue(null, "Encoded"));
                     entry = open.size() == ENTRY_DEPTH ? new Entry(new HashMap<>(), new HashMap<>()) : entry;
                 }
-                case XMLStreamConstants.CHARACTERS -> text.append(xml.getTextCharacters(), xml.getTextStart(), xml.getTextLength());
+                case XMLStreamConstants.CHARACTERS ->
+                        text.append(xml.getTextCharacters(), xml.getTextStart(), xml.getTextLength());
                 case XMLStreamConstants.END_ELEMENT -> {
                     boolean endsEntry = open.size() == ENTRY_DEPTH;
                     String name = open.pop();

@@ -154,7 +154,8 @@ class HttpRemoteTest {
     @Test
     void onlyChangedBlocksTravelAlsoAfterARename() throws Exception {
         byte[] before = random(1, 8 * MIB);
-        byte[] after = ByteBuffer.allocate(8 * MIB + 5).put(before, 0, 4 * MIB).put(new byte[5]).put(before, 4 * MIB, 4 * MIB).array();
+        byte[] after = ByteBuffer.allocate(8 * MIB + 5).put(before, 0, 4 * MIB).put(new byte[5])
+                .put(before, 4 * MIB, 4 * MIB).array();
         Remote.Blob first = upload("film.part", NEW, before);
         line.take();
         Remote.Blob renamed = remote.copy("film.part", first.etag(), "film.mp4", NEW, PROGRAM);
@@ -187,7 +188,8 @@ class HttpRemoteTest {
     @Test
     void aPageBlobOfAnotherClientComesWholeAndGoesOnAfterABreak() throws Exception {
         byte[] page = random(3, 512);
-        byOther(StorageRequest.of("PUT", "/disk").with("x-ms-blob-type", "PageBlob").with("x-ms-blob-content-length", "" + 40 * MIB));
+        byOther(StorageRequest.of("PUT", "/disk").with("x-ms-blob-type", "PageBlob")
+                .with("x-ms-blob-content-length", "" + 40 * MIB));
         String etag = byOther(StorageRequest.of("PUT", "/disk?comp=page").with("x-ms-page-write", "update")
                 .with("x-ms-range", "bytes=0-511").withBody(page, 512)).header("ETag").orElseThrow();
         line.breaksAfterBytes = 35 * MIB;
@@ -256,7 +258,8 @@ class HttpRemoteTest {
         Map<String, String> stale = FileBlobs.metadataOf(byOther(BlobCalls.properties("/edited")));
         cloud.advance(Duration.ofMinutes(1));
         putBlock("/edited", ids.getFirst(), block);
-        String etag = byOther(FileBlobs.withMetadata(BlobCalls.commit("/edited", ids, md5(ours)), stale)).header("ETag").orElseThrow();
+        String etag = byOther(FileBlobs.withMetadata(BlobCalls.commit("/edited", ids, md5(ours)), stale))
+                .header("ETag").orElseThrow();
         assertArrayEquals(theirs, download("edited", etag, ours));
         assertArrayEquals(ours, download("edited", upload("edited", Optional.of(etag), ours).etag(), null));
     }
@@ -280,7 +283,8 @@ class HttpRemoteTest {
 
     private Connection connect(String prefix, String... urls) {
         return new Connection(
-                new Place(Cloud.ACCOUNT, "files", prefix), new Access(List.of(urls), line, Trust.PUBLIC_ROOTS, ""), Optional::empty);
+                new Place(Cloud.ACCOUNT, "files", prefix), new Access(List.of(urls), line, Trust.PUBLIC_ROOTS, ""),
+                        Optional::empty);
     }
 
     private Remote.Blob upload(String name, Optional<String> expected, byte[] bytes) throws Exception {

@@ -105,7 +105,8 @@ class SyncCommandsTest {
         Output beyond = guest.run("sync", home.resolve("c").toString(), writing.replace("/shared?", "/other?"), "--once");
         assertRefused(1, "AuthenticationFailed", beyond);
         String signature = writing.substring(writing.indexOf("sig=") + 4);
-        assertFalse((unit + beyond + guest.run("sync", "status") + guest.run("sync", "forget", "b", writing)).contains(signature));
+        assertFalse((unit + beyond + guest.run("sync", "status") + guest.run("sync", "forget", "b", writing))
+                .contains(signature));
         assertRefused(1, "holds no token", owner.run("sync", "unit", a.toString()));
     }
 
@@ -125,7 +126,8 @@ class SyncCommandsTest {
         assertTrue(owner.text("sync", "restore", a.resolve("in").toString()).contains("in/deleted.txt (deleted)"));
         assertTrue(owner.text("sync", "restore", a.toString(), "--at", then.toString()).contains("Restored 2 files."));
         owner.text("sync", a.toString(), "--once");
-        assertEquals("first kept stays", read(a, "in/changed.txt") + " " + read(a, "in/deleted.txt") + " " + read(a, "later.txt"));
+        assertEquals("first kept stays",
+                read(a, "in/changed.txt") + " " + read(a, "in/deleted.txt") + " " + read(a, "later.txt"));
         assertFalse(Files.exists(a.resolve("gone before.txt")));
         String second = versions("in/changed.txt").get(1).get("id").asText();
         owner.text("sync", "restore", a.resolve("in/changed.txt").toString(), "--id", second);
