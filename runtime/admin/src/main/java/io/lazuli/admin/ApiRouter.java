@@ -31,6 +31,7 @@ import io.lazuli.api.identity.UserApi;
 import io.lazuli.api.monitor.VisibleMetrics;
 import io.lazuli.api.openapi.OpenApi;
 import io.lazuli.api.server.ServerApi;
+import io.lazuli.api.storage.AccountApi;
 import io.lazuli.console.ConsoleFiles;
 import io.lazuli.security.identity.RoleGrant;
 import io.lazuli.service.audit.AuditEntry;
@@ -283,7 +284,8 @@ final class ApiRouter implements Handler<HttpServerRequest> {
     }
 
     private Gate.Demand demandOf(Endpoint<?, ?> endpoint, RoutingContext context) {
-        boolean needsNoGrant = endpoint.equals(AccessApi.WHOAMI) || DeviceApi.OF_THE_CALLER.contains(endpoint);
+        boolean needsNoGrant = endpoint.equals(AccessApi.WHOAMI) || DeviceApi.OF_THE_CALLER.contains(endpoint)
+                || endpoint.equals(AccountApi.BLOB_ADDRESS);
         return needsNoGrant ? Gate.Demand.ANY_TOKEN : new Gate.Demand(endpoint.permission(),
                 project -> endpoint.resourceOf(callOf(context, Answers.NO_TIMEOUT), project), endpoint.target().creates(),
                 Optional.ofNullable(OTHER_ROLES.get(endpoint)));

@@ -51,9 +51,10 @@ public final class AccountApi {
     public static final Endpoint<OfAccount, Endpoints> ENDPOINTS = Endpoint.get(
             "/accounts/{account}/endpoints", Permission.READ, OfAccount.class, Endpoints.class,
             "Shows the URLs of the storage services for this account").on(Target.ACCOUNT);
-    /** Whoever has only a data role may read nothing of this API, but must find the blobs. */
+    /** It needs no grant, because whoever has only a data role must find the blobs. */
     public static final Endpoint<Empty, BlobAddress> BLOB_ADDRESS = Endpoint.get(
-            "/blob-address", Permission.NONE, Empty.class, BlobAddress.class, "Tells where this node serves blobs");
+            "/blob-address", Permission.READ, Empty.class, BlobAddress.class,
+            "Tells any valid token where this node serves blobs").on(Target.ANY);
     public static final Endpoint<MakeLink, Link> LINK = Endpoint.post(
             "/accounts/{account}/links", Permission.OPERATE, MakeLink.class, Link.class,
             "Makes a link by which everybody reads one blob for a time").revealing(Reveals.SECRETS).on(Target.ACCOUNT);

@@ -13,6 +13,7 @@ import io.lazuli.sync.remote.Access;
 import io.lazuli.sync.remote.Place;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -77,10 +78,11 @@ record Way(Place place, Access access, Signer signer) {
         RuntimeException failure = null;
         for (String node : admin.endpoints()) {
             try {
-                urls.add(new AdminClient(List.of(node), Optional.empty(), admin.trust(), node).impatient(ADDRESS_TIMEOUT)
+                urls.add(new AdminClient(List.of(node), admin.tokenText(), admin.trust(), node).impatient(ADDRESS_TIMEOUT)
                         .call(AccountApi.BLOB_ADDRESS).url());
             } catch (AdminException e) {
-                failure = e.isDenial() ? new IllegalArgumentException("sync works once all nodes of the cloud are upgraded") : e;
+                failure = e.status() == HttpURLConnection.HTTP_NOT_FOUND
+                        ? new IllegalArgumentException("sync works once all nodes of the cloud are upgraded") : e;
             } catch (CliException e) {
                 failure = e;
             }

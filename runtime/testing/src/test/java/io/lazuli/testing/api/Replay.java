@@ -69,7 +69,7 @@ final class Replay {
             List<String> calls = cloud.script.takeCalls();
             String seen = Stream.concat(events ? Stream.empty() : calls.stream().map(call -> "= " + call), answer.stream())
                     .collect(Collectors.joining("\n")).replace(DIGEST, "{digest}")
-                    .replaceAll("(?<=127\\.0\\.0\\.1|node\\.example):" + cloud.storagePort() + "/shop", ":{port}/shop")
+                    .replaceAll("(?<=127\\.0\\.0\\.1|node\\.example):" + cloud.storagePort() + "/(shop|\")", ":{port}/$1")
                     .replaceAll("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}", "{uuid}")
                     .replaceAll("(\\?token=\\{uuid}\\.|lazuli~)[\\w-]{43}", "$1{secret}")
                     .replaceAll("(set-cookie: [^=]+)=[^;]+", "$1={session}");
