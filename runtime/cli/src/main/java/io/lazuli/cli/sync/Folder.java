@@ -1,5 +1,6 @@
 package io.lazuli.cli.sync;
 
+import io.lazuli.sync.Direction;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -13,16 +14,17 @@ import java.util.List;
  * @param cloud the options that name the cloud; none for a link
  * @param synced whether it has had a state, so that it counts as not mounted without one
  */
-record Folder(Path path, String target, String account, List<String> via, List<String> cloud, boolean synced) {
+record Folder(Path path, String target, String account, List<String> via, List<String> cloud, boolean synced,
+        Direction direction, List<String> ignore) {
 
     static final String FILE = "file:";
 
     Folder withTarget(String other, String ofAccount) {
-        return new Folder(path, other, ofAccount, via, cloud, synced);
+        return new Folder(path, other, ofAccount, via, cloud, synced, direction, ignore);
     }
 
     Folder withSynced(boolean now) {
-        return new Folder(path, target, account, via, cloud, now);
+        return new Folder(path, target, account, via, cloud, now, direction, ignore);
     }
 
     /** The name of a file within it, as the cloud has it below the prefix. */

@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 final class FolderRun {
 
     private static final Backoff CONNECT_PAUSES = Backoff.exponential(250, 5_000);
+    private static final Duration FAILURE_PAUSE = Duration.ofSeconds(30);
     private static final Duration ANSWER_POLL = Duration.ofSeconds(1);
 
     /** A service is a watch that waits for the answers to its questions. */
@@ -60,12 +61,28 @@ final class FolderRun {
             if (answer.isPresent() && command.folders().hasQuestion(folder.path())) {
                 command.folders().answer(folder.path(), answer.get());
             }
-            outcome = runWhenReachable();
-        } catch (RemoteException | IOException | CliException e) {
+            outcome = runAsOftenAsNeeded();
+        } catch (CliException e) {
             teller.failure(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+    }
+
+    /** A service manager restarts no process in which other folders still run, so a service tries again by itself. */
+    private Outcome runAsOftenAsNeeded() throws InterruptedException {
+        String told = "";
+        do {
+            try {
+                return runWhenReachable();
+            } catch (RemoteException | IOException | CliException e) {
+                if (!e.toString().equals(told)) {
+                    teller.failure(e);
+                }
+                told = e.toString();
+            }
+        } while (mode == Mode.SERVICE && !isStoppedWithin(FAILURE_PAUSE));
+        return Outcome.FAILED;
     }
 
     /** A laptop may start without a network. */

@@ -7,6 +7,7 @@ import io.lazuli.cli.context.ContextFile;
 import io.lazuli.cli.context.PrivateFile;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.sync.Direction;
 import io.lazuli.sync.FolderSync;
 import io.lazuli.sync.Question;
 import io.lazuli.sync.SyncStatus;
@@ -63,11 +64,15 @@ record Folders(Path directory) {
         try {
             JsonNode json = ApiJson.read(Files.readAllBytes(file), JsonNode.class);
             return new Folder(Path.of(json.required("path").asText()), json.required("target").asText(),
-                    json.path("account").asText(), json.path("via").valueStream().map(JsonNode::asText).toList(),
-                    json.path("cloud").valueStream().map(JsonNode::asText).toList(), json.path("synced").asBoolean());
+                    json.path("account").asText(), texts(json, "via"), texts(json, "cloud"), json.path("synced").asBoolean(),
+                    Direction.valueOf(json.required("direction").asText()), texts(json, "ignore"));
         } catch (IOException | UncheckedIOException | IllegalArgumentException e) {
             throw new CliException("cannot read the synced folder in " + file + "; delete that file");
         }
+    }
+
+    private static List<String> texts(JsonNode json, String field) {
+        return json.path(field).valueStream().map(JsonNode::asText).toList();
     }
 
     /** Returns the folder as it is remembered: a link goes into a file of its own. */
@@ -81,7 +86,8 @@ record Folders(Path directory) {
                 folder = given.withTarget(Folder.FILE + link.path(), given.account());
             }
             ObjectNode json = ApiJson.object().put("path", folder.path().toString()).put("target", folder.target())
-                    .put("account", folder.account()).put("synced", folder.synced());
+                    .put("account", folder.account()).put("synced", folder.synced()).put("direction", folder.direction().name());
+            folder.ignore().forEach(json.putArray("ignore")::add);
             folder.via().forEach(json.putArray("via")::add);
             folder.cloud().forEach(json.putArray("cloud")::add);
             if (!find(folder.path()).equals(Optional.of(folder))) {

@@ -1,6 +1,7 @@
 package io.lazuli.cli.sync;
 
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.sync.SyncStatus;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -34,10 +35,15 @@ final class UnitCommand extends FolderCommand {
         }
         List<String> command = new ArrayList<>(List.of(System.getProperty("lazuli.launcher", "/usr/bin/lazuli"), "sync"));
         for (Folder folder : all) {
+            // Its link would replace that of the unit which runs now.
+            linkOf(folder.target()).flatMap(link -> Folders.status(folder.path()).map(SyncStatus::address)
+                    .filter(address -> !address.isEmpty() && !address.equals(link.place().toString()))).ifPresent(address -> {
+                        throw new CliException(folder + " is synced with " + address + ", and the link leads elsewhere");
+                    });
             command.add(folder.path().toString());
             command.add((folder.cloud().isEmpty() ? folders().save(folder) : folder).target());
         }
-        command.addAll(wishes.asWords(all));
+        command.addAll(wishes.asWords());
         command.add("--wait-for-answers");
         command.addAll(cloudOptions());
         options().givenCa().ifPresent(file -> command.add("--ca=" + file));

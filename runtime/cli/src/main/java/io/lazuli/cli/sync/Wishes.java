@@ -3,16 +3,19 @@ package io.lazuli.cli.sync;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.sync.Direction;
 import io.lazuli.sync.SyncOptions;
+import io.lazuli.sync.remote.Link;
 import io.lazuli.sync.remote.Place;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Stack;
+import java.util.stream.Stream;
 import picocli.CommandLine.IParameterConsumer;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.CommandSpec;
@@ -35,7 +38,7 @@ final class Wishes {
     private String account = "";
 
     @Option(names = "--only", paramLabel = "up|down", description = "Change only the container (up), or only the folder (down).")
-    private Direction direction = Direction.BOTH;
+    private Direction direction;
 
     @Option(names = "--ignore", paramLabel = "PATTERN",
             description = "Leave out these files, as DIR/.syncignore does; may be repeated.")
@@ -72,9 +75,14 @@ final class Wishes {
         check(command);
         if (words.size() == 1) {
             Path path = command.pathOf(words.getFirst());
-            return List.of(command.inThisCloud(command.folders().find(path)
-                    .orElseThrow(() -> command.misunderstood(path + " was not synced before; name its container after it"))));
+            Folder known = command.inThisCloud(command.folders().find(path)
+                    .orElseThrow(() -> command.misunderstood(path + " was not synced before; name its container after it")));
+            direction = direction == null ? known.direction() : direction;
+            ignore = Stream.concat(known.ignore().stream().filter(old -> !ignore.contains(old)), ignore.stream()).toList();
+            via = via.isEmpty() ? known.via() : via;
+            return checked(command, List.of(folder(command, path, known.target())));
         }
+        direction = direction == null ? Direction.BOTH : direction;
         List<Folder> all = new ArrayList<>();
         for (int i = 0; i < words.size(); i += 2) {
             Folder folder = folder(command, command.pathOf(words.get(i)), words.get(i + 1));
@@ -83,6 +91,17 @@ final class Wishes {
                 throw command.misunderstood(folder + " overlaps another of the folders");
             }
             all.add(folder);
+        }
+        return checked(command, all);
+    }
+
+    /** A signature must reach no other cloud, and must not leave TLS. */
+    private List<Folder> checked(FolderCommand command, List<Folder> all) {
+        List<String> origins = all.stream().flatMap(folder -> FolderCommand.linkOf(folder.target()).stream())
+                .map(Link::origin).distinct().toList();
+        if (!via.isEmpty() && (origins.size() != 1
+                || origins.getFirst().startsWith("https:") && via.stream().anyMatch(url -> url.startsWith("http:")))) {
+            throw command.misunderstood("--via needs links that all have one host, and HTTPS if they have that");
         }
         return all;
     }
@@ -111,7 +130,7 @@ final class Wishes {
         Optional<Folder> known = command.folders().find(path);
         boolean synced = known.filter(Folder::synced).isPresent();
         if (FolderCommand.linkOf(target).isPresent()) {
-            return new Folder(path, target, "", List.copyOf(via), List.of(), synced);
+            return new Folder(path, target, "", List.copyOf(via), List.of(), synced, direction, ignore);
         }
         try {
             Place.of(account, target);
@@ -120,9 +139,10 @@ final class Wishes {
         }
         List<String> cloud = command.cloudOptions();
         // A role that the user gets in a second account must not stop a folder that works.
-        String used = known.filter(before -> account.isEmpty() && before.target().equals(target) && before.cloud().equals(cloud))
+        String used = known.filter(before -> account.isEmpty() && before.target().equals(target)
+                        && !Collections.disjoint(before.cloud(), cloud))
                 .map(Folder::account).orElse(account);
-        return new Folder(path, target, used, List.of(), cloud, synced);
+        return new Folder(path, target, used, List.of(), cloud, synced, direction, ignore);
     }
 
     SyncOptions options(Folder folder) {
@@ -135,7 +155,7 @@ final class Wishes {
     }
 
     /** The options that were given, for another command line. */
-    List<String> asWords(List<Folder> folders) {
+    List<String> asWords() {
         List<String> line = new ArrayList<>();
         if (!account.isEmpty()) {
             line.add("--account=" + account);
@@ -150,7 +170,7 @@ final class Wishes {
             line.add("--max-deletions=" + maxDeletions);
         }
         ignore.forEach(pattern -> line.add("--ignore=" + pattern));
-        folders.stream().flatMap(folder -> folder.via().stream()).distinct().forEach(url -> line.add("--via=" + url));
+        via.forEach(url -> line.add("--via=" + url));
         return line;
     }
 

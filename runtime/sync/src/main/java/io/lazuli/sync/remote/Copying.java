@@ -44,8 +44,13 @@ record Copying(Connection cloud, Head source, String versionQuery, String name, 
                             && head.text(PROGRESS).endsWith("/" + source.lengthBytes()))
                     .orElseThrow(() -> Refusals.of(answer, cloud.place()));
         }
-        return new Remote.Blob(Remote.Kind.FILE, retyped(awaitSuccess(begun).etag(), attributes), source.lengthBytes(),
-                attributes, source.md5());
+        String copied = awaitSuccess(begun).etag();
+        String etag = retyped(copied);
+        // Whatever has come after the request may have made the blob younger than its seal.
+        if (source.seal().isPresent() && !etag.equals(begun.etag())) {
+            etag = HttpRemote.setMetadata(cloud, source, name, etag, attributes);
+        }
+        return new Remote.Blob(Remote.Kind.FILE, etag, source.lengthBytes(), attributes, source.md5());
     }
 
     private Head awaitSuccess(Head begun) throws RemoteException {
@@ -72,19 +77,19 @@ record Copying(Connection cloud, Head source, String versionQuery, String name, 
         if (expected.isEmpty()) {
             cloud.call(BlobCalls.delete(cloud.path(name)).with("If-Match", now.etag()));
         }
-        throw new RemoteException(Reason.REFUSED, "the copy inside the cloud has failed");
+        throw new RemoteException(Reason.REFUSED, "the copy inside the cloud has failed" + (expected.isEmpty() ? ""
+                : " and has left the blob empty; what it had is its newest version, which 'lazuli sync restore' brings back"));
     }
 
     /** A copy has the type of its source, but the new name may have another extension. Returns the last ETag. */
-    private String retyped(String etag, Remote.Attributes attributes) throws RemoteException {
+    private String retyped(String etag) throws RemoteException {
         String type = FileBlobs.contentType(name);
         if (type.equals(FileBlobs.contentType(source.name()))) {
             return etag;
         }
         StorageRequest retype = StorageRequest.of("PUT", cloud.path(name) + "?comp=properties")
                 .with("x-ms-blob-content-type", type).with("If-Match", etag);
-        String retyped = new Head(name, cloud.call(
+        return new Head(name, cloud.call(
                 source.md5().isEmpty() ? retype : retype.with("x-ms-blob-content-md5", source.md5()))).etag();
-        return source.seal().isEmpty() ? retyped : HttpRemote.setMetadata(cloud, source, name, retyped, attributes);
     }
 }

@@ -67,14 +67,14 @@ record Head(String name, StorageAnswer answer) {
         return Instant.ofEpochMilli(HttpDates.parse(text(header)).orElse(0));
     }
 
-    /** The hash of its list of blocks, if its seal holds. A copy ends at any time, but the next write removes its status. */
+    /** The hash of its list of blocks, if its seal holds. */
     Optional<String> seal() {
         String[] words = FileBlobs.metadataOf(answer).getOrDefault(SEAL, "").split(" ");
         if (words.length != 2 || !words[1].matches("\\d{1,12}")) {
             return Optional.empty();
         }
         Instant latest = Instant.ofEpochSecond(Long.parseLong(words[1])).plus(SEAL_TAKES);
-        return Optional.of(words[0]).filter(hash -> copyStatus().equals("success") || !time("Last-Modified").isAfter(latest));
+        return Optional.of(words[0]).filter(hash -> !time("Last-Modified").isAfter(latest));
     }
 
     boolean seals(Blocks blocks) {

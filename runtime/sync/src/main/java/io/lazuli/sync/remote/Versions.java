@@ -18,11 +18,13 @@ public record Versions(Connection cloud) {
      * One content of a file.
      *
      * @param id empty for the current one, unless the account has versioning
+     * @param written when its bytes or its metadata were last changed
+     * @param created not later than its bytes were written
      * @param replaced when it was overwritten or deleted, if the cloud tells that
      * @param usable false for a copy that is pending or has failed
      */
     public record Version(String name, String id, boolean current, String etag, long lengthBytes, Instant written,
-            Optional<Instant> replaced, boolean usable) {}
+            Instant created, Optional<Instant> replaced, boolean usable) {}
 
     /** The versions of one name, the oldest first. */
     public record History(String name, List<Version> versions) {
@@ -36,7 +38,10 @@ public record Versions(Connection cloud) {
             List<Version> before = versions.stream().filter(one -> one.usable() && !one.written().isAfter(time)).toList();
             // The time of the current one has only whole seconds, so one that is known to have lasted goes first.
             return before.stream().filter(one -> one.replaced().filter(time::isBefore).isPresent()).findFirst()
-                    .or(() -> before.reversed().stream().findFirst().filter(last -> last.replaced().isEmpty()));
+                    .or(() -> before.reversed().stream().findFirst().filter(last -> last.replaced().isEmpty()))
+                    // A later change of only its metadata has moved its time, and has left no version.
+                    .or(() -> versions.stream().filter(one -> one.replaced().filter(time::isBefore).isPresent()).findFirst()
+                            .filter(one -> !one.created().isAfter(time)));
         }
     }
 
@@ -74,13 +79,16 @@ public record Versions(Connection cloud) {
 
     private Version version(XmlRecords.Entry blob) {
         String id = blob.text("VersionId");
-        Instant written = id.isEmpty() ? Instant.ofEpochMilli(HttpDates.parse(blob.text("Last-Modified")).orElse(0))
-                : Instant.parse(id);
+        Instant written = id.isEmpty() ? time(blob, "Last-Modified") : Instant.parse(id);
         return new Version(blob.text("Name").substring(cloud.place().prefix().length()), id,
                 id.isEmpty() || blob.text("IsCurrentVersion").equals("true"), HttpRemote.etag(blob),
-                Long.parseLong(blob.text("Content-Length")), written,
+                Long.parseLong(blob.text("Content-Length")), written, time(blob, "Creation-Time"),
                 Optional.ofNullable(blob.fields().get("ReplacedTime")).map(Instant::parse),
                 HttpRemote.kind(blob) != Remote.Kind.INCOMPLETE);
+    }
+
+    private static Instant time(XmlRecords.Entry blob, String field) {
+        return Instant.ofEpochMilli(HttpDates.parse(blob.text(field)).orElse(0));
     }
 
     /** Makes a version the current one, unless the file has changed since it was listed. */

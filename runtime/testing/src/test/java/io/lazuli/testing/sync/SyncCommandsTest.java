@@ -20,6 +20,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.time.Instant;
@@ -94,6 +95,10 @@ class SyncCommandsTest {
         guest.text("sync", b.toString(), reading, "--once", "--only", "down");
         assertEquals("1", Files.readString(b.resolve("one.txt")));
         assertFalse(Files.exists(b.resolve("private.txt")));
+        guest.text("sync", b.toString(), "--once");
+        assertRefused(2, "--via",
+                guest.run("sync", b.toString(), reading.replace("http:", "https:"), "--via=http://127.0.0.1:1"));
+        assertRefused(1, "leads elsewhere", guest.run("sync", "unit", b.toString(), reading.replace("/shared?", "/other?")));
 
         String writing = owner.text("sync", "share", a.resolve("shared").toString(), "--write").strip();
         Files.move(b.resolve("one.txt"), b.resolve("moved.txt"));
@@ -119,6 +124,8 @@ class SyncCommandsTest {
         Files.delete(a.resolve("gone before.txt"));
         owner.text("sync", a.toString(), "--once");
         Instant then = Instant.ofEpochMilli(versions("gone before.txt").getFirst().get("replacedAtMillis").asLong()).plusNanos(1);
+        Files.setLastModifiedTime(a.resolve("in/deleted.txt"), FileTime.fromMillis(1_000));
+        owner.text("sync", a.toString(), "--once");
         write(a, "in/changed.txt", "the second");
         write(a, "later.txt", "stays");
         Files.delete(a.resolve("in/deleted.txt"));
