@@ -53,8 +53,8 @@ record DavLock(String id, DavPath path, long containerNumber, boolean folder, bo
         return deep ? path.contains(other) : path.equals(other);
     }
 
-    boolean conflictsWith(DavLock other) {
-        return (exclusive || other.exclusive) && (covers(other.path) || other.covers(path));
+    boolean overlaps(DavLock other) {
+        return covers(other.path) || other.covers(path);
     }
 
     DavLock endingAt(long millis) {

@@ -11,6 +11,8 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** LOCK and UNLOCK. Source: RFC 4918, 7, 9.10 and 9.11. */
 final class LockRequests {
@@ -18,6 +20,7 @@ final class LockRequests {
     private static final int MAX_OWNER_CHARS = 1_024;
     private static final Pattern TIMEOUT = Pattern.compile("(?i)Second-([0-9]{1,18})");
     private static final String NO_SUCH_LOCK = "<D:lock-token-matches-request-uri/>";
+    private static final Logger LOG = LoggerFactory.getLogger(LockRequests.class);
 
     private LockRequests() {}
 
@@ -48,15 +51,25 @@ final class LockRequests {
         }
         DavLock lock = wanted(call, Xml.parse(body, "lockinfo"), target,
                 drive.container(path).orElseThrow(DavException::notFound).number(), endMillis);
-        parts.locks().grant(lock);
         try {
+            parts.locks().grant(lock);
             boolean created = !target.exists() && drive.createEmpty(path,
                     Drive.draft(Uploads.headers(path, null), FileMetadata.rewritten(target, Instant.ofEpochMilli(nowMillis))));
             parts.locks().secure(lock);
             return reply(created ? 201 : 200, lock, nowMillis).header("Lock-Token", "<" + lock.token() + ">");
         } catch (RuntimeException failure) {
-            parts.locks().end(lock);
+            withdraw(parts.locks(), lock);
             throw failure;
+        }
+    }
+
+    /** Also a grant that has failed may be stored, and its client has no token to end it. */
+    private static void withdraw(Locks locks, DavLock lock) {
+        try {
+            locks.end(lock);
+        } catch (RuntimeException failure) {
+            LOG.warn("a lock in {}/{} was not granted, but may stay until its time is over", lock.path().account(),
+                    lock.path().container(), failure);
         }
     }
 

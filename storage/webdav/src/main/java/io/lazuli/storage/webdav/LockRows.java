@@ -68,7 +68,7 @@ public final class LockRows {
     }
 
     /**
-     * Changes rows of the path's container atomically, and returns whether there was anything to change.
+     * Changes rows of the path's container or account atomically, and returns whether there was anything to change.
      *
      * @param decision gets all of them. It is asked again after a conflict with another node
      */

@@ -13,6 +13,7 @@ import io.lazuli.storage.partition.blob.LeaseState;
 import io.lazuli.storage.store.RowOp;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -24,7 +25,9 @@ import org.slf4j.LoggerFactory;
  */
 final class Locks {
 
-    static final int MAX_PER_CONTAINER = 2_000;
+    static final int MAX_PER_ACCOUNT = 5_000;
+    /** A list repeats them for each member that they cover. */
+    static final int MAX_OVERLAPPING = 64;
 
     /** How soon a node learns of the locks that others have granted. */
     private static final long SURVEY_INTERVAL_MILLIS = 30_000;
@@ -57,14 +60,16 @@ final class Locks {
 
     /** Stores the lock. {@link #secure} must follow. */
     void grant(DavLock wanted) {
-        rows.change(wanted.path(), stored -> {
-            for (DavLock other : alive(stored, wanted.containerNumber())) {
-                if (other.conflictsWith(wanted)) {
+        rows.change(DavPath.ROOT.child(wanted.path().account()), stored -> {
+            List<DavLock> overlapping = alive(stored, wanted.containerNumber()).stream().filter(wanted::overlaps).toList();
+            for (DavLock other : overlapping) {
+                if (other.exclusive() || wanted.exclusive()) {
                     throw other.refusal("no-conflicting-lock");
                 }
             }
-            if (stored.size() >= MAX_PER_CONTAINER) {
-                throw new DavException(507, "The container has " + MAX_PER_CONTAINER + " locks already.");
+            if (stored.size() >= MAX_PER_ACCOUNT || overlapping.size() >= MAX_OVERLAPPING) {
+                throw new DavException(507, "An account has at most " + MAX_PER_ACCOUNT + " locks, and a file or folder "
+                        + MAX_OVERLAPPING + ".");
             }
             return List.of(new RowOp.Put(wanted.key(), wanted.value()));
         });
@@ -169,24 +174,32 @@ final class Locks {
             return;
         }
         nextSurveyMillis.set(nowMillis + SURVEY_INTERVAL_MILLIS);
-        List<DavLock> all = rows.accounts().stream().flatMap(account -> rows.read(DavPath.ROOT.child(account)).stream()).toList();
-        surveyed = (int) all.stream().filter(lock -> lock.isAlive(nowMillis)).count();
-        for (DavLock lock : all) {
-            if (lock.isAlive(nowMillis)) {
-                nextSurveyMillis.accumulateAndGet(lock.endMillis(), Math::min);
-            } else {
-                endExpired(lock, nowMillis);
-            }
-        }
+        surveyed = rows.accounts().stream().mapToInt(account -> expire(account, nowMillis)).sum();
     }
 
-    /** A container that does not answer must not keep the locks of others. */
-    private void endExpired(DavLock lock, long nowMillis) {
+    /** Returns how many live on. */
+    private int expire(String account, long nowMillis) {
+        AtomicInteger living = new AtomicInteger();
+        attempt(account, () -> rows.read(DavPath.ROOT.child(account)).forEach(lock -> {
+            if (lock.isAlive(nowMillis)) {
+                living.incrementAndGet();
+                nextSurveyMillis.accumulateAndGet(lock.endMillis(), Math::min);
+            } else {
+                attempt(account, () -> end(lock, stored -> !stored.isAlive(clock.epochMillis())));
+            }
+        }));
+        return living.get();
+    }
+
+    /** An account or container that does not answer must not keep the locks of others. */
+    private static void attempt(String account, Runnable step) {
         try {
-            end(lock, stored -> !stored.isAlive(Math.max(nowMillis, clock.epochMillis())));
-        } catch (StorageException | DavException failure) {
-            LOG.info("an expired lock in {}/{} stays until the next try: {}", lock.path().account(), lock.path().container(),
-                    failure.getMessage());
+            step.run();
+        } catch (RuntimeException failure) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw failure;
+            }
+            LOG.info("expired locks of the account {} stay until the next try: {}", account, failure.toString());
         }
     }
 
