@@ -16,6 +16,7 @@ import com.azure.storage.blob.models.BlobItem;
 import com.azure.storage.blob.models.BlobListDetails;
 import com.azure.storage.blob.models.ListBlobsOptions;
 import com.azure.storage.blob.models.PageRange;
+import com.azure.storage.blob.models.PublicAccessType;
 import com.azure.storage.blob.options.BlockBlobSimpleUploadOptions;
 import com.azure.storage.blob.sas.BlobSasPermission;
 import com.azure.storage.blob.sas.BlobServiceSasSignatureValues;
@@ -29,6 +30,7 @@ import io.lazuli.storage.client.BlobChangeCalls.Change;
 import io.lazuli.storage.client.BlobChangeCalls.Kind;
 import io.lazuli.storage.client.BlobChangeCalls.Page;
 import io.lazuli.storage.client.BlobChangeCalls.Query;
+import io.lazuli.storage.client.BlobXml;
 import io.lazuli.storage.client.Credential;
 import io.lazuli.storage.client.Retries;
 import io.lazuli.storage.client.StorageAnswer;
@@ -191,6 +193,12 @@ class BlobChangesIT {
                 StorageRequest.of("GET", "/kept?restype=container&comp=list&include=versions"), Await.PATIENCE, PATIENT);
         assertEquals(2, Pattern.compile("<ReplacedTime>[-0-9T:.]+Z<").matcher(new String(list.body(), StandardCharsets.UTF_8))
                 .results().count());
+        container.setAccessPolicy(PublicAccessType.CONTAINER, List.of());
+        StorageClient everybody = client.signedBy(Credential.signature(() -> "timeout=30"));
+        assertEquals(List.of(), BlobXml.page(everybody.send(StorageRequest.of("GET",
+                "/kept?restype=container&comp=list&include=versions"), Await.PATIENCE, PATIENT).body()).blobs());
+        assertEquals(401, everybody.send(StorageRequest.of("GET", "/kept/a?versionid=" + versions.getFirst().getVersionId()),
+                Await.PATIENCE, PATIENT).status());
         assertShows(Kind.WRITTEN, blob,
                 () -> blob.beginCopy(versions.getFirst().getBlobUrl(), Duration.ofMillis(10)).waitForCompletion());
         assertEquals("first", blob.downloadContent().toString());

@@ -32,6 +32,7 @@ final class BlobEnumeration {
     private final long startNanos;
     private String marker;
     private int left;
+    private boolean hidesKept;
 
     /** @param large whether entries come with metadata or tags */
     BlobEnumeration(BlobService blobs, String account, String container, BlobQuery query, boolean large, BlobListBody answer, Clock clock) {
@@ -45,6 +46,12 @@ final class BlobEnumeration {
         this.startNanos = clock.nanos();
         this.marker = query.marker();
         this.left = query.maxResults();
+    }
+
+    /** Leaves out the versions that the container keeps without versioning. */
+    BlobEnumeration forEverybody(boolean anonymous) {
+        hidesKept = anonymous;
+        return this;
     }
 
     /** Once only. */
@@ -63,7 +70,7 @@ final class BlobEnumeration {
         for (BlobListing.Item item : listing.items()) {
             if (item.prefix() != null) {
                 answer.prefix(item.prefix());
-            } else {
+            } else if (!hidesKept || item.state().kept() == null) {
                 answer.blob(item.state(), item.versionsOnly());
             }
         }

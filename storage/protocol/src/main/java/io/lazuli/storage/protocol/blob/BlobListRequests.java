@@ -61,7 +61,7 @@ final class BlobListRequests {
                 ? CompletableFuture.completedStage(new ContainerListing(List.of(), null)) : pages.apply(logs.next(), maxResults));
     }
 
-    PlannedRequest listBlobs(ServiceRequest request, String container) {
+    PlannedRequest listBlobs(ServiceRequest request, String container, boolean anonymous) {
         ListParameters asked = ListParameters.read(request);
         Set<String> include = ListParameters.include(request, BLOB_PARTS);
         if (asked.delimiter() != null && include.contains("snapshots")) {
@@ -80,7 +80,8 @@ final class BlobListRequests {
         int expectedBytes = Math.min(asked.maxResults() * BlobListBody.BLOB_BYTES, BlobEnumeration.MAX_ANSWER_BYTES);
         return new PlannedRequest(0, expectedBytes, body -> {
             BlobListBody answer = new BlobListBody(asked, endpoint, container, include, clock.epochMillis());
-            return new BlobEnumeration(blobs, request.account(), container, query, large, answer, clock).run();
+            return new BlobEnumeration(blobs, request.account(), container, query, large, answer, clock)
+                    .forEverybody(anonymous).run();
         });
     }
 

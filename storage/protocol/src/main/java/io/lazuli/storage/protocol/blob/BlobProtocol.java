@@ -107,7 +107,14 @@ final class BlobProtocol implements StorageProtocol {
         boolean isBatch = operation == BlobOperation.BATCH || operation == BlobOperation.BATCH_IN_CONTAINER;
         return isBatch ? planned : planned.allowedBy(
                 access, named -> policies(request.account(), named),
-                named -> blobs.container(request.account(), named).thenApply(ContainerState::publicAccess));
+                named -> publicAccess(request, resource));
+    }
+
+    private CompletionStage<ContainerState.PublicAccess> publicAccess(ServiceRequest request, BlobResource resource) {
+        return resource instanceof BlobResource.Blob blob
+                ? Targets.publicAccess(blobs, request.account(), blob.container(),
+                        Targets.of(blob.name(), null, request.query().first("versionid")))
+                : blobs.container(request.account(), resource.container()).thenApply(ContainerState::publicAccess);
     }
 
     /** Clients may delete logs, and change nothing else in their container. Creating it is refused for its name. */

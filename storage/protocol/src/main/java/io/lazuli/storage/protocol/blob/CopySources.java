@@ -178,8 +178,9 @@ final class CopySources {
         if (!authorizer.isAccount(target.account())) {
             throw new StorageException(StorageErrorCode.COPY_SOURCE_NOT_FOUND);
         }
-        return blobs.container(target.account(), named.container()).thenAccept(container -> {
-            if (tags || container.publicAccess() == ContainerState.PublicAccess.NONE) {
+        BlobTarget state = Targets.of(named.name(), null, target.query().first("versionid"));
+        return Targets.publicAccess(blobs, target.account(), named.container(), state).thenAccept(level -> {
+            if (tags || level == ContainerState.PublicAccess.NONE) {
                 throw new StorageException(StorageErrorCode.COPY_SOURCE_NOT_ALLOWED);
             }
         });

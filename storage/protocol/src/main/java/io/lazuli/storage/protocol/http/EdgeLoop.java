@@ -178,9 +178,14 @@ final class EdgeLoop extends VerticleBase {
         underWay.add(exchange);
     }
 
-    void closed(Exchange exchange, boolean watched) {
+    /** @param watcher its request if that has a place of the watchers, else null */
+    void closed(Exchange exchange, ServiceRequest watcher) {
         underWay.remove(exchange);
-        (watched ? edge.watchers() : edge.requests()).leave();
+        if (watcher == null) {
+            edge.requests().leave();
+        } else {
+            edge.watchers().leave(watcher);
+        }
     }
 
     /** Takes a place for one more request. @throws StorageException ServerBusy if there is none */
@@ -199,8 +204,8 @@ final class EdgeLoop extends VerticleBase {
     }
 
     /** Trades a request's place for one of the watchers'. False if there is none; then nothing is waited for. */
-    boolean beginWatch() {
-        if (stopping() || !edge.watchers().enter()) {
+    boolean beginWatch(ServiceRequest request) {
+        if (stopping() || !edge.watchers().enter(request)) {
             return false;
         }
         edge.requests().leave();

@@ -313,7 +313,7 @@ final class Exchange {
         if (wait.afterWatch() == null) {
             return loop.beginWait(wait.maxMillis());
         }
-        watches = loop.beginWatch();
+        watches = loop.beginWatch(request);
         return watches;
     }
 
@@ -514,7 +514,7 @@ final class Exchange {
         closeStreams();
         if (admitted) {
             admitted = false;
-            loop.closed(this, watches);
+            loop.closed(this, watches ? request : null);
         }
         if (begun) {
             begun = false;

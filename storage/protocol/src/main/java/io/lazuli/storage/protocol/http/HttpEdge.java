@@ -34,7 +34,7 @@ public final class HttpEdge {
     private final ClientAcceptor acceptor;
     private final ClientAcceptor loopbackAcceptor;
     private final Admission waits;
-    private final Admission watchers;
+    private final Watchers watchers;
     private final List<EdgeLoop> loops = new CopyOnWriteArrayList<>();
     private volatile int port;
     private volatile boolean stopping;
@@ -55,7 +55,7 @@ public final class HttpEdge {
                 "storage (" + port + ")", settings.security(), settings.maxConnections(), settings.trustedProxies(), busy);
         this.loopbackAcceptor = ClientAcceptor.ofLoopback(settings.security(), settings.maxConnections());
         this.waits = new Admission(settings.maxInFlight() / 2);
-        this.watchers = new Admission(settings.maxWatchers());
+        this.watchers = new Watchers(settings.maxWatchers());
     }
 
     /** {@link #start} of protocols that have nothing to give back. */
@@ -169,7 +169,7 @@ public final class HttpEdge {
         return waits;
     }
 
-    Admission watchers() {
+    Watchers watchers() {
         return watchers;
     }
 

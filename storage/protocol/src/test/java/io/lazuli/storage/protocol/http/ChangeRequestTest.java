@@ -52,7 +52,7 @@ class ChangeRequestTest extends BlobEdgeFixture {
 
     @BeforeEach
     void startWithFewPlaces() throws IOException {
-        start("event-loops = 1, max-in-flight = " + MAX_PLACES + ", max-watchers = " + MAX_PLACES,
+        start("event-loops = 1, max-in-flight = " + MAX_PLACES + ", max-watchers = " + 2 * MAX_PLACES,
                 Optional.of(new StorageIdentities(directory, directory)));
         directory.set(alice("blob-data-reader /container/box"));
     }
@@ -169,6 +169,18 @@ class ChangeRequestTest extends BlobEdgeFixture {
             }
         }
         await("all places are given back", () -> edge.watching() == 0 && edge.inFlight() == 0);
+    }
+
+    @Test
+    void anonymousWatchersHaveASmallShare() throws Exception {
+        setAccess("", "x-ms-blob-public-access:container\n");
+        try (WireClient first = ask(WAIT)) {
+            ChangesAsked wait = asked();
+            assertEquals(Duration.ZERO, granted(WAIT).maxWait());
+            assertEquals(ChangeQuery.MAX_WAIT, granted(WAIT + ALL).maxWait());
+            wait.answer().complete(ONE);
+            assertEquals(200, first.answer().status());
+        }
     }
 
     @Test
