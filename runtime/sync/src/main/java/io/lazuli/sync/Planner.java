@@ -154,7 +154,7 @@ final class Planner {
                     ? Optional.of("it waits for the deletion of a folder of this name") : Optional.empty();
             case NOTHING, REPORT, FORGET, RECORD_FOLDER, CHECK, SEND_ATTRIBUTES, DELETE_REMOTE, DELETE_LOCAL -> Optional.empty();
         };
-        return obstacle.or(() -> job.entry().base().isPresent() ? Optional.empty() : otherSpelling(name, running));
+        return obstacle.or(() -> job.entry().base().isPresent() ? Optional.empty() : otherSpelling(job, running));
     }
 
     private boolean isLeaving(String name) {
@@ -167,9 +167,13 @@ final class Planner {
                 .map(above -> "the container has a file " + above);
     }
 
-    private Optional<String> otherSpelling(String name, Collection<String> running) {
+    /** Of two spellings that are both new here, that of the container wins. */
+    private Optional<String> otherSpelling(Job job, Collection<String> running) {
+        String name = job.name();
+        boolean onlyHere = job.entry().remote().isEmpty();
         List<String> others = new ArrayList<>(running);
-        Names.steps(name).forEach(step -> records.spelling(step).ifPresent(others::add));
+        Names.steps(name).forEach(step -> records.spelling(step)
+                .or(() -> onlyHere ? records.comingSpelling(step) : Optional.empty()).ifPresent(others::add));
         return others.stream().filter(other -> Names.clash(name, other)).findFirst()
                 .map(other -> "the name differs only in case or Unicode form from " + other);
     }

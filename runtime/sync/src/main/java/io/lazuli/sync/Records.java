@@ -127,7 +127,16 @@ final class Records {
 
     /** A synced name that stays, and is this file or folder, or lies in it, whatever the spelling. */
     Optional<String> spelling(String bare) {
-        String query = "select name from entries where base_etag is not null and" + STAYS + " and fold";
+        return spelling(bare, "base_etag is not null and" + STAYS);
+    }
+
+    /** As {@link #spelling(String)}, among the names that are about to be fetched. */
+    Optional<String> comingSpelling(String bare) {
+        return spelling(bare, "exists (select 1 from agenda a where a.name = entries.name and a.action = 'FETCH')");
+    }
+
+    private Optional<String> spelling(String bare, String condition) {
+        String query = "select name from entries where " + condition + " and fold";
         String fold = Names.fold(bare);
         return database.text(query + " = ?", fold).or(() -> database.text(query + BEGINS, fold + "/"));
     }

@@ -210,6 +210,15 @@ class FilesTest extends TwoDevices {
     }
 
     @Test
+    void inAFirstRunTheSpellingOfTheContainerWins() throws Exception {
+        cloud.put("Case", "1");
+        cloud.put("note", "2");
+        desk.write("Case", "1").write("case", "other").write("NOTE", "other");
+        assertEquals(List.of("NOTE", "case"), paths(desk.once()));
+        assertEquals(Set.of("Case", "note"), cloud.texts().keySet());
+    }
+
+    @Test
     void ignoredNamesAreNeitherSentNorFetchedNorDeleted() throws Exception {
         share("build/out", "a.log");
         desk.write(Ignores.FILE, "build/\n*.log\n!keep.log\n").write("keep.log", "k").write(".a.swp", "").write("b~", "");
