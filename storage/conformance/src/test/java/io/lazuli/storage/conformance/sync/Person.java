@@ -20,9 +20,12 @@ import java.util.function.UnaryOperator;
  */
 record Person(Device device, String step, SplittableRandom random, ContentLedger ledger) {
 
+    /** Without a locale, the test's JVM cannot name other letters than those of ASCII. */
+    private static final String LETTER = "UTF-8".equals(System.getProperty("sun.jnu.encoding")) ? "ñ" : "n";
     /** Few names, so that people often meet. */
-    private static final List<String> FILES = List.of("a.txt", "b.odt", "c", "d.tar.gz", "e f.txt", "grüße.md", "50% #1+.txt");
-    private static final List<String> FOLDERS = List.of("one", "two", "my things", "año");
+    private static final List<String> FILES =
+            List.of("a.txt", "b.odt", "c", "d.tar.gz", "e f.txt", LETTER + ".md", "50% #1+.txt");
+    private static final List<String> FOLDERS = List.of("one", "two", "my things", "a" + LETTER + "o");
     private static final int MAX_DEPTH = 2;
 
     static String anyPath(SplittableRandom random) {
