@@ -121,7 +121,8 @@ public final class SyncBenchmark implements Callable<Integer> {
         try (CountedLink ofA = new CountedLink(); CountedLink ofB = new CountedLink()) {
             SyncPair pair = new SyncPair(tool, folders, List.of(ofA, ofB), servers);
             if (parts.contains(Part.SMALL)) {
-                note(tool, "%,d small files".formatted(files), pair.addSmallFiles(files));
+                note(tool, "%,d small files, just after the start".formatted(files), pair.addSmallFiles("cold", files));
+                note(tool, "%,d more, warm".formatted(files), pair.addSmallFiles("warm", files));
             }
             if (parts.contains(Part.SAVE)) {
                 note(tool, "one saved file: median of " + saves + " (worst)", pair.save(saves));
@@ -143,7 +144,7 @@ public final class SyncBenchmark implements Callable<Integer> {
     /** All tools check one folder, and those that need a container share it, so its files are uploaded only once. */
     private void measureChecks(List<SyncTool> tools) throws IOException, InterruptedException {
         Path folder = directory.resolve("checked");
-        SyncFiles.writeSmall(folder, checkedFiles, CHECKED_FILE_BYTES);
+        SyncFiles.writeSmall(folder, checkedFiles, CHECKED_FILE_BYTES, 0);
         for (SyncTool tool : tools) {
             tool.learn(folder);
             servers.run("flush", List.of("sync", "-f", directory.toString()));

@@ -19,8 +19,8 @@ final class SyncFiles {
     private SyncFiles() {}
 
     /** Writes files of 1 byte up to the given size, and returns their names below the folder. */
-    static List<Path> writeSmall(Path folder, int count, int maxBytes) throws IOException {
-        SplittableRandom random = new SplittableRandom(count);
+    static List<Path> writeSmall(Path folder, int count, int maxBytes, long seed) throws IOException {
+        SplittableRandom random = new SplittableRandom(seed);
         List<Path> names = new ArrayList<>();
         for (int number = 0; number < count; number++) {
             Path name = Path.of("folder-" + number / FILES_PER_FOLDER, "file-" + number + ".bin");

@@ -62,15 +62,16 @@ final class SyncPair {
         this.draft = directory.resolve("draft");
         this.links = links;
         this.servers = servers;
-        List<Path> first = SyncFiles.writeSmall(a, FIRST_FILES, SMALL_FILE_BYTES);
+        List<Path> first = SyncFiles.writeSmall(a, FIRST_FILES, SMALL_FILE_BYTES, 0);
         saved = first.getFirst();
         processes = tool.start(a, b, links);
         awaitEqual(first);
     }
 
-    String addSmallFiles(int count) throws IOException, InterruptedException, ExecutionException {
-        List<Path> names = SyncFiles.writeSmall(draft, count, SMALL_FILE_BYTES).stream().map(Path.of("small")::resolve).toList();
-        return carry(names, () -> Files.move(draft, a.resolve("small"))).figures();
+    String addSmallFiles(String folder, int count) throws IOException, InterruptedException, ExecutionException {
+        List<Path> names = SyncFiles.writeSmall(draft, count, SMALL_FILE_BYTES, folder.hashCode()).stream()
+                .map(Path.of(folder)::resolve).toList();
+        return carry(names, () -> Files.move(draft, a.resolve(folder))).figures();
     }
 
     String save(int rounds) throws IOException, InterruptedException, ExecutionException {
