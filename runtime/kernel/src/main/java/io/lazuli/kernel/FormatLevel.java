@@ -79,8 +79,8 @@ public final class FormatLevel {
     public static final int REPORTS = 16;
 
     /**
-     * From here on containers may have a change log and keep versions for a time, queue roles may read changes, and users may have
-     * device passwords.
+     * From here on containers may have a change log and keep versions for a time, queue roles may read changes, and users
+     * may have device passwords.
      */
     public static final int SYNC = 17;
 

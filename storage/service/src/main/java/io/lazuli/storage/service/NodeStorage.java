@@ -93,8 +93,8 @@ public final class NodeStorage implements Service {
 
         node.backup(ItemKind.QUEUE, new QueueTransfer(services.queueImport()));
         node.backup(ItemKind.TABLE, new TableTransfer(services.tableImport()));
-        ContainerItems containers = new ContainerTransfer(
-                services.containerImport(), services.blobs(), node.stores(), chunks.store(), settings, node.blocking(), node.clock());
+        ContainerItems containers = new ContainerTransfer(services.containerImport(), services.blobs(),
+                node.stores(), chunks.store(), settings, node.blocking(), node.clock());
         node.backup(ItemKind.CONTAINER, containers);
         node.provide(ContainerItems.class, containers);
         node.repeat(new Periodic.OnLeader("abandoned-imports", ABANDONED_IMPORTS_INTERVAL, FormatLevel.BACKUPS,

@@ -82,7 +82,8 @@ class ContainerTransferTest {
         System.out.println("lazuli.fuzz.seed=" + SEED);
         stack = new StorageStack(directory.resolve("node"), Clock.system(), Optional.empty());
         blobs = stack.services.blobs();
-        transfer = new ContainerTransfer(stack.services.containerImport(), stack.services.blobs(), stack.stores, stack.chunks.store(),
+        transfer = new ContainerTransfer(stack.services.containerImport(), stack.services.blobs(), stack.stores,
+                stack.chunks.store(),
                 PartitionSettings.of(StorageStack.CONFIG), stack.kit.system().executionContext(), Clock.system());
         rows = new FrozenRows(stack.stores.rowStore(), List.of(0), 0);
     }
