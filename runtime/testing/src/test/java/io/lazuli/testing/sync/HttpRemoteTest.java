@@ -201,6 +201,21 @@ class HttpRemoteTest {
         assertArrayEquals(file, resume("disk", upload("disk", Optional.of(etag), file).etag(), null));
     }
 
+    /** Page blobs are always copied in the background. */
+    @Test
+    void aCopyInTheBackgroundIsAwaitedAndIncompleteUntilThen() throws Exception {
+        byte[] page = random(5, 512);
+        byOther(StorageRequest.of("PUT", "/pages").with("x-ms-blob-type", "PageBlob").with("x-ms-blob-content-length", "512"));
+        String etag = byOther(StorageRequest.of("PUT", "/pages?comp=page").with("x-ms-page-write", "update")
+                .with("x-ms-range", "bytes=0-511").withBody(page, 512)).header("ETag").orElseThrow();
+        String cursor = remote.cursor();
+        Remote.Blob copy = remote.copy("pages", etag, "renamed-pages", NEW, PLAIN);
+        assertArrayEquals(page, download("renamed-pages", copy.etag(), null));
+        List<Remote.Item> changes = remote.changes(cursor, Duration.ZERO).items();
+        assertEquals(List.of(Remote.Kind.INCOMPLETE, Remote.Kind.FILE), changes.stream().map(Remote.Item::kind).toList());
+        assertEquals(copy.etag(), changes.getLast().etag());
+    }
+
     @Test
     void aWriteWhoseAnswerWasLostIsNoConflict() throws Exception {
         for (int size : List.of(10, 2 * MIB)) {
