@@ -1,8 +1,6 @@
 package io.lazuli.storage.partition.blob;
 
 import io.lazuli.storage.model.StorageErrorCode;
-import io.lazuli.storage.partition.blob.changes.ChangeRows;
-import io.lazuli.storage.partition.blob.changes.LogHead;
 import io.lazuli.storage.partition.range.RangeLogic;
 import io.lazuli.storage.partition.range.RangeReply;
 import io.lazuli.storage.partition.range.RangeRequest;

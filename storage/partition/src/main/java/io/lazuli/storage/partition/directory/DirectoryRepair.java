@@ -1,10 +1,10 @@
 package io.lazuli.storage.partition.directory;
 
 import io.lazuli.storage.model.PartitionId;
+import io.lazuli.storage.partition.blob.ChangeRows;
 import io.lazuli.storage.partition.blob.ContainerDecisions;
 import io.lazuli.storage.partition.blob.ContainerState;
 import io.lazuli.storage.partition.blob.LeaseState;
-import io.lazuli.storage.partition.blob.changes.ChangeRows;
 import io.lazuli.storage.partition.directory.TableEntry.State;
 import io.lazuli.storage.partition.format.Ticks;
 import io.lazuli.storage.partition.range.HitKeys;

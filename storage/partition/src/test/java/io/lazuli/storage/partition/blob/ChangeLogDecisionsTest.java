@@ -3,8 +3,6 @@ package io.lazuli.storage.partition.blob;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lazuli.storage.model.StorageErrorCode;
-import io.lazuli.storage.partition.blob.changes.ChangeRows;
-import io.lazuli.storage.partition.blob.changes.LogEntry;
 import io.lazuli.storage.partition.properties.BlobKind;
 import io.lazuli.storage.store.Row;
 import java.util.List;

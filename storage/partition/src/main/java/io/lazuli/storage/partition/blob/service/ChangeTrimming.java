@@ -1,9 +1,9 @@
 package io.lazuli.storage.partition.blob.service;
 
 import io.lazuli.storage.partition.blob.BlobCommand;
-import io.lazuli.storage.partition.blob.changes.ChangeRows;
-import io.lazuli.storage.partition.blob.changes.LogEntry;
-import io.lazuli.storage.partition.blob.changes.LogHead;
+import io.lazuli.storage.partition.blob.ChangeRows;
+import io.lazuli.storage.partition.blob.LogEntry;
+import io.lazuli.storage.partition.blob.LogHead;
 import io.lazuli.storage.partition.range.RangeRows;
 import io.lazuli.storage.store.Row;
 import java.util.List;

@@ -1,8 +1,7 @@
-package io.lazuli.storage.partition.blob.changes;
+package io.lazuli.storage.partition.blob;
 
 import io.lazuli.storage.model.RowScanner;
 import io.lazuli.storage.model.RowWriter;
-import io.lazuli.storage.partition.blob.BlobChange;
 import io.lazuli.storage.store.Row;
 import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;

@@ -1,7 +1,5 @@
-package io.lazuli.storage.partition.blob.changes;
+package io.lazuli.storage.partition.blob;
 
-import io.lazuli.storage.partition.blob.BlobChange;
-import io.lazuli.storage.partition.blob.ChangePage;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;

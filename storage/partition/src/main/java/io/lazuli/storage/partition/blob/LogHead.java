@@ -1,9 +1,7 @@
-package io.lazuli.storage.partition.blob.changes;
+package io.lazuli.storage.partition.blob;
 
 import io.lazuli.storage.model.RowScanner;
 import io.lazuli.storage.model.RowWriter;
-import io.lazuli.storage.partition.blob.BlobChange;
-import io.lazuli.storage.partition.blob.BlobRows;
 import io.lazuli.storage.store.RowOp;
 import java.util.List;
 

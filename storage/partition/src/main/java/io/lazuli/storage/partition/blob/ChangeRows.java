@@ -1,4 +1,4 @@
-package io.lazuli.storage.partition.blob.changes;
+package io.lazuli.storage.partition.blob;
 
 import io.lazuli.storage.partition.range.RangeRows;
 import io.lazuli.storage.store.RowOp;

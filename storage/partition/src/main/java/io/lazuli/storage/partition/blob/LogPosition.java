@@ -1,4 +1,4 @@
-package io.lazuli.storage.partition.blob.changes;
+package io.lazuli.storage.partition.blob;
 
 /**
  * A place in one change log, behind an entry.

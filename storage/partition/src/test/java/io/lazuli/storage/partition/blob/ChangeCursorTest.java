@@ -1,4 +1,4 @@
-package io.lazuli.storage.partition.blob.changes;
+package io.lazuli.storage.partition.blob;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -7,8 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.partition.GoldenFile;
-import io.lazuli.storage.partition.blob.BlobChange;
-import io.lazuli.storage.partition.blob.ChangePage;
 import io.lazuli.storage.store.Row;
 import io.lazuli.storage.store.RowOp;
 import java.util.ArrayList;

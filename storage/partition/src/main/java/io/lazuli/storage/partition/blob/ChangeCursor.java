@@ -1,4 +1,4 @@
-package io.lazuli.storage.partition.blob.changes;
+package io.lazuli.storage.partition.blob;
 
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
