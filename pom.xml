@@ -54,6 +54,7 @@
     <module>samples/cart</module>
     <module>samples/order</module>
     <module>samples/soap</module>
+    <module>samples/team-site</module>
     <module>runtime/node</module>
     <module>runtime/testing</module>
     <module>runtime/dist</module>

@@ -1,0 +1,35 @@
+package io.lazuli.samples.teamsite;
+
+import io.lazuli.samples.teamsite.base.Chore;
+import io.lazuli.samples.teamsite.base.Db;
+import java.time.Clock;
+import java.time.Duration;
+
+/** Deletes what is only of passing use. */
+final class Retention implements Chore {
+
+    private static final Duration INTERVAL = Duration.ofHours(1);
+    private static final Duration POSTS = Duration.ofDays(1);
+    private static final Duration ACTIVITY = Duration.ofDays(90);
+    private static final Duration NOTIFICATIONS = Duration.ofDays(90);
+
+    private final Db db;
+    private final Clock clock;
+
+    Retention(Db db, Clock clock) {
+        this.db = db;
+        this.clock = clock;
+    }
+
+    @Override
+    public Duration interval() {
+        return INTERVAL;
+    }
+
+    @Override
+    public void run() {
+        db.sql("delete from posts where created_at < ?", clock.instant().minus(POSTS)).update();
+        db.sql("delete from activity where happened_at < ?", clock.instant().minus(ACTIVITY)).update();
+        db.sql("delete from notifications where created_at < ?", clock.instant().minus(NOTIFICATIONS)).update();
+    }
+}

@@ -1,0 +1,108 @@
+package io.lazuli.samples.teamsite.base;
+
+import java.text.Normalizer;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Compares text as people do. The database has the collation {@code C}, so it gets text that is already folded: without letter
+ * case, accents and ligatures.
+ */
+public final class Words {
+
+    /** A {@code tsvector} has at most 1 MiB. */
+    private static final int MAX_INDEXED_CHARACTERS = 150_000;
+    private static final int MAX_WORD_LENGTH = 40;
+    private static final int MAX_QUERY_WORDS = 12;
+    /** A shorter prefix matches too much to be of use. */
+    private static final int MIN_PREFIX_LENGTH = 3;
+    private static final int MAX_SORT_KEY_LENGTH = 400;
+    private static final int SORTED_DIGITS = 12;
+
+    /** These scripts have no spaces, so each of their characters counts as a word. */
+    private static final String UNSPACED = "\\p{IsHan}\\p{IsHiragana}\\p{IsKatakana}\\p{IsThai}";
+    private static final Pattern WORD =
+            Pattern.compile("[" + UNSPACED + "]\\p{M}*+|[\\p{L}\\p{N}\\p{M}\\x{AD}&&[^" + UNSPACED + "]]++");
+    private static final Pattern DIGITS = Pattern.compile("[0-9]+");
+
+    private Words() {}
+
+    public static String fold(String text) {
+        if (text.chars().allMatch(character -> character < 0x80)) {
+            return text.toLowerCase(Locale.ROOT);
+        }
+        StringBuilder folded = new StringBuilder(text.length());
+        Normalizer.normalize(text, Normalizer.Form.NFKD).codePoints().filter(letter -> !isAccent(letter))
+                .map(letter -> Character.toLowerCase(Character.toUpperCase(letter))).forEach(letter -> {
+                    switch (letter) {
+                        case 'ß' -> folded.append("ss");
+                        case 'æ' -> folded.append("ae");
+                        case 'œ' -> folded.append("oe");
+                        case 'ø' -> folded.append('o');
+                        case 'ł' -> folded.append('l');
+                        case 'đ', 'ð' -> folded.append('d');
+                        default -> folded.appendCodePoint(letter);
+                    }
+                });
+        return folded.toString();
+    }
+
+    /** Also the soft hyphen. */
+    private static boolean isAccent(int letter) {
+        return letter >= 0x300 && letter <= 0x36F || letter == 0xAD;
+    }
+
+    /** Folds a name, and pads its numbers so that "Scan 2" comes before "Scan 10". */
+    public static String sortKey(String name) {
+        return Typed.shortened(DIGITS.matcher(fold(name)).replaceAll(digits ->
+                "0".repeat(Math.max(0, SORTED_DIGITS - digits.group().length())) + digits.group()), MAX_SORT_KEY_LENGTH);
+    }
+
+    /** Where the words of a text are. */
+    public static Stream<MatchResult> find(String text) {
+        return WORD.matcher(text).results();
+    }
+
+    private static Stream<String> distinct(String text) {
+        return find(fold(text)).map(MatchResult::group).map(word -> word.codePointCount(0, word.length()) <= MAX_WORD_LENGTH
+                ? word : word.substring(0, word.offsetByCodePoints(0, MAX_WORD_LENGTH))).distinct();
+    }
+
+    /** A literal of the type {@code tsvector}. A text with very many different words loses the later ones. */
+    public static String vector(String text) {
+        StringBuilder vector = new StringBuilder();
+        distinct(text).takeWhile(word -> vector.length() < MAX_INDEXED_CHARACTERS)
+                .forEach(word -> vector.append(word).append(' '));
+        return vector.toString();
+    }
+
+    /** What somebody searches for. All its words must occur, each whole or as the beginning of a word. */
+    public record Query(List<String> words) {
+
+        public static Query of(String typed) {
+            return new Query(distinct(typed).limit(MAX_QUERY_WORDS).toList());
+        }
+
+        public boolean isEmpty() {
+            return words.isEmpty();
+        }
+
+        /** A literal of the type {@code tsquery}. Words have only letters and digits, so none needs quoting. */
+        public String literal() {
+            return words.stream().map(word -> isPrefix(word) ? word + ":*" : word).collect(Collectors.joining(" & "));
+        }
+
+        public boolean matches(String word) {
+            String folded = fold(word);
+            return words.stream().anyMatch(wanted -> isPrefix(wanted) ? folded.startsWith(wanted) : folded.equals(wanted));
+        }
+
+        private static boolean isPrefix(String word) {
+            return word.length() >= MIN_PREFIX_LENGTH;
+        }
+    }
+}

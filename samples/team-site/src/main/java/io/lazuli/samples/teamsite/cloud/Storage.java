@@ -1,0 +1,37 @@
+package io.lazuli.samples.teamsite.cloud;
+
+import com.azure.storage.blob.BlobContainerClient;
+import com.azure.storage.blob.BlobServiceClient;
+import com.azure.storage.blob.BlobServiceClientBuilder;
+import com.azure.storage.common.policy.RequestRetryOptions;
+import com.azure.storage.common.policy.RetryPolicyType;
+import io.lazuli.samples.teamsite.base.Settings;
+import java.time.Duration;
+import org.springframework.stereotype.Service;
+
+/** The blobs of the project's account. */
+@Service
+public final class Storage {
+
+    private static final int MAX_TRIES = 5;
+    private static final Duration FIRST_BACKOFF = Duration.ofMillis(300);
+    private static final Duration MAX_BACKOFF = Duration.ofSeconds(4);
+
+    private final BlobServiceClient blobs;
+
+    public Storage(Settings settings, Identity identity) {
+        blobs = new BlobServiceClientBuilder().endpoint(settings.require("AZURE_STORAGEBLOB_RESOURCEENDPOINT"))
+                .credential(identity.credential())
+                .retryOptions(
+                        new RequestRetryOptions(RetryPolicyType.EXPONENTIAL, MAX_TRIES, null, FIRST_BACKOFF, MAX_BACKOFF, null))
+                .buildClient();
+    }
+
+    public BlobContainerClient container(String name) {
+        return blobs.getBlobContainerClient(name);
+    }
+
+    public String account() {
+        return blobs.getAccountName();
+    }
+}

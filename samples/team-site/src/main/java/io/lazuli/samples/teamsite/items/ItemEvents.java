@@ -1,0 +1,39 @@
+package io.lazuli.samples.teamsite.items;
+
+import io.lazuli.samples.teamsite.base.Db;
+import io.lazuli.samples.teamsite.base.Json;
+import io.lazuli.samples.teamsite.people.Actor;
+import java.util.List;
+import java.util.Map;
+import org.springframework.stereotype.Service;
+
+/** The outbox of changes that rules may act on. An event is stored in the transaction of its change. */
+@Service
+public final class ItemEvents {
+
+    /** Stands for the library where a list's id is expected. */
+    public static final long LIBRARY = 0;
+
+    public enum Kind { ADDED, CHANGED }
+
+    /** The cells of a row around its change. Those of a document are empty. */
+    public record Event(long itemId, Kind kind, Map<Long, String> before, Map<Long, String> after) {}
+
+    private final Db db;
+
+    public ItemEvents(Db db) {
+        this.db = db;
+    }
+
+    /** Stores nothing if no rule watches the list, or if a rule has made the change. So rules cannot start each other. */
+    public void record(long siteId, long listId, Actor actor, List<Event> events) {
+        if (!actor.isRule()) {
+            db.sql("""
+                    insert into item_events (site_id, list_id, actor_id, actor_name, item_id, kind, before, after)
+                    select ?, ?, ?, ?, "itemId", kind, before, after
+                    from jsonb_to_recordset(?::jsonb) as event ("itemId" bigint, kind text, before jsonb, after jsonb)
+                    where exists (select from rules where site_id = ? and coalesce(list_id, 0) = ? and enabled)""",
+                    siteId, listId, actor.id(), actor.name(), Json.write(events), siteId, listId).update();
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package io.lazuli.samples.teamsite.lists;
+
+import java.util.List;
+
+/**
+ * A column of a list. Its type, currency and target never change, so stored values always fit.
+ *
+ * @param currency the code of ISO 4217 for money, else empty
+ * @param targetListId the list of a reference, else 0
+ * @param purpose what the site itself uses the column for, such as {@code due}, or empty. Such a column cannot be removed
+ */
+public record Column(long id, String name, ColumnType type, boolean required, List<String> choices, String currency,
+        long targetListId, String purpose) {
+
+    /** A column that is not stored yet. */
+    public static Column draft(String name, ColumnType type) {
+        return new Column(0, name, type, false, List.of(), "", 0, "");
+    }
+
+    public Column withChoices(List<String> all) {
+        return new Column(id, name, type, required, all, currency, targetListId, purpose);
+    }
+
+    public Column withCurrency(String code) {
+        return new Column(id, name, type, required, choices, code, targetListId, purpose);
+    }
+
+    public Column withTarget(long listId) {
+        return new Column(id, name, type, required, choices, currency, listId, purpose);
+    }
+
+    public Column withPurpose(String word) {
+        return new Column(id, name, type, required, choices, currency, targetListId, word);
+    }
+
+    /** The name of its field in forms. */
+    public String field() {
+        return "c" + id;
+    }
+}

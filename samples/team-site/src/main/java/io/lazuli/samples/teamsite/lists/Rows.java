@@ -1,0 +1,207 @@
+package io.lazuli.samples.teamsite.lists;
+
+import io.lazuli.samples.teamsite.base.Db;
+import io.lazuli.samples.teamsite.base.Formats;
+import io.lazuli.samples.teamsite.base.Json;
+import io.lazuli.samples.teamsite.base.Refusal;
+import io.lazuli.samples.teamsite.base.Words;
+import io.lazuli.samples.teamsite.items.Item;
+import io.lazuli.samples.teamsite.items.ItemEvents;
+import io.lazuli.samples.teamsite.items.Items;
+import io.lazuli.samples.teamsite.people.Actor;
+import io.lazuli.samples.teamsite.sites.Activity;
+import io.lazuli.samples.teamsite.sites.Site;
+import java.time.OffsetDateTime;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.springframework.stereotype.Service;
+
+/** Changes rows, together with their history, their words for the search and their events. Call changes in a transaction. */
+@Service
+public final class Rows {
+
+    public static final int MAX_ROWS = 200_000;
+    private static final int BATCH_SIZE = 1_000;
+    private static final int MAX_SHOWN_CHANGES = 200;
+
+    public enum Deed { ADDED, CHANGED, DELETED, RESTORED }
+
+    /** An entry of a row's history. It has only the cells that have changed, with an empty text for an empty one. */
+    public record Change(
+            Deed deed, String actorName, Map<Long, String> before, Map<Long, String> after, OffsetDateTime changedAt) {}
+
+    private final Db db;
+    private final Cells cells;
+    private final Items items;
+    private final ItemEvents events;
+    private final Activity activity;
+
+    public Rows(Db db, Cells cells, Items items, ItemEvents events, Activity activity) {
+        this.db = db;
+        this.cells = cells;
+        this.items = items;
+        this.events = events;
+        this.activity = activity;
+    }
+
+    /** Also a deleted one. */
+    public Optional<Row> find(Site site, long id) {
+        return db.sql("select r.* from list_rows r join lists l on l.id = r.list_id where r.id = ? and l.site_id = ?",
+                id, site.id()).query(Row::read).optional();
+    }
+
+    /** Reads a row, and keeps others from changing it until the transaction ends. */
+    public Row lock(TeamList list, long id) {
+        return db.sql("select * from list_rows where id = ? and list_id = ? for no key update", id, list.id()).query(Row::read)
+                .optional().orElseThrow(Refusal::notFound);
+    }
+
+    /** @param values in their stored form, from {@link Cells#parse} */
+    public long add(TeamList list, Map<Long, String> values, Actor actor) {
+        long id = addAll(list, List.of(values), actor)[0];
+        events.record(list.site().id(), list.id(), actor,
+                List.of(new ItemEvents.Event(id, ItemEvents.Kind.ADDED, Map.of(), filled(values))));
+        record(list, actor, "added", id, values);
+        return id;
+    }
+
+    /** Adds many rows quickly, and returns their ids. It starts no rules and records no activity. */
+    public long[] addAll(TeamList list, List<Map<Long, String>> rows, Actor actor) {
+        rows.forEach(values -> requireValues(list.columns(), values));
+        count(list, rows.size());
+        return IntStream.iterate(0, start -> start < rows.size(), start -> start + BATCH_SIZE).boxed()
+                .flatMapToLong(start -> Arrays.stream(insert(list,
+                        rows.subList(start, Math.min(rows.size(), start + BATCH_SIZE)).stream().map(Rows::filled).toList(), actor)))
+                .toArray();
+    }
+
+    private long[] insert(TeamList list, List<Map<Long, String>> rows, Actor actor) {
+        Labels labels = cells.labels(list, rows);
+        long[] ids = items.addAll(list.site().id(), Item.Kind.ROW, rows.stream()
+                .map(values -> new Items.Draft(values.get(list.title().id()), list.name(), text(list, labels, values))).toList());
+        db.sql("""
+                with added as (
+                    insert into list_rows (id, list_id, cells, folded)
+                    select id, ?, cells::jsonb, folded::jsonb from unnest(?, ?, ?) as row (id, cells, folded) returning id, cells)
+                insert into row_changes (row_id, deed, actor_name, before, after) select id, ?, ?, '{}', cells from added""",
+                list.id(), ids, rows.stream().map(Json::write).toArray(String[]::new),
+                rows.stream().map(values -> folded(list, values)).toArray(String[]::new), Deed.ADDED, actor.name()).update();
+        return ids;
+    }
+
+    /**
+     * Sets some cells, and leaves the others as they are.
+     *
+     * @param row from {@link #lock}
+     * @param values in their stored form; an empty text empties its cell
+     */
+    public void change(TeamList list, Row row, Map<Long, String> values, Actor actor) {
+        Map<Long, String> now = changeQuietly(list, row, values, actor);
+        if (!now.equals(row.cells())) {
+            events.record(list.site().id(), list.id(), actor,
+                    List.of(new ItemEvents.Event(row.id(), ItemEvents.Kind.CHANGED, row.cells(), now)));
+            record(list, actor, "changed", row.id(), now);
+        }
+    }
+
+    /** The same without rules and activity, as for an import. Returns all cells of the row. */
+    public Map<Long, String> changeQuietly(TeamList list, Row row, Map<Long, String> values, Actor actor) {
+        if (row.deleted()) {
+            throw Refusal.conflict("This row was deleted meanwhile. Open it in another tab and restore it, then save again.");
+        }
+        List<Column> changed = list.columns().stream()
+                .filter(column -> values.containsKey(column.id()) && !values.get(column.id()).equals(row.value(column))).toList();
+        if (changed.isEmpty()) {
+            return row.cells();
+        }
+        requireValues(changed, values);
+        Map<Long, String> after = changed.stream().collect(Collectors.toMap(Column::id, column -> values.get(column.id())));
+        Map<Long, String> merged = new HashMap<>(row.cells());
+        merged.putAll(after);
+        Map<Long, String> now = filled(merged);
+        db.sql("update list_rows set cells = ?::jsonb, folded = folded - ?::text[] || ?::jsonb where id = ?", Json.write(now),
+                after.keySet().stream().map(String::valueOf).toArray(String[]::new), folded(list, filled(after)), row.id())
+                .update();
+        log(row, Deed.CHANGED, actor, changed.stream().collect(Collectors.toMap(Column::id, row::value)), after);
+        items.setTitle(row.id(), now.get(list.title().id()), list.name());
+        items.setText(row.id(), text(list, cells.labels(list, List.of(now)), now));
+        return now;
+    }
+
+    /** A deleted row stays in its list's bin. */
+    void setDeleted(TeamList list, Row row, boolean deleted, Actor actor) {
+        if (row.deleted() != deleted) {
+            count(list, deleted ? -1 : 1);
+            db.sql("update list_rows set deleted = ? where id = ?", deleted, row.id()).update();
+            items.setDeleted(row.id(), deleted);
+            log(row, deleted ? Deed.DELETED : Deed.RESTORED, actor, Map.of(), Map.of());
+            record(list, actor, deleted ? "deleted" : "restored", row.id(), row.cells());
+        }
+    }
+
+    /** Erases a deleted row with its history and comments, and what the activity and the inbox say of it. */
+    void erase(TeamList list, Row row) {
+        if (!row.deleted()) {
+            throw Refusal.conflict("Only a deleted row can be erased.");
+        }
+        String url = Item.Kind.ROW.url(list.site(), row.id());
+        db.sql("delete from items where id = ?", row.id()).update();
+        db.sql("delete from activity where site_id = ? and url = ?", list.site().id(), url).update();
+        db.sql("delete from notifications where site_id = ? and url = ?", list.site().id(), url).update();
+    }
+
+    /** The newest first. */
+    List<Change> history(Row row) {
+        return db.sql("select * from row_changes where row_id = ? order by id desc limit ?", row.id(), MAX_SHOWN_CHANGES)
+                .query((entry, number) -> new Change(Deed.valueOf(entry.getString("deed")), entry.getString("actor_name"),
+                        Json.textsById(entry.getString("before")), Json.textsById(entry.getString("after")),
+                        entry.getObject("changed_at", OffsetDateTime.class))).list();
+    }
+
+    private void count(TeamList list, int more) {
+        long count = db.sql("update lists set row_count = row_count + ? where id = ? returning row_count", more, list.id())
+                .query(Long.class).optional().orElseThrow(Refusal::notFound);
+        if (count > MAX_ROWS) {
+            throw Refusal.conflict("A list can have " + Formats.count(MAX_ROWS) + " rows.");
+        }
+    }
+
+    private void log(Row row, Deed deed, Actor actor, Map<Long, String> before, Map<Long, String> after) {
+        db.sql("insert into row_changes (row_id, deed, actor_name, before, after) values (?, ?, ?, ?::jsonb, ?::jsonb)",
+                row.id(), deed, actor.name(), Json.write(before), Json.write(after)).update();
+    }
+
+    private void record(TeamList list, Actor actor, String verb, long id, Map<Long, String> values) {
+        activity.record(list.site().id(), actor, verb, values.get(list.title().id()), Item.Kind.ROW.url(list.site(), id));
+    }
+
+    /** @throws Refusal if a required column has no value */
+    public static void requireValues(List<Column> columns, Map<Long, String> values) {
+        for (Column column : columns) {
+            if (column.required() && values.getOrDefault(column.id(), "").isEmpty()) {
+                throw Refusal.invalid(column.name() + " is required.").at(column.field());
+            }
+        }
+    }
+
+    private static Map<Long, String> filled(Map<Long, String> values) {
+        return values.entrySet().stream().filter(cell -> !cell.getValue().isEmpty())
+                .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    /** The texts as filters and sorts compare them. */
+    private static String folded(TeamList list, Map<Long, String> values) {
+        return Json.write(list.columns().stream().filter(column -> column.type().isText() && values.containsKey(column.id()))
+                .collect(Collectors.toMap(Column::id, column -> Words.fold(values.get(column.id())))));
+    }
+
+    private static String text(TeamList list, Labels labels, Map<Long, String> values) {
+        return list.columns().stream().skip(1).filter(column -> values.containsKey(column.id()))
+                .map(column -> labels.text(column, values.get(column.id()))).collect(Collectors.joining(" · "));
+    }
+}

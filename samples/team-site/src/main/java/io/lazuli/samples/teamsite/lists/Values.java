@@ -1,0 +1,66 @@
+package io.lazuli.samples.teamsite.lists;
+
+import io.lazuli.samples.teamsite.base.Refusal;
+import io.lazuli.samples.teamsite.base.Typed;
+import io.lazuli.samples.teamsite.base.Words;
+import java.math.BigDecimal;
+import java.time.LocalDate;
+import java.time.format.DateTimeParseException;
+import java.util.Currency;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+
+/** Checks a value that needs no look into the database, and gives its stored form. */
+public final class Values {
+
+    public static final int MAX_TEXT_LENGTH = 500;
+    public static final int MAX_LONG_TEXT_LENGTH = 10_000;
+    /** A spreadsheet keeps 15 digits. */
+    private static final int MAX_INTEGER_DIGITS = 15;
+    private static final int MAX_FRACTION_DIGITS = 15;
+    private static final int MAX_YEAR = 9_999;
+    private static final int QUOTED_LENGTH = 60;
+    /** What a browser's field for numbers sends. */
+    private static final Pattern NUMBER = Pattern.compile("[+-]?(\\d{1,40}(\\.\\d{0,40})?|\\.\\d{1,40})([eE][+-]?\\d{1,2})?");
+
+    private Values() {}
+
+    static String number(Column column, String text) {
+        if (!NUMBER.matcher(text).matches()) {
+            throw wrong(column, text, "is no number");
+        }
+        BigDecimal number = new BigDecimal(text).stripTrailingZeros();
+        int decimals = column.type() == ColumnType.MONEY ? Currency.getInstance(column.currency()).getDefaultFractionDigits()
+                : MAX_FRACTION_DIGITS;
+        if (number.scale() > decimals) {
+            throw wrong(column, text, "has more than " + decimals + " decimals");
+        }
+        if (number.precision() - number.scale() > MAX_INTEGER_DIGITS) {
+            throw wrong(column, text, "has more than " + MAX_INTEGER_DIGITS + " digits");
+        }
+        return number.toPlainString();
+    }
+
+    /** Years have four digits, so that the texts sort as the dates do. */
+    static String date(Column column, String text) {
+        try {
+            LocalDate date = LocalDate.parse(text);
+            if (date.getYear() < 1 || date.getYear() > MAX_YEAR) {
+                throw wrong(column, text, "is not in the years 1 to " + MAX_YEAR);
+            }
+            return date.toString();
+        } catch (DateTimeParseException e) {
+            throw wrong(column, text, "is no date such as 2030-01-31");
+        }
+    }
+
+    static String choice(Column column, String text) {
+        return Stream.concat(column.choices().stream().filter(text::equalsIgnoreCase),
+                        column.choices().stream().filter(choice -> Words.fold(choice).equals(Words.fold(text))))
+                .findFirst().orElseThrow(() -> wrong(column, text, "is none of its choices"));
+    }
+
+    static Refusal wrong(Column column, String text, String fault) {
+        return Refusal.invalid(column.name() + ": “" + Typed.shortened(text, QUOTED_LENGTH) + "” " + fault + ".");
+    }
+}

@@ -1,0 +1,28 @@
+package io.lazuli.samples.teamsite.people;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * A user of the cloud.
+ *
+ * @param id never changes, and is never used again
+ * @param login such as {@code ada}, or {@code corp:SUBJECT} for a user of an outside provider
+ * @param mail may be empty
+ */
+public record Person(String id, String login, String name, String mail, List<String> groups) {
+
+    /** The keys under which a site can have this person as a member. */
+    public String[] memberKeys() {
+        return Stream.concat(Stream.of("user:" + id), groups.stream().map(group -> "group:" + group)).toArray(String[]::new);
+    }
+
+    /** Names the person in a form, where two may have one name. */
+    public String typed() {
+        return name.equals(login) ? login : name + " (" + login + ")";
+    }
+
+    public Actor actor() {
+        return new Actor(id, name);
+    }
+}
