@@ -11,7 +11,7 @@ public final class Migration implements WorkerRole {
 
     @Override
     public void run(RoleContext context) {
-        try (Db db = new Db(Settings.of(context))) {
+        try (Db db = new Db(Settings.ofClass(context.deployment(), context.settings()))) {
             Flyway.configure(Migration.class.getClassLoader()).dataSource(db.dataSource()).load().migrate();
         }
     }

@@ -7,7 +7,10 @@ import org.springframework.context.annotation.ClassPathBeanDefinitionScanner;
 import org.springframework.core.type.filter.AnnotationTypeFilter;
 import org.springframework.stereotype.Service;
 
-/** The site's services for a role that is a class. It makes only those that the role asks for. */
+/**
+ * The site's services for a role that is a class. It makes only those that the role asks for. The web program lacks the role API,
+ * so a class that needs the {@link RoleContext} is no service, and comes from {@link #make}.
+ */
 public final class Backend implements AutoCloseable {
 
     private static final String ROOT_PACKAGE = "io.lazuli.samples.teamsite";
@@ -15,7 +18,7 @@ public final class Backend implements AutoCloseable {
     private final AnnotationConfigApplicationContext beans = new AnnotationConfigApplicationContext();
 
     public Backend(RoleContext context) {
-        Settings settings = Settings.of(context);
+        Settings settings = Settings.ofClass(context.deployment(), context.settings());
         beans.setClassLoader(Backend.class.getClassLoader());
         beans.registerBean(RoleContext.class, () -> context);
         beans.registerBean(Settings.class, () -> settings);

@@ -1,6 +1,5 @@
 package io.lazuli.samples.teamsite.base;
 
-import io.lazuli.role.RoleContext;
 import java.time.Clock;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -15,10 +14,10 @@ public record Settings(String deployment, Map<String, String> values) {
         return new Settings(System.getenv().getOrDefault("LAZULI_INSTANCE_ID", "team-site").split("/")[0], System.getenv());
     }
 
-    public static Settings of(RoleContext context) {
+    public static Settings ofClass(String deployment, Map<String, String> settings) {
         Map<String, String> values = new HashMap<>(System.getenv());
-        values.putAll(context.settings());
-        return new Settings(context.deployment(), values);
+        values.putAll(settings);
+        return new Settings(deployment, values);
     }
 
     public Optional<String> find(String name) {

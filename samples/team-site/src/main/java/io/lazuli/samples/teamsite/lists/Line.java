@@ -9,7 +9,17 @@ public record Line(Row row, String title, String url, List<Cell> cells) {
 
     private static final int MAX_CELL_LENGTH = 200;
 
-    public record Cell(Column column, Labels.Shown shown) {}
+    public record Cell(Column column, Labels.Shown shown) {
+
+        /** This and the next are null where the template is to leave the attribute out. */
+        public String href() {
+            return shown.url().isEmpty() ? null : shown.url();
+        }
+
+        public String alignment() {
+            return column.type().isNumeric() ? "number" : null;
+        }
+    }
 
     static Line of(TeamList list, Row row, Labels labels) {
         return new Line(row, row.value(list.title()), Item.Kind.ROW.url(list.site(), row.id()),

@@ -1,5 +1,8 @@
 package io.lazuli.samples.teamsite.lists;
 
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
 /** How a filter or a rule compares a cell. */
 public enum Operator {
     IS("is"),
@@ -22,6 +25,11 @@ public enum Operator {
 
     public boolean takesValue() {
         return this != IS_EMPTY && this != IS_FILLED;
+    }
+
+    /** The names of the types that it fits, with spaces between them. */
+    public String types() {
+        return Stream.of(ColumnType.values()).filter(this::fits).map(ColumnType::name).collect(Collectors.joining(" "));
     }
 
     public boolean fits(ColumnType type) {

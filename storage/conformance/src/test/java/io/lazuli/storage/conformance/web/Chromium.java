@@ -20,7 +20,7 @@ public record Chromium(Playwright playwright, Browser browser) implements AutoCl
     private static final int PATIENCE_MILLIS = 120_000;
 
     /** Skips the tests if there is none. */
-    static Chromium launch() {
+    public static Chromium launch() {
         return launch(System.getenv());
     }
 

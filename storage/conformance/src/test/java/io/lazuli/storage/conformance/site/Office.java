@@ -1,0 +1,122 @@
+package io.lazuli.storage.conformance.site;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+import com.microsoft.playwright.Browser;
+import com.microsoft.playwright.BrowserContext;
+import com.microsoft.playwright.Page;
+import io.lazuli.storage.conformance.web.Chromium;
+import io.lazuli.testing.Cloud;
+import java.net.URI;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+
+/**
+ * A cloud that runs the team site, and its people. Ada makes sites. Bob and Eve are ordinary users, and Bob is in the group
+ * {@link #staff()}. All have signed in once, in the browser.
+ */
+final class Office {
+
+    static final String PASSWORD = "a long walk by the sea";
+
+    private final Cloud cloud;
+    private final Chromium chromium;
+    private final String deployment;
+    private final String project;
+    private final Map<String, Visitor> people = new ConcurrentHashMap<>();
+
+    Office(Cloud cloud, Chromium chromium, String deployment, String project) {
+        this.cloud = cloud;
+        this.chromium = chromium;
+        this.deployment = deployment;
+        this.project = project;
+    }
+
+    Cloud cloud() {
+        return cloud;
+    }
+
+    String deployment() {
+        return deployment;
+    }
+
+    String project() {
+        return project;
+    }
+
+    /** The project's storage account, which has the containers of the sites. */
+    String account() {
+        return project.replace("-", "");
+    }
+
+    String staff() {
+        return "staff";
+    }
+
+    /** The gateway of the last node, which no test kills. */
+    URI url() {
+        return URI.create("http://" + deployment + ".localhost:"
+                + URI.create(cloud.gatewayEndpoint(cloud.nodeIds().getLast())).getPort());
+    }
+
+    Visitor ada() {
+        return person("ada");
+    }
+
+    Visitor bob() {
+        return person("bob");
+    }
+
+    Visitor eve() {
+        return person("eve");
+    }
+
+    /** Somebody who has not signed in. */
+    Visitor outsider() {
+        return new Visitor(url(), "", newBrowser());
+    }
+
+    /** @param options of {@code user create} */
+    void invite(String login, String name, String... options) {
+        accept(cloud.command(Stream.concat(Stream.of("user", "create", login, "--name", name, "--mail", login + "@example.org",
+                "--json"), Stream.of(options)).toArray(String[]::new)).json().path("link").asText());
+    }
+
+    void accept(String invitation) {
+        try (BrowserContext browser = newBrowser()) {
+            Page page = browser.newPage();
+            page.navigate(invitation);
+            page.fill("[name=password]", PASSWORD);
+            page.fill("[name=again]", PASSWORD);
+            page.click("button[type=submit]");
+            assertThat(page.locator("[name=again]")).hasCount(0);
+        }
+    }
+
+    /** Signs in at the first call. */
+    Visitor person(String login) {
+        return people.computeIfAbsent(login, any -> {
+            BrowserContext browser = newBrowser();
+            try (Page page = browser.newPage()) {
+                page.navigate(url() + "/");
+                page.fill("[name=username]", login);
+                page.fill("[name=password]", PASSWORD);
+                page.click("button[type=submit]");
+                assertThat(page.locator("h1")).hasText("Your sites");
+            }
+            return new Visitor(url(), login, browser);
+        });
+    }
+
+    /** Open pages would go on asking the site. */
+    void closePages() {
+        chromium.browser().contexts().forEach(browser -> browser.pages().forEach(Page::close));
+    }
+
+    private BrowserContext newBrowser() {
+        BrowserContext browser = chromium.browser().newContext(new Browser.NewContextOptions().setLocale("en-GB"));
+        browser.setDefaultTimeout(Long.getLong("lazuli.site.patience-millis", 120_000));
+        return browser;
+    }
+}
