@@ -2,6 +2,7 @@ package io.lazuli.cli.deployment;
 
 import static io.lazuli.cli.admin.Patience.patiently;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.fabric.Accepted;
 import io.lazuli.api.fabric.ConfigApi;
@@ -15,8 +16,12 @@ import io.lazuli.api.fabric.UpdateApi.Change;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.Console;
+import java.net.HttpURLConnection;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,11 +32,10 @@ import picocli.CommandLine.Parameters;
     "That is a folder, a zip or tar.gz of one, a WAR, an executable jar, or a package with META-INF/lazuli/service.conf."})
 public final class DeployCommand extends UpdateCommand {
 
-    private static final int NOT_FOUND = 404;
     private static final Duration CREATION_TIMEOUT = Duration.ofMinutes(1);
 
     @Parameters(paramLabel = "FOLDER|FILE|SAMPLE", description = "The application, or the name of a sample that comes with "
-            + "Lazuli: cart, guestbook, order, soap, word-count.")
+            + "Lazuli: cart, guestbook, order, soap, team-site, word-count.")
     private String source;
 
     @Option(names = "--name", paramLabel = "NAME",
@@ -50,6 +54,11 @@ public final class DeployCommand extends UpdateCommand {
     @Mixin
     private PolicyOptions policy;
 
+    @Mixin
+    private SetupOptions setupOptions;
+
+    private Optional<Setup> setup = Optional.empty();
+
     @Override
     public Integer call() {
         try (LocalPackage local = LocalPackage.open(source, console())) {
@@ -58,8 +67,12 @@ public final class DeployCommand extends UpdateCommand {
     }
 
     private int deploy(LocalPackage local) {
-        Overrides given = overrides.read(console(), this::admin);
-        AdminClient admin = admin();
+        Optional<SetupConf> asked = SetupConf.of(local.file());
+        setupOptions.check(asked, local.label());
+        // The setup may have yet to create the project.
+        Supplier<AdminClient> client = asked.isPresent() ? this::adminOfCloud : this::admin;
+        Overrides given = overrides.read(console(), client);
+        AdminClient admin = client.get();
         Optional<String> digest = PackageSender.send(admin, console(), local);
         if (digest.isEmpty()) {
             return deployToEarlierRelease(admin, local, given.inQuery(console()));
@@ -73,15 +86,44 @@ public final class DeployCommand extends UpdateCommand {
         if (guessed) {
             refuseToReplace(admin, deployment, local);
         }
+        setup = asked.map(conf -> new Setup(this, options(), setupOptions, conf, deployment, local.isSample()));
+        setup.ifPresent(Setup::begin);
+        AdminClient inProject = asked.isPresent() ? admin() : admin;
+        return await(inProject, deployment, submit(inProject, given, deployment, !guessed, digest.get()));
+    }
+
+    private Deployed submit(AdminClient admin, Overrides given, String deployment, boolean replace, String digest) {
         AdminClient patient = createDatabases ? admin.impatient(CREATION_TIMEOUT) : admin;
-        Deployed deployed = given.send(console(), createDatabases,
-                (change, body) -> send(patient, ConfigApi.DEPLOY, new ConfigApi.DeployStored(
-                        deployment, policy.addTo(change), staged, !guessed, digest.get(), createDatabases ? true : null, body)),
-                change -> send(admin, UpdateApi.DEPLOY,
-                        new UpdateApi.Deploy(deployment, policy.addTo(change), staged, !guessed, digest.get())));
+        try {
+            return given.send(console(), createDatabases,
+                    (change, body) -> send(patient, ConfigApi.DEPLOY, new ConfigApi.DeployStored(
+                            deployment, policy.addTo(change), staged, replace, digest, createDatabases ? true : null, body)),
+                    change -> send(admin, UpdateApi.DEPLOY,
+                            new UpdateApi.Deploy(deployment, policy.addTo(change), staged, replace, digest)));
+        } catch (AdminException e) {
+            // After any other failure the deployment may exist.
+            if (e.status() < HttpURLConnection.HTTP_INTERNAL_ERROR) {
+                setup.ifPresent(Setup::abandon);
+            }
+            throw e;
+        }
+    }
+
+    private int await(AdminClient admin, String deployment, Deployed deployed) {
         SettingWarnings.print(console(), deployed);
-        return deployed instanceof Accepted accepted && isUpdate(admin, deployment, accepted)
-                ? follow(admin, deployment, accepted) : awaitCreated(admin, deployment);
+        try {
+            setup.ifPresent(Setup::grant);
+            return deployed instanceof Accepted accepted && isUpdate(admin, deployment, accepted)
+                    ? follow(admin, deployment, accepted) : awaitCreated(admin, deployment);
+        } catch (AdminException | CliException e) {
+            setup.ifPresent(Setup::interrupt);
+            throw e;
+        }
+    }
+
+    @Override
+    Map<String, JsonNode> conclude(Console told) {
+        return setup.map(present -> Map.<String, JsonNode>of("setup", present.finish(told))).orElse(Map.of());
     }
 
     private static <Q extends Record> Deployed send(AdminClient admin, Endpoint<Q, ? extends Deployed> endpoint, Q request) {
@@ -112,7 +154,7 @@ public final class DeployCommand extends UpdateCommand {
                     + String.join(", ", existing.roles().stream().map(Deployment.Role::name).toList())
                     + "); add '--name " + deployment + "' to update it, or choose another --name");
         } catch (AdminException e) {
-            if (e.status() != NOT_FOUND) {
+            if (e.status() != HttpURLConnection.HTTP_NOT_FOUND) {
                 throw e;
             }
         }

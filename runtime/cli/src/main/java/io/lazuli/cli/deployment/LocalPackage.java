@@ -10,21 +10,17 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /** The package of what a command names: a file, a sample or a folder. @param source as it is on the disk */
-record LocalPackage(Path source, Packed packed) implements AutoCloseable {
-
-    private static final List<String> SAMPLE_ENDINGS = List.of(".jar", ".war");
+record LocalPackage(Path source, Packed packed, boolean isSample) implements AutoCloseable {
 
     /** Tells what it has found, unless the source is a package already. */
     static LocalPackage open(String named, Console console) {
-        Path source = locate(named, console);
+        Optional<Path> sample = sample(named, console);
+        Path source = sample.orElse(Path.of(named));
         try {
             if (Files.isDirectory(source)) {
                 console.progress("packing " + named);
@@ -37,7 +33,7 @@ record LocalPackage(Path source, Packed packed) implements AutoCloseable {
             if (packed.leftOutEnv()) {
                 console.note("--env-file FILE gives the roles the variables of such a file as settings.");
             }
-            return new LocalPackage(source, packed);
+            return new LocalPackage(source, packed, sample.isPresent());
         } catch (PackingException e) {
             throw new CliException(named + ": " + e.getMessage());
         } catch (AccessDeniedException e) {
@@ -50,30 +46,20 @@ record LocalPackage(Path source, Packed packed) implements AutoCloseable {
         }
     }
 
-    private static Path locate(String named, Console console) {
+    /** A file goes before a sample of its name, and a sample before a folder. */
+    private static Optional<Path> sample(String named, Console console) {
         Path path = Path.of(named);
         if (Files.isRegularFile(path)) {
-            return path;
+            return Optional.empty();
         }
-        Path samples = Path.of(System.getProperty("lazuli.home", "."), "samples");
-        Optional<Path> sample = SAMPLE_ENDINGS.stream().filter(any -> named.matches("[a-z0-9-]+"))
-                .map(ending -> samples.resolve(named + ending)).filter(Files::isRegularFile).findFirst();
+        Optional<Path> sample = SampleFiles.find(named);
         boolean folder = !named.isEmpty() && Files.isDirectory(path);
         if (sample.isPresent() && folder) {
             console.note("'" + named + "' is the sample; write ./" + named + " for the folder.");
+        } else if (sample.isEmpty() && !folder) {
+            throw new CliException("there is no file and no sample '" + named + "'; samples: " + SampleFiles.names());
         }
-        return sample.or(() -> Optional.of(path).filter(any -> folder)).orElseThrow(() -> new CliException(
-                "there is no file and no sample '" + named + "'; samples: " + sampleNames(samples)));
-    }
-
-    private static String sampleNames(Path samples) {
-        try (Stream<Path> files = Files.list(samples)) {
-            return files.map(file -> file.getFileName().toString())
-                    .filter(name -> SAMPLE_ENDINGS.stream().anyMatch(name::endsWith))
-                    .map(name -> name.substring(0, name.lastIndexOf('.'))).distinct().sorted().collect(Collectors.joining(", "));
-        } catch (IOException e) {
-            return "none";
-        }
+        return sample;
     }
 
     Path file() {

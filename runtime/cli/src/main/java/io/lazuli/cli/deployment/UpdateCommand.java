@@ -2,6 +2,8 @@ package io.lazuli.cli.deployment;
 
 import static io.lazuli.cli.admin.Patience.patiently;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.fabric.Accepted;
 import io.lazuli.api.fabric.Deployment;
@@ -16,6 +18,7 @@ import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.NumberOptions;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -67,10 +70,22 @@ abstract class UpdateCommand extends CloudCommand {
         } else {
             new UpdateWatch(admin, told, name, version).follow(effect.equals("cancelling"), Optional.ofNullable(timeoutSeconds));
         }
-        if (json) {
-            printJson(patiently(() -> admin.ask(DeploymentApi.SHOW, new OfDeployment(name))));
-        }
+        succeed(admin, name);
         return 0;
+    }
+
+    /** What a command does when its change has succeeded. Returns further fields for the JSON of the deployment. */
+    Map<String, JsonNode> conclude(Console told) {
+        return Map.of();
+    }
+
+    private void succeed(AdminClient admin, String name) {
+        if (json) {
+            ObjectNode shown = patiently(() -> admin.ask(DeploymentApi.SHOW, new OfDeployment(name))).json().deepCopy();
+            printJson(shown.setAll(conclude(console().besideResults())));
+        } else {
+            conclude(console());
+        }
     }
 
     static String textOfAccepted(String name, int version) {
@@ -84,11 +99,15 @@ abstract class UpdateCommand extends CloudCommand {
         if (failFast && failure.isPresent()) {
             throw failure.get();
         }
-        if (json) {
-            printJson(admin.ask(DeploymentApi.SHOW, new OfDeployment(name)));
-        } else if (failure.isPresent()) {
-            console().print(name + " is not ready. The cloud keeps trying until you deploy it again or remove it.");
-        } else {
+        if (failure.isPresent()) {
+            if (json) {
+                printJson(admin.ask(DeploymentApi.SHOW, new OfDeployment(name)));
+            } else {
+                console().print(name + " is not ready. The cloud keeps trying until you deploy it again or remove it.");
+            }
+            throw failure.get();
+        }
+        if (!json) {
             Deployment deployed = admin.call(DeploymentApi.SHOW, new OfDeployment(name));
             List<Instance> instances = InstanceWatch.instances(admin, name);
             console().print("Deployed " + name + ".");
@@ -102,9 +121,7 @@ abstract class UpdateCommand extends CloudCommand {
             }
             UpdateWatch.printUrls(console(), deployed);
         }
-        if (failure.isPresent()) {
-            throw failure.get();
-        }
+        succeed(admin, name);
         return 0;
     }
 
