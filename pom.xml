@@ -54,7 +54,6 @@
     <module>samples/cart</module>
     <module>samples/order</module>
     <module>samples/soap</module>
-    <module>samples/team-site</module>
     <module>runtime/node</module>
     <module>runtime/testing</module>
     <module>runtime/dist</module>
@@ -272,6 +271,12 @@
   </build>
 
   <profiles>
+    <!-- The launcher builds without this sample, so that a first start downloads none of its libraries, not even their BOMs. -->
+    <profile>
+      <id>team-site</id>
+      <activation><property><name>!lazuli.without-team-site</name></property></activation>
+      <modules><module>samples/team-site</module></modules>
+    </profile>
     <!-- Adds the tests with the tag "long", and runs the long forms of the others. Classes take turns, since some measure. -->
     <profile>
       <id>long</id>

@@ -28,7 +28,8 @@
       <resource><directory>src/main/resources</directory></resource>
       <resource><directory>../docs</directory><targetPath>io/lazuli/console/manual/runtime/docs</targetPath></resource>
       <resource><directory>../..</directory><targetPath>io/lazuli/console/manual</targetPath>
-        <includes><include>README.md</include><include>samples/*/README.md</include></includes></resource>
+        <includes><include>README.md</include><include>samples/*/README.md</include>
+          <include>samples/*/docs/*</include></includes></resource>
     </resources>
   </build>
 </project>

@@ -124,6 +124,7 @@
                 <fileset dir="${root}">
                   <include name="LICENSE"/><include name="README.md"/>
                   <include name="runtime/*/*.md"/><include name="storage/*/*.md"/>
+                  <include name="runtime/docs/*.png"/><include name="samples/*/docs/*"/>
                   <include name="samples/*/README.md"/><include name="samples/*/pom.xml"/><include name="samples/*/src/**"/>
                   <include name="runtime/cluster/src/main/resources/lazuli-crowded.conf"/>
                   <include name="storage/conformance/clients/nginx.conf"/><include name="storage/conformance/clients/jobs.sh"/>
@@ -149,4 +150,28 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <!-- As in the parent. Without it, the launcher adds the sample at its first deploy. -->
+    <profile>
+      <id>team-site</id>
+      <activation><property><name>!lazuli.without-team-site</name></property></activation>
+      <dependencies>
+        <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-sample-team-site</artifactId><version>${project.version}</version>
+          <type>pom</type><scope>provided</scope>
+          <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+      </dependencies>
+      <build><plugins><plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId>
+        <executions><execution>
+          <id>team-site</id>
+          <phase>package</phase>
+          <goals><goal>run</goal></goals>
+          <configuration><target>
+            <copy file="${project.basedir}/../../samples/team-site/target/team-site.jar" todir="${lazuli.distribution}/samples"/>
+          </target></configuration>
+        </execution></executions>
+      </plugin></plugins></build>
+    </profile>
+  </profiles>
 </project>

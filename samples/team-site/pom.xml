@@ -65,6 +65,23 @@
   <build>
     <finalName>team-site</finalName>
     <plugins>
+      <!-- The libraries of an earlier build must not get into the package. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId>
+        <executions><execution>
+          <id>former-libraries</id>
+          <phase>prepare-package</phase>
+          <goals><goal>clean</goal></goals>
+          <configuration>
+            <excludeDefaultDirectories>true</excludeDefaultDirectories>
+            <filesets><fileset><directory>${project.build.outputDirectory}/lib</directory></fileset></filesets>
+          </configuration>
+        </execution></executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
+        <configuration><forceCreation>true</forceCreation></configuration>
+      </plugin>
       <!-- A role package carries its libraries as lib/*.jar. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId>

@@ -9,6 +9,7 @@ import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -113,8 +114,41 @@ class LauncherTest {
     @Test
     void askingForHelpBuildsNothing() throws Exception {
         Run help = run(launcher, Map.of(), "build", "--help");
-        assertEquals(new Run(0, "Usage: lazuli build\nBuilds Lazuli again from its sources.\n"), help);
+        assertEquals(0, help.status());
+        assertTrue(help.output().startsWith("Usage: lazuli build [team-site]\nBuilds Lazuli again"), help.output());
         assertEquals(2, run(launcher, Map.of(), "build", "--hlep").status());
+    }
+
+    @Test
+    void aCheckoutBuildsTheTeamSiteOnlyWhenItIsAskedFor() throws Exception {
+        Path checkout = root.resolve("checkout with blank");
+        Path script = Files.copy(launcher, Files.createDirectories(checkout.resolve("runtime/bin")).resolve("lazuli"));
+        Path sources = Files.createDirectories(checkout.resolve("samples/team-site/src/main"));
+        Files.createFile(checkout.resolve("samples/team-site/pom.xml"));
+        Path jdk = jdk("asked", "25");
+        Files.copy(jdk.resolve("bin/java"), jdk.resolve("bin/javac"));
+        assertTrue(Files.writeString(jdk.resolve("bin/mvn"), """
+                #!/bin/sh
+                case $* in
+                  *without-team-site*) mkdir -p runtime/node/target/lazuli/samples && touch runtime/node/target/lazuli/built ;;
+                  *'-pl samples/team-site '*) touch samples/team-site/target/team-site.jar ;;
+                esac
+                """).toFile().setExecutable(true));
+        Map<String, String> environment = Map.of("LAZULI_JAVA_HOME", jdk.toString(), "PATH", jdk.resolve("bin") + ":/usr/bin:/bin");
+        Path sample = checkout.resolve("runtime/node/target/lazuli/samples/team-site.jar");
+        String[] beforeDeploy = {"build", "team-site", "--if-missing"};
+
+        assertEquals(0, run(script, environment, "build").status());
+        assertFalse(Files.exists(sample));
+        Path ofRunningCloud = Files.createFile(sample.resolveSibling("cart.jar"));
+        assertTrue(run(script, environment, beforeDeploy).output().contains("building the sample team-site"));
+        assertTrue(Files.exists(sample) && Files.exists(ofRunningCloud));
+        assertEquals(new Run(0, ""), run(script, environment, beforeDeploy));
+
+        Files.setLastModifiedTime(sources, FileTime.fromMillis(Files.getLastModifiedTime(sample).toMillis() + 60_000));
+        assertTrue(run(script, environment, beforeDeploy).output().contains("sources of team-site are newer"));
+        run(script, environment, "build");
+        assertFalse(Files.exists(sample));
     }
 
     @Test
