@@ -11,13 +11,8 @@ public record Line(Row row, String title, String url, List<Cell> cells) {
 
     public record Cell(Column column, Labels.Shown shown) {
 
-        /** This and the next are null where the template is to leave the attribute out. */
-        public String href() {
-            return shown.url().isEmpty() ? null : shown.url();
-        }
-
         public String alignment() {
-            return column.type().isNumeric() ? "number" : null;
+            return column.type().isNumeric() ? "number" : "";
         }
     }
 

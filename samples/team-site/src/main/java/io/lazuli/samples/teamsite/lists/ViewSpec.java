@@ -12,7 +12,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.springframework.util.LinkedMultiValueMap;
 import org.springframework.util.MultiValueMap;
-import org.springframework.web.util.UriComponentsBuilder;
 
 /**
  * How somebody looks at a list. All of it is in the query of the address, and a saved view is such a query under a name.
@@ -51,8 +50,14 @@ public record ViewSpec(List<Clause> clauses, String search, long sort, boolean d
 
     public static ViewSpec parse(String query) {
         MultiValueMap<String, String> decoded = new LinkedMultiValueMap<>();
-        UriComponentsBuilder.newInstance().query(query).build().getQueryParams().forEach((name, values) -> values.forEach(
-                value -> decoded.add(name, URLDecoder.decode(Objects.toString(value, ""), StandardCharsets.UTF_8))));
+        for (String pair : query.split("&")) {
+            String[] parts = pair.split("=", 2);
+            try {
+                decoded.add(parts[0], parts.length < 2 ? "" : URLDecoder.decode(parts[1], StandardCharsets.UTF_8));
+            } catch (IllegalArgumentException e) {
+                throw Refusal.invalid("The view has a percent sign that is not encoded.");
+            }
+        }
         return of(decoded);
     }
 

@@ -46,6 +46,10 @@ abstract class OfficeTests {
         ada.submit(site + "/members", "who", "user/" + person.login(), "right", right);
     }
 
+    static String idOf(String path) {
+        return path.substring(path.lastIndexOf('/') + 1);
+    }
+
     static String containerOf(String site) {
         return site.replace("/sites/", "site-");
     }

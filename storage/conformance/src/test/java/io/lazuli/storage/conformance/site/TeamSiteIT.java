@@ -27,4 +27,7 @@ class TeamSiteIT {
 
     @Nested
     class Sites extends SiteTests {}
+
+    @Nested
+    class Lists extends ListTests {}
 }

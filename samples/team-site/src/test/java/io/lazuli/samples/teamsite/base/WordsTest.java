@@ -1,0 +1,63 @@
+package io.lazuli.samples.teamsite.base;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.charset.StandardCharsets;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class WordsTest {
+
+    @ParameterizedTest
+    @CsvSource({"Ärger,ärger", "A\u0308rger,arger", "STRASSE,Straße", "İzmir,izmir", "ΟΔΟΣ,οδός", "Łódź,LODZ", "ofﬁce,Office",
+        "Москва,МОСКВА"})
+    void letterCaseAccentsAndLigaturesDoNotCount(String one, String other) {
+        assertEquals(Words.fold(one), Words.fold(other));
+    }
+
+    @Test
+    void namesSortAsPeopleExpect() {
+        List<String> names = List.of("adam", "Ärger", "Birne", "Scan 2", "scan 10", "Zoo");
+        assertEquals(names, names.reversed().stream().sorted(Comparator.comparing(Words::sortKey)).toList());
+    }
+
+    @Test
+    void aQueryHasPrefixesOnlyOfLongerWords() {
+        assertEquals("muller:* & 42 & 東 & 京", Words.Query.of("'Müller' | !42 東京").literal());
+    }
+
+    @Test
+    void anyTextIsFoundByItsOwnWordsAndBringsNoSyntaxAlong() {
+        Random random = Seeded.random();
+        for (int round = 0; round < 2_000; round++) {
+            String text = Seeded.text(random);
+            String vector = Words.vector(text);
+            assertTrue(vector.matches("[\\p{L}\\p{N}\\p{M} ]*"), text);
+            assertTrue(List.of(vector.split(" ")).containsAll(Words.Query.of(text).words()), text);
+        }
+    }
+
+    @Test
+    void aHugeTextStaysWithinTheLimitOfPostgres() {
+        String text = IntStream.range(0, 200_000).mapToObj(number -> "ж" + number).collect(Collectors.joining(" "));
+        assertTrue(Words.vector(text).getBytes(StandardCharsets.UTF_8).length < 1 << 20);
+    }
+
+    @Test
+    void whatIsCleanedCanBeStoredAndStaysAsItIs() {
+        Random random = Seeded.random();
+        for (int round = 0; round < 2_000; round++) {
+            String cleaned = Typed.clean(Seeded.text(random));
+            assertTrue(StandardCharsets.UTF_8.newEncoder().canEncode(cleaned) && !cleaned.contains("\0"), cleaned);
+            assertEquals(cleaned, Typed.clean(cleaned));
+            assertEquals(1, (Typed.oneLine(cleaned) + ".").lines().count());
+        }
+    }
+}
