@@ -39,7 +39,7 @@ export function newKey() {
   return [...crypto.getRandomValues(new Uint8Array(16))].map(byte => byte.toString(16).padStart(2, '0')).join('');
 }
 
-/** Returns the answer's JSON, or throws an Error with its message and details. `unknown` means that it may have happened. */
+/** Returns the answer's JSON, or throws an Error with its message and details. */
 export async function post(url, body, key = newKey()) {
   const deadline = Date.now() + RETRY_LIMIT_MILLIS;
   let message = 'The site cannot be reached.';
@@ -55,7 +55,7 @@ export async function post(url, body, key = newKey()) {
     message = answer?.message ?? message;
     await pause(RETRY_DELAY_MILLIS);
   } while (Date.now() < deadline);
-  throw Object.assign(new Error(`${message} What you have typed is still here.`), { unknown: true });
+  throw new Error(`${message} What you have typed is still here.`);
 }
 
 // Forms
@@ -88,7 +88,7 @@ async function submit(form, button) {
   const data = new FormData(form, button);
   const url = button?.getAttribute('formaction') ?? form.getAttribute('action');
   const content = JSON.stringify([url, ...[...data].map(([name, value]) => [name, value.name ?? value, value.lastModified])]);
-  // The same content keeps its key until it has an answer.
+  // The same content keeps its key until it has succeeded.
   const key = unanswered.get(form)?.content === content ? unanswered.get(form).key : newKey();
   unanswered.set(form, { content, key });
   form.querySelector('.problem')?.remove();
@@ -99,6 +99,7 @@ async function submit(form, button) {
     const { location: next } = await post(url, multipart ? data : new URLSearchParams(data), key);
     delete form.dataset.changed;
     if (form.dataset.stay !== 'live') {
+      if (button?.id) sessionStorage.setItem('focus', button.id);
       if (form.dataset.done) sessionStorage.setItem('done', form.dataset.done);
       const target = new URL(next, location.href);
       if ('stay' in form.dataset || target.hash && target.pathname === location.pathname) location.reload();
@@ -112,7 +113,6 @@ async function submit(form, button) {
     if (form.dataset.done) toast(form.dataset.done);
     await renew(true);
   } catch (problem) {
-    if (!problem.unknown) unanswered.delete(form);
     showProblem(form, problem);
   }
   form.removeAttribute('aria-busy');
@@ -123,7 +123,12 @@ document.addEventListener('submit', event => {
   if (form.getAttribute('method') !== 'post' || 'plain' in form.dataset || event.defaultPrevented) return;
   event.preventDefault();
   const question = event.submitter?.dataset.confirm ?? form.dataset.confirm;
-  if (!form.hasAttribute('aria-busy') && (!question || confirm(question))) submit(form, event.submitter);
+  if (form.hasAttribute('aria-busy')) toast('The last change is still being saved.');
+  else if (!question || confirm(question)) submit(form, event.submitter);
+});
+// What is typed into a form that is being sent would be lost.
+document.addEventListener('beforeinput', event => {
+  if (event.target.form?.hasAttribute('aria-busy')) event.preventDefault();
 });
 
 addEventListener('beforeunload', event => {
@@ -260,7 +265,8 @@ export async function renew(afterSubmit = false) {
       showWhen(fresh);
       fresh.scrollLeft = scrollLeft;
       if (focused) {
-        (document.getElementById(focused.id) ?? [...fresh.querySelectorAll('a')].find(link => link.href === focused.href))?.focus();
+        const link = [...fresh.querySelectorAll('a[href]')].find(any => any.href === focused.href);
+        (document.getElementById(focused.id) ?? link ?? Object.assign(fresh, { tabIndex: -1 })).focus({ preventScroll: true });
       }
     }
   }
@@ -308,7 +314,8 @@ showTimes(document);
 showWhen(document);
 document.querySelector('.side [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'center' });
 if (sessionStorage.getItem('done')) toast(sessionStorage.getItem('done'));
-sessionStorage.removeItem('done');
+document.getElementById(sessionStorage.getItem('focus'))?.focus();
+['done', 'focus'].forEach(key => sessionStorage.removeItem(key));
 if (document.querySelector('[data-live=poll]')) poll();
 if (document.querySelector('[data-retry]')) setTimeout(() => location.reload(), POLL_MILLIS);
 if (bell) {

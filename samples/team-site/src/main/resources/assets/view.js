@@ -22,6 +22,10 @@ filters.addEventListener('change', event => {
   const clause = event.target.closest('.clause');
   if (clause) fitClause(clause);
 });
+filters.addEventListener('close', () => {
+  filters.closest('form').reset();
+  filters.querySelectorAll('.clause').forEach(fitClause);
+});
 document.getElementById('add-clause').addEventListener('click', () => {
   const last = [...filters.querySelectorAll('.clause')].at(-1);
   const clause = last.cloneNode(true);

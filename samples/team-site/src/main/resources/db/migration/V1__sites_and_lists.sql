@@ -11,6 +11,9 @@ create table people (
     active boolean not null default true
 );
 
+-- No address is used twice. So no old link, synced folder or restored database leads into a later site.
+create table slugs (slug text primary key);
+
 create table sites (
     id bigint generated always as identity primary key,
     slug text not null unique,
@@ -160,6 +163,13 @@ create table list_rows (
 create index on list_rows (list_id, deleted, id);
 -- Finds the rows that refer to a row.
 create index list_rows_cells on list_rows using gin (cells jsonb_path_ops);
+
+-- The rows of these lists have outdated words for the search, from after this id on.
+create table stale_lists (
+    id bigint generated always as identity primary key,
+    list_id bigint not null references lists on delete cascade,
+    after_id bigint not null default 0
+);
 
 create table row_changes (
     id bigint generated always as identity primary key,

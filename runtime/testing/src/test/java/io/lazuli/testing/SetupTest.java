@@ -48,7 +48,8 @@ class SetupTest {
         cloud = TestCloud.start(1, "lazuli.store.max-groups = 1");
         cloud.command("project", "create", "team", "--no-sandbox");
         write(Files.createDirectory(home.resolve("samples")).resolve(SAMPLE + ".jar"), ROLES);
-        stranger = write(home.resolve("stranger.jar"), "roles.work { kind = worker, command = [sleep, \"3600\"], instances = 0 }");
+        stranger = write(home.resolve("stranger.jar"),
+                "roles.work { kind = worker, command = [sleep, \"3600\"], instances = 0 }");
         formerHome = System.setProperty(HOME_PROPERTY, home.toString());
     }
 
@@ -102,7 +103,8 @@ class SetupTest {
 
     @Test
     void aSetupThatAFailedStartHasInterruptedIsFinishedByTheNextDeploy() {
-        refused("is not finished", "deploy", SAMPLE, "--name", "late", "--project", "team", "--owner", "lee", "--set", "STATUS=1");
+        refused("is not finished", "deploy", SAMPLE, "--name", "late", "--project", "team", "--owner", "lee", "--set",
+                "STATUS=1");
         assertEquals(List.of(), owners("late"));
         // So it would be if the command had been killed before its grants.
         cloud.command("grant", "rm", "deployment/late", "directory-reader");

@@ -14,13 +14,15 @@ import java.util.Optional;
  *
  * @param named the first owner that the command line names
  */
-record OwnersGroup(String name, String description, String defaultOwner, Optional<String> named, Optional<UserApi.Members> found) {
+record OwnersGroup(String name, String description, String defaultOwner, Optional<String> named,
+        Optional<UserApi.Members> found) {
 
     private static final String OF_USER = "user/";
 
     static OwnersGroup read(AdminClient cloud, String deployment, String project, Optional<String> named, boolean maySee) {
         String name = deployment + "-owners";
-        return new OwnersGroup(name, "The owners of deployment/" + deployment + " in project/" + project, project + "-owner", named,
+        return new OwnersGroup(name, "The owners of deployment/" + deployment + " in project/" + project, project + "-owner",
+                named,
                 maySee ? Lookup.find(cloud, UserApi.GROUP, new UserApi.OfName(name)) : Optional.empty());
     }
 
@@ -74,7 +76,8 @@ record OwnersGroup(String name, String description, String defaultOwner, Optiona
     /** What a person would type instead. */
     List<String> commands() {
         return List.of("lazuli group create " + name + " --description '" + description + "'",
-                named.map(user -> "lazuli group add " + name + " " + user + "    # after 'lazuli user create', if the user is new")
+                named.map(user -> "lazuli group add " + name + " " + user
+                        + "    # after 'lazuli user create', if the user is new")
                         .orElse("lazuli user create " + defaultOwner + " --group " + name));
     }
 

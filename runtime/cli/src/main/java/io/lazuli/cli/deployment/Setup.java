@@ -60,7 +60,8 @@ final class Setup {
         this.project = home.or(global::project).or(() -> Optional.ofNullable(caller.project()).filter(name -> !name.isEmpty()))
                 .orElse(Resource.DEFAULT_PROJECT);
         global.givenProject().filter(given -> !given.equals(project)).ifPresent(given -> {
-            throw new CliException("deployment '" + deployment + "' belongs to project '" + project + "', not to '" + given + "'");
+            throw new CliException("deployment '" + deployment + "' belongs to project '" + project + "', not to '" + given
+                    + "'");
         });
         this.due = options.consents() || (sample && !options.declines() && (!exists || (ownsCloud() && isMarked())));
         this.grants = asked.grantsOf(deployment, project);
@@ -131,7 +132,8 @@ final class Setup {
                 return;
             }
             if (due) {
-                told.print(Console.plain("The members of " + group.name() + " own it: " + String.join(", ", group.members()) + "."));
+                told.print(Console.plain("The members of " + group.name() + " own it: " + String.join(", ", group.members())
+                        + "."));
             }
             group.stillInvited(cloud).ifPresent(this::offerNewLink);
         });
@@ -193,7 +195,8 @@ final class Setup {
 
     private String commands() {
         return indented(Stream.concat(
-                grants.stream().map(grant -> "lazuli grant " + grant.principal() + " " + grant.role() + " --scope " + grant.scope()),
+                grants.stream().map(grant -> "lazuli grant " + grant.principal() + " " + grant.role() + " --scope "
+                        + grant.scope()),
                 owners.stream().flatMap(group -> group.commands().stream())));
     }
 

@@ -5,9 +5,12 @@ import io.lazuli.role.WorkerRole;
 import io.lazuli.samples.teamsite.base.Backend;
 import io.lazuli.samples.teamsite.base.Chore;
 import io.lazuli.samples.teamsite.inbox.Mailer;
+import io.lazuli.samples.teamsite.lists.Reindexing;
 import io.lazuli.samples.teamsite.people.DirectoryCopy;
 import io.lazuli.samples.teamsite.sites.Libraries;
+import io.lazuli.samples.teamsite.sites.StrayGrants;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 
@@ -17,6 +20,8 @@ public final class Clerk implements WorkerRole {
     private static final List<Class<? extends Chore>> CHORES = List.of(
             DirectoryCopy.class,
             Libraries.class,
+            StrayGrants.class,
+            Reindexing.class,
             Mailer.class,
             Retention.class);
 
@@ -24,8 +29,14 @@ public final class Clerk implements WorkerRole {
     public void run(RoleContext context) {
         try (Backend backend = new Backend(context); ExecutorService threads = Executors.newCachedThreadPool()) {
             List<? extends Chore> chores = CHORES.stream().map(backend::make).toList();
-            chores.forEach(chore -> threads.execute(() -> repeat(chore, context)));
-            context.stopped().toCompletableFuture().join();
+            try {
+                // A chore ends when the role stops, or by an error, which must restart the role.
+                CompletableFuture.anyOf(chores.stream()
+                        .map(chore -> CompletableFuture.runAsync(() -> repeat(chore, context), threads))
+                        .toArray(CompletableFuture<?>[]::new)).join();
+            } finally {
+                threads.shutdownNow();
+            }
         }
     }
 
@@ -35,9 +46,10 @@ public final class Clerk implements WorkerRole {
                 try {
                     chore.run();
                 } catch (RuntimeException e) {
-                    context.logger().log(System.Logger.Level.WARNING, chore.getClass().getSimpleName() + " has failed", e);
+                    context.logger().log(context.stopping() ? System.Logger.Level.DEBUG : System.Logger.Level.WARNING,
+                            chore.getClass().getSimpleName() + " has failed", e);
                 }
-            } while (context.pause(chore.interval()));
+            } while (!Thread.currentThread().isInterrupted() && context.pause(chore.interval()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

@@ -22,6 +22,8 @@ public final class Db implements AutoCloseable {
     private static final int MAX_CONNECTIONS = 10;
     /** A failover holds new connections for some seconds. */
     private static final Duration CONNECTION_TIMEOUT = Duration.ofSeconds(20);
+    /** Requests that wait behind a long import must not take all connections for long. */
+    private static final Duration LOCK_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration ANSWER_TIMEOUT = Duration.ofMinutes(2);
 
     private final HikariDataSource pool = new HikariDataSource();
@@ -39,7 +41,9 @@ public final class Db implements AutoCloseable {
         pool.setInitializationFailTimeout(-1);
         pool.addDataSourceProperty("socketTimeout", Long.toString(ANSWER_TIMEOUT.toSeconds()));
         // Lists differ in size by a factor of 100,000, so no plan fits all. Compiling a query takes longer than running it.
-        pool.setConnectionInitSql("set plan_cache_mode = force_custom_plan; set jit = off; set work_mem = '16MB'");
+        pool.setConnectionInitSql("set plan_cache_mode = force_custom_plan; set jit = off; set work_mem = '16MB'; "
+                + "set lock_timeout = " + LOCK_TIMEOUT.toMillis() + "; set idle_in_transaction_session_timeout = "
+                + ANSWER_TIMEOUT.toMillis());
         client = JdbcClient.create(pool);
         transactions = new TransactionTemplate(new JdbcTransactionManager(pool));
     }

@@ -38,7 +38,12 @@ public final class Management {
 
     public record Grant(String principal, String role, String scope, String grantedBy) {}
 
-    record Principals(List<Principal> principals, String next) {}
+    record Principals(List<Principal> principals, String next) {
+
+        List<Principal> usersAndGroups() {
+            return principals.stream().filter(found -> found.isGroup() || found.principal().startsWith("user/")).toList();
+        }
+    }
 
     record Grants(List<Grant> grants) {}
 
@@ -59,10 +64,12 @@ public final class Management {
 
     private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(TIMEOUT).build();
     private final String root;
+    private final String self;
     private final Identity identity;
 
     public Management(Settings settings, Identity identity) {
         this.root = settings.require("LAZULI_MANAGEMENT_URL") + "/api/v1";
+        this.self = "deployment/" + settings.deployment();
         this.identity = identity;
     }
 
@@ -73,16 +80,24 @@ public final class Management {
         do {
             Principals page = Json.read(
                     call("GET", "/principals?limit=" + PAGE_SIZE + "&after=" + encoded(after), ""), Principals.class);
-            page.principals().stream().filter(found -> found.isGroup() || found.principal().startsWith("user/"))
-                    .forEach(all::add);
+            all.addAll(page.usersAndGroups());
             after = page.next();
         } while (!after.isEmpty());
         return all;
     }
 
     public Optional<Principal> principal(String id) {
-        return Json.read(call("GET", "/principals?search=" + encoded(id), ""), Principals.class).principals().stream()
-                .filter(found -> found.id().equals(id)).findFirst();
+        return search(id).stream().filter(found -> found.id().equals(id)).findFirst();
+    }
+
+    /** The first users and groups with this id, or with this text in a name or a mail address. */
+    public List<Principal> search(String text) {
+        return Json.read(call("GET", "/principals?search=" + encoded(text), ""), Principals.class).usersAndGroups();
+    }
+
+    /** Whether this deployment has given it. */
+    public boolean isOwn(Grant grant) {
+        return grant.grantedBy().equals(self);
     }
 
     public List<Grant> grants(String scope) {

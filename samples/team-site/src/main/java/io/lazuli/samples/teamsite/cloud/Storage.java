@@ -31,6 +31,11 @@ public final class Storage {
         return blobs.getBlobContainerClient(name);
     }
 
+    /** The account as grants name it. */
+    public String scope() {
+        return "account/" + account();
+    }
+
     public String account() {
         return blobs.getAccountName();
     }

@@ -19,7 +19,7 @@ import org.springframework.stereotype.Service;
 public final class Comments {
 
     private static final int MAX_LENGTH = 5_000;
-    private static final int MAX_SHOWN = 200;
+    private static final int MAX_COMMENTS = 500;
     private static final int MAX_MENTIONS = 20;
     private static final int QUOTED_LENGTH = 140;
     private static final Pattern MENTION = Pattern.compile("(?<![\\p{L}\\p{N}_.])@([\\w.@+:|-]*\\w)");
@@ -61,7 +61,7 @@ public final class Comments {
 
     /** The newest first. */
     public List<Comment> of(long itemId) {
-        return db.sql("select * from comments where item_id = ? order by id desc limit ?", itemId, MAX_SHOWN)
+        return db.sql("select * from comments where item_id = ? order by id desc limit ?", itemId, MAX_COMMENTS)
                 .query(Comment.class).list();
     }
 
@@ -76,6 +76,9 @@ public final class Comments {
         }
         Person author = member.person();
         items.lock(item.id());
+        if (db.sql("select count(*) from comments where item_id = ?", item.id()).query(Long.class).single() >= MAX_COMMENTS) {
+            throw Refusal.conflict("There can be " + MAX_COMMENTS + " comments in one place. Delete an old one first.");
+        }
         long id = db.sql("insert into comments (item_id, kind, author_id, author_name, text) values (?, ?, ?, ?, ?) returning id",
                 item.id(), kind, author.id(), author.name(), text).query(Long.class).single();
         index(item);

@@ -57,13 +57,20 @@ public final class Items {
     /** Also marks the item as changed now. */
     public void setTitle(long id, String title, String place) {
         db.sql("""
-                update items set title = ?, folded_title = ?, sort_key = ?, title_words = ?::tsvector, place = ?, changed_at = now()
-                where id = ?""", title, Words.fold(title), Words.sortKey(title), Words.vector(title), place, id).update();
+                update items set title = ?, folded_title = ?, sort_key = ?, title_words = ?::tsvector, place = ?,
+                changed_at = now() where id =
+                ?""", title, Words.fold(title), Words.sortKey(title), Words.vector(title), place, id).update();
     }
 
     public void setText(long id, String text) {
         db.sql("update items set excerpt = ?, text_words = ?::tsvector where id = ?", excerpt(text), Words.vector(text), id)
                 .update();
+    }
+
+    /** Corrects what a search shows and finds. The item does not count as changed. */
+    public void reindex(long id, String place, String text) {
+        db.sql("update items set place = ?, excerpt = ?, text_words = ?::tsvector where id = ? and (place, excerpt) <> (?, ?)",
+                place, excerpt(text), Words.vector(text), id, place, excerpt(text)).update();
     }
 
     void setComments(long id, String text) {
@@ -73,8 +80,9 @@ public final class Items {
 
     /** Keeps others from changing or erasing the item until the transaction ends. */
     void lock(long id) {
-        db.sql("select id from items where id = ? for no key update", id).query(Long.class).optional()
-                .orElseThrow(Refusal::notFound);
+        if (db.sql("select id from items where id = ? for no key update", id).query(Long.class).list().isEmpty()) {
+            throw Refusal.notFound();
+        }
     }
 
     /** No search finds a deleted item. */

@@ -77,7 +77,8 @@ public final class DesignPages {
             @RequestParam(defaultValue = "") String choices, @RequestParam(defaultValue = "") String currency,
             @RequestParam(defaultValue = "0") long target) {
         return change(member, post, listId,
-                list -> lists.addColumn(list, new Column(0, name, type, required, choices.lines().toList(), currency, target, "")));
+                list -> lists.addColumn(list,
+                        new Column(0, name, type, required, choices.lines().toList(), currency, target, "")));
     }
 
     @PostMapping("/{listId}/columns/{columnId}")

@@ -41,7 +41,8 @@ public record Filter(Column column, Operator operator, String value) {
     /** A condition on the row {@code r}. It adds its value to the parameters. */
     String sql(List<Object> parameters) {
         if (operator.takesValue()) {
-            parameters.add(column.type().isNumeric() ? new BigDecimal(value) : column.type().isText() ? Words.fold(value) : value);
+            parameters.add(column.type().isNumeric() ? new BigDecimal(value) : column.type().isText() ? Words.fold(value)
+                    : value);
         }
         String cell = comparable(column);
         return switch (operator) {

@@ -85,8 +85,12 @@ public final class Lists {
         lock(list.site());
         String name = freeName(list.site(), list.id(), typedName);
         db.sql("update lists set name = ? where id = ?", name, list.id()).update();
-        db.sql("update items set place = ? where id in (select id from list_rows where list_id = ?) and place <> ?",
-                name, list.id(), name).update();
+        reindex(list);
+    }
+
+    /** {@link Reindexing} does it soon. */
+    private void reindex(TeamList list) {
+        db.sql("insert into stale_lists (list_id) values (?)", list.id()).update();
     }
 
     /** Deletes the list for good, with its rows, views and rules. */
@@ -148,6 +152,7 @@ public final class Lists {
             throw Refusal.conflict("The list needs the column “" + column.name() + "”. You can rename it.");
         }
         db.sql("update list_columns set removed = true where id = ?", column.id()).update();
+        reindex(list);
     }
 
     private TeamList locked(TeamList list) {

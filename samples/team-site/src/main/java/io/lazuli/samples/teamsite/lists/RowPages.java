@@ -69,7 +69,8 @@ public final class RowPages {
     }
 
     @PostMapping("/lists/{listId}/rows")
-    public ResponseEntity<?> add(Membership member, Post post, @PathVariable long listId, @RequestParam Map<String, String> form) {
+    public ResponseEntity<?> add(Membership member, Post post, @PathVariable long listId, @RequestParam Map<String,
+            String> form) {
         return post.once(() -> {
             TeamList list = lists.require(member.site(), listId);
             Map<Long, String> values = list.columns().stream().collect(Collectors.toMap(
@@ -80,12 +81,13 @@ public final class RowPages {
     }
 
     @GetMapping("/rows/{id}")
-    public String show(Membership member, @PathVariable long id, Model model) {
+    public String show(Membership member, @PathVariable long id, Model model,
+            @RequestParam(defaultValue = "" + Long.MAX_VALUE) long historyBefore) {
         Row row = rows.find(member.site(), id).orElseThrow(Refusal::notFound);
         List<TeamList> all = lists.of(member.site());
         TeamList list = all.stream().filter(one -> one.id() == row.listId()).findFirst().orElseThrow(Refusal::notFound);
         Item item = items.require(member.site(), id);
-        List<Rows.Change> history = rows.history(row);
+        List<Rows.Change> history = rows.history(row, historyBefore);
         Labels labels = cells.labels(list, Stream.concat(Stream.of(row.cells()),
                 history.stream().flatMap(change -> Stream.of(change.before(), change.after()))).toList());
         model.addAttribute("list", list).addAttribute("item", item)
@@ -93,7 +95,8 @@ public final class RowPages {
                         column, labels.typed(column, row.value(column)), labels.shown(column, row.value(column)))).toList())
                 .addAttribute("history", history.stream().map(change -> entry(list, change, labels)).toList())
                 .addAttribute("related", all.stream().flatMap(other -> other.columns().stream()
-                        .filter(column -> column.targetListId() == list.id()).map(column -> related(other, column, item))).toList());
+                        .filter(column -> column.targetListId() == list.id()).map(column -> related(other, column, item)))
+                        .toList());
         return "lists/row";
     }
 

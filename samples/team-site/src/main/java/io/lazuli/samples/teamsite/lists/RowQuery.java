@@ -29,7 +29,8 @@ public record RowQuery(TeamList list, List<Filter> filters, Words.Query search, 
 
     /** People, rows and files sort by their present names. */
     String join() {
-        return sort.map(column -> column.type() == ColumnType.PERSON ? " left join people s on s.id = " + Filter.comparable(column)
+        return sort.map(column -> column.type() == ColumnType.PERSON ? " left join people s on s.id = "
+                + Filter.comparable(column)
                 : column.type().isItem() ? " left join items s on s.id = " + Filter.comparable(column) + "::bigint" : "")
                 .orElse("");
     }

@@ -27,13 +27,13 @@ public final class Rows {
 
     public static final int MAX_ROWS = 200_000;
     private static final int BATCH_SIZE = 1_000;
-    private static final int MAX_SHOWN_CHANGES = 200;
+    static final int HISTORY_PAGE_SIZE = 30;
 
     public enum Deed { ADDED, CHANGED, DELETED, RESTORED }
 
     /** An entry of a row's history. It has only the cells that have changed, with an empty text for an empty one. */
-    public record Change(
-            Deed deed, String actorName, Map<Long, String> before, Map<Long, String> after, OffsetDateTime changedAt) {}
+    public record Change(long id, Deed deed, String actorName, Map<Long, String> before, Map<Long, String> after,
+            OffsetDateTime changedAt) {}
 
     private final Db db;
     private final Cells cells;
@@ -76,7 +76,8 @@ public final class Rows {
         count(list, rows.size());
         return IntStream.iterate(0, start -> start < rows.size(), start -> start + BATCH_SIZE).boxed()
                 .flatMapToLong(start -> Arrays.stream(insert(list,
-                        rows.subList(start, Math.min(rows.size(), start + BATCH_SIZE)).stream().map(Rows::filled).toList(), actor)))
+                        rows.subList(start, Math.min(rows.size(), start + BATCH_SIZE)).stream().map(Rows::filled).toList(),
+                        actor)))
                 .toArray();
     }
 
@@ -151,14 +152,18 @@ public final class Rows {
         }
         String url = Item.Kind.ROW.url(list.site(), row.id());
         db.sql("delete from items where id = ?", row.id()).update();
+        db.sql("insert into stale_lists (list_id) select distinct list_id from list_columns where target_list_id = ?", list.id())
+                .update();
         db.sql("delete from activity where site_id = ? and url = ?", list.site().id(), url).update();
         db.sql("delete from notifications where site_id = ? and url = ?", list.site().id(), url).update();
     }
 
-    /** The newest first. */
-    List<Change> history(Row row) {
-        return db.sql("select * from row_changes where row_id = ? order by id desc limit ?", row.id(), MAX_SHOWN_CHANGES)
-                .query((entry, number) -> new Change(Deed.valueOf(entry.getString("deed")), entry.getString("actor_name"),
+    /** A page of the changes before that with this id, the newest first. */
+    List<Change> history(Row row, long beforeId) {
+        return db.sql("select * from row_changes where row_id = ? and id < ? order by id desc limit ?",
+                row.id(), beforeId, HISTORY_PAGE_SIZE)
+                .query((entry, number) -> new Change(entry.getLong("id"), Deed.valueOf(entry.getString("deed")),
+                        entry.getString("actor_name"),
                         Json.textsById(entry.getString("before")), Json.textsById(entry.getString("after")),
                         entry.getObject("changed_at", OffsetDateTime.class))).list();
     }
@@ -200,8 +205,10 @@ public final class Rows {
                 .collect(Collectors.toMap(Column::id, column -> Words.fold(values.get(column.id())))));
     }
 
-    private static String text(TeamList list, Labels labels, Map<Long, String> values) {
+    /** What a search finds the row by. Amounts have no separators there, since nobody types those. */
+    static String text(TeamList list, Labels labels, Map<Long, String> values) {
         return list.columns().stream().skip(1).filter(column -> values.containsKey(column.id()))
-                .map(column -> labels.text(column, values.get(column.id()))).collect(Collectors.joining(" · "));
+                .map(column -> column.type() == ColumnType.MONEY ? values.get(column.id()) + " " + column.currency()
+                        : labels.text(column, values.get(column.id()))).collect(Collectors.joining(" · "));
     }
 }

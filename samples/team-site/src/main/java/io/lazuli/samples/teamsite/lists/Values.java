@@ -7,6 +7,7 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.Currency;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -55,9 +56,10 @@ public final class Values {
     }
 
     static String choice(Column column, String text) {
-        return Stream.concat(column.choices().stream().filter(text::equalsIgnoreCase),
-                        column.choices().stream().filter(choice -> Words.fold(choice).equals(Words.fold(text))))
-                .findFirst().orElseThrow(() -> wrong(column, text, "is none of its choices"));
+        return Stream.<Predicate<String>>of(text::equals, text::equalsIgnoreCase,
+                        choice -> Words.fold(choice).equals(Words.fold(text)))
+                .flatMap(fits -> column.choices().stream().filter(fits)).findFirst()
+                .orElseThrow(() -> wrong(column, text, "is none of its choices"));
     }
 
     static Refusal wrong(Column column, String text, String fault) {

@@ -47,7 +47,8 @@ public final class ViewPages {
         ViewSpec spec = ViewSpec.of(query);
         List<Views.Saved> saved = views.saved(list);
         model.addAttribute("list", list).addAttribute("spec", spec).addAttribute("saved", saved)
-                .addAttribute("current", saved.stream().filter(view -> view.query().equals(spec.query())).findFirst().orElse(null))
+                .addAttribute("current", saved.stream().filter(view -> view.query().equals(spec.query())).findFirst()
+                        .orElse(null))
                 .addAttribute("operators", Operator.values()).addAttribute("clauses", Stream.concat(
                         spec.clauses().stream(), Stream.of(new ViewSpec.Clause(0, Operator.IS, ""))).toList());
         try {
@@ -124,7 +125,9 @@ public final class ViewPages {
     @GetMapping("/columns/{columnId}/suggestions")
     @ResponseBody
     public List<String> suggest(
-            Membership member, @PathVariable long listId, @PathVariable long columnId, @RequestParam(defaultValue = "") String q) {
-        return cells.suggest(member.site(), lists.require(member.site(), listId).column(columnId).orElseThrow(Refusal::notFound), q);
+            Membership member, @PathVariable long listId, @PathVariable long columnId,
+            @RequestParam(defaultValue = "") String q) {
+        return cells.suggest(member.site(), lists.require(member.site(), listId).column(columnId).orElseThrow(Refusal::notFound),
+                q);
     }
 }

@@ -80,7 +80,8 @@ public record ViewSpec(List<Clause> clauses, String search, long sort, boolean d
     public String query() {
         StringJoiner query = new StringJoiner("&");
         clauses.forEach(clause ->
-                query.add("column=" + clause.columnId() + "&operator=" + clause.operator() + "&value=" + encoded(clause.value())));
+                query.add("column=" + clause.columnId() + "&operator=" + clause.operator() + "&value="
+                        + encoded(clause.value())));
         if (!search.isEmpty()) {
             query.add("q=" + encoded(search));
         }

@@ -5,6 +5,7 @@ import io.lazuli.samples.teamsite.base.Json;
 import io.lazuli.samples.teamsite.base.Refusal;
 import io.lazuli.samples.teamsite.base.Typed;
 import io.lazuli.samples.teamsite.base.Words;
+import io.lazuli.samples.teamsite.people.People;
 import io.lazuli.samples.teamsite.people.Person;
 import java.time.Clock;
 import java.time.LocalDate;
@@ -12,10 +13,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.springframework.stereotype.Service;
 
 /** Reads rows through a view, and keeps the views that people have saved. */
@@ -48,7 +49,8 @@ public final class Views {
             return new Filter(
                     column, clause.operator(), clause.operator().takesValue() ? value(list, column, clause, viewer) : "");
         }).toList();
-        return new RowQuery(list, filters, Words.Query.of(spec.search()), list.column(spec.sort()), spec.descending(), spec.bin());
+        return new RowQuery(list, filters, Words.Query.of(spec.search()), list.column(spec.sort()), spec.descending(),
+                spec.bin());
     }
 
     private String value(TeamList list, Column column, ViewSpec.Clause clause, Person viewer) {
@@ -58,9 +60,20 @@ public final class Views {
         if (column.type() == ColumnType.DATE && clause.value().equalsIgnoreCase("today")) {
             return LocalDate.now(clock).toString();
         }
-        // Rows may have a choice that the column no longer offers.
-        return cells.parse(list.site(), column.withChoices(
-                Stream.concat(column.choices().stream(), Stream.of(clause.value())).toList()), clause.value());
+        // Rows may have a choice that the column no longer offers, or a person who has left the site.
+        String text = clause.value();
+        Optional<String> inUse = switch (column.type()) {
+            case CHOICE -> column.choices().contains(text) ? Optional.of(text)
+                    : db.sql("select ? where exists (select from list_rows where cells @> ?::jsonb)",
+                            text, Json.write(Map.of(column.id(), text))).query(String.class).optional();
+            case PERSON -> db.sql("""
+                    select id from people p where (lower(login) = lower(?) or sort_key = ?)
+                    and exists (select from list_rows where cells @> jsonb_build_object(?::text, p.id))
+                    order by lower(login) = lower(?) desc, active desc limit 1""",
+                    People.loginIn(text), Words.fold(text), column.id(), People.loginIn(text)).query(String.class).optional();
+            default -> Optional.empty();
+        };
+        return inUse.orElseGet(() -> cells.parse(list.site(), column, text));
     }
 
     public List<Row> rows(RowQuery query, long offset, int limit) {
@@ -68,7 +81,8 @@ public final class Views {
         String sql = "select r.id from list_rows r" + query.join() + query.where(parameters) + query.orderBy(parameters);
         // Only ids pass through the sort, which keeps a far page from spilling to the disk.
         return db.sql("select r.id, list_id, cells, deleted from unnest(array(" + sql + " offset " + offset + " limit " + limit
-                + ")) with ordinality as page (id, place) join list_rows r on r.id = page.id order by place", parameters.toArray())
+                + ")) with ordinality as page (id, place) join list_rows r on r.id = page.id order by place",
+                parameters.toArray())
                 .query(Row::read).list();
     }
 

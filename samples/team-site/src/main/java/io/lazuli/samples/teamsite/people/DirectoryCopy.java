@@ -7,10 +7,9 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.springframework.stereotype.Service;
 
-/** Keeps {@link People} equal to the cloud's directory, and ends the memberships of users and groups that were deleted. */
+/** Keeps {@link People} equal to the cloud's directory, and ends the memberships of deleted groups. */
 @Service
 public final class DirectoryCopy implements Chore {
 
@@ -39,8 +38,10 @@ public final class DirectoryCopy implements Chore {
     /** Returns all users and local groups of the cloud. */
     public List<Management.Principal> refresh() {
         // Members who are added meanwhile may be newer than the directory that is read.
-        Set<String> gone = db.sql("select directory_id from members where directory_id <> ''").query(String.class).set()
-                .stream().collect(Collectors.toCollection(HashSet::new));
+        // A group is a member by its name, which a later group may have. The id of a user is never used again.
+        Set<String> gone = new HashSet<>(db.sql(
+                "select directory_id from members where directory_id <> '' and member_key like 'group:%'").query(String.class)
+                .set());
         List<Management.Principal> directory = management.directory();
         people.replaceAll(directory.stream().filter(found -> !found.isGroup() && !found.disabled())
                 .map(DirectoryCopy::personOf).toList());

@@ -3,6 +3,7 @@ package io.lazuli.samples.teamsite.sites;
 import com.azure.storage.blob.BlobContainerClient;
 import com.azure.storage.blob.models.BlobErrorCode;
 import com.azure.storage.blob.models.BlobStorageException;
+import com.azure.storage.blob.options.BlobContainerCreateOptions;
 import io.lazuli.samples.teamsite.base.Chore;
 import io.lazuli.samples.teamsite.base.Db;
 import io.lazuli.samples.teamsite.base.Refusal;
@@ -30,7 +31,7 @@ public final class Libraries implements Chore {
     private static final Logger LOG = LoggerFactory.getLogger(Libraries.class);
     private static final Duration INTERVAL = Duration.ofSeconds(1);
     /** All sites are checked so often, which repairs what a restore or a person has changed in the cloud. */
-    private static final Duration CHECK_INTERVAL = Duration.ofMinutes(5);
+    private static final Duration CHECK_INTERVAL = Duration.ofMinutes(1);
     private static final Duration RETRY_DELAY = Duration.ofSeconds(5);
     private static final int MAX_PROBLEM_LENGTH = 400;
     private static final String MAKER_METADATA = "teamsite";
@@ -75,8 +76,8 @@ public final class Libraries implements Chore {
     }
 
     State state(Site site) {
-        return db.sql("select members_version = granted_version as aligned, grant_problem as problem from sites where id = ?",
-                site.id()).query(State.class).single();
+        return db.sql("select members_version = granted_version and grant_problem = '' as aligned, grant_problem as problem "
+                + "from sites where id = ?", site.id()).query(State.class).single();
     }
 
     @Override
@@ -101,16 +102,12 @@ public final class Libraries implements Chore {
                 remove(site);
                 return;
             }
-            // An editor may delete the container with an SDK.
-            for (String name : List.of(site.container(), site.previewContainer())) {
-                if (!storage.container(name).exists()) {
-                    create(site);
-                }
-            }
+            repair(site);
+            // If the members have changed meanwhile, this round may have undone the work of a second clerk.
             db.sql("""
-                    update sites set granted_version = members_version, grant_problem = '', check_at = ?
-                    where id = ? and members_version = ?""",
-                    clock.instant().plus(CHECK_INTERVAL), site.id(), due.membersVersion()).update();
+                    update sites set granted_version = ?, grant_problem = '',
+                        check_at = case members_version when ? then ?::timestamptz else '-infinity' end where id = ?""",
+                    due.membersVersion(), due.membersVersion(), clock.instant().plus(CHECK_INTERVAL), site.id()).update();
         } catch (RuntimeException e) {
             LOG.warn("The container {} does not follow its site yet", site.container(), e);
             db.sql("update sites set grant_problem = ?, check_at = ? where id = ?",
@@ -119,25 +116,51 @@ public final class Libraries implements Chore {
         }
     }
 
+    /** With an SDK, an editor can delete the container, and make a public one in its place. */
+    private void repair(Site site) {
+        for (String name : List.of(site.container(), site.previewContainer())) {
+            BlobContainerClient container = storage.container(name);
+            if (!container.exists()) {
+                container.createIfNotExistsWithResponse(
+                        new BlobContainerCreateOptions().setMetadata(Map.of(MAKER_METADATA, settings.deployment())), null, null);
+            } else if (container.getProperties().getBlobPublicAccess() != null) {
+                LOG.warn("The container {} was public, and is private again", name);
+                container.setAccessPolicy(null, null);
+            }
+        }
+    }
+
+    /** One grant that fails holds up no other. */
     private void alignGrants(Site site) {
-        String scope = "account/" + storage.account() + "/container/" + site.container();
+        String scope = storage.scope() + "/container/" + site.container();
         Map<String, Members.Member> missing = new HashMap<>();
-        members.of(site).forEach(member -> missing.put(member.principal() + " " + member.access().dataRole(), member));
+        members.of(site).stream().filter(Members.Member::active)
+                .forEach(member -> missing.put(member.principal() + " " + member.access().dataRole(), member));
         List<Management.Grant> surplus = new ArrayList<>();
         for (Management.Grant grant : management.grants(scope)) {
-            if (missing.remove(grant.principal() + " " + grant.role()) == null
-                    && grant.grantedBy().equals("deployment/" + settings.deployment())) {
+            if (missing.remove(grant.principal() + " " + grant.role()) == null && management.isOwn(grant)) {
                 surplus.add(grant);
             }
         }
-        try {
-            // A grant names its principal, and the name of a deleted member may be somebody else's by now.
-            missing.values().stream()
-                    .filter(member -> member.directoryId().isEmpty() || management.principal(member.directoryId()).isPresent())
-                    .forEach(member -> management.grant(member.principal(), member.access().dataRole(), scope));
-        } finally {
-            // This comes last, so that a changed right has no gap in which a sync would be refused.
-            surplus.forEach(management::revoke);
+        List<Runnable> steps = new ArrayList<>();
+        // A grant names its principal, and the name of a deleted member may be somebody else's by now.
+        missing.values().forEach(member -> steps.add(() -> {
+            if (member.directoryId().isEmpty() || management.principal(member.directoryId()).isPresent()) {
+                management.grant(member.principal(), member.access().dataRole(), scope);
+            }
+        }));
+        // These come last, so that a changed right has no gap in which a sync would be refused.
+        surplus.forEach(grant -> steps.add(() -> management.revoke(grant)));
+        List<Management.Failure> failures = new ArrayList<>();
+        for (Runnable step : steps) {
+            try {
+                step.run();
+            } catch (Management.Failure e) {
+                failures.add(e);
+            }
+        }
+        if (!failures.isEmpty()) {
+            throw failures.getFirst();
         }
     }
 

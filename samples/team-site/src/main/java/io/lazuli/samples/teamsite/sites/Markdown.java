@@ -19,7 +19,7 @@ final class Markdown {
 
     /** Rendering is recursive. */
     private static final int MAX_DEPTH = 100;
-    private static final Pattern OWN_PATH = Pattern.compile("/[\\w-].*");
+    private static final Pattern OWN_PATH = Pattern.compile("/sites/[\\w/-]+(\\?[\\w=&]*)?");
     private static final List<Extension> EXTENSIONS = List.of(TablesExtension.create(), AutolinkExtension.create());
     private static final Parser PARSER = Parser.builder().extensions(EXTENSIONS).build();
     private static final HtmlRenderer RENDERER = HtmlRenderer.builder().extensions(EXTENSIONS).escapeHtml(true).sanitizeUrls(true)

@@ -19,11 +19,15 @@ public final class Members {
 
     private static final int MAX_MEMBERS = 200;
     private static final int MAX_SUGGESTIONS = 20;
+    private static final int MAX_SEARCH_LENGTH = 200;
     /** The cloud does not list the groups of outside providers. */
     private static final Pattern OUTSIDE_GROUP = Pattern.compile("group/[^:\\s]{1,64}:.{1,256}");
 
-    /** @param principal as the cloud's grants name it, such as {@code user/ada} */
-    public record Member(String memberKey, String principal, String directoryId, String name, Right access) {
+    /**
+     * @param principal as the cloud's grants name it, such as {@code user/ada}
+     * @param active false for a user who is disabled or deleted
+     */
+    public record Member(String memberKey, String principal, String directoryId, String name, Right access, boolean active) {
 
         public boolean isGroup() {
             return principal.startsWith("group/");
@@ -32,31 +36,33 @@ public final class Members {
 
     private final Db db;
     private final DirectoryCopy directory;
+    private final Management management;
 
-    public Members(Db db, DirectoryCopy directory) {
+    public Members(Db db, DirectoryCopy directory, Management management) {
         this.db = db;
         this.directory = directory;
+        this.management = management;
     }
 
     public List<Member> of(Site site) {
         return db.sql("""
-                select m.member_key, m.principal, m.directory_id, m.access, coalesce(p.name, substr(m.principal, 7)) as name
+                select m.member_key, m.principal, m.directory_id, m.access, coalesce(p.name, substr(m.principal, 7)) as name,
+                    coalesce(p.active, true) as active
                 from members m left join people p on p.id = m.directory_id where m.site_id = ?
                 order by p.sort_key nulls first, m.principal""", site.id()).query(Member.class).list();
     }
 
     List<String> suggest(String typed) {
-        String part = Words.fold(Typed.oneLine(typed));
-        return directory.refresh().stream().filter(found -> !found.disabled())
-                .map(found -> found.isGroup() ? found.principal() : DirectoryCopy.personOf(found).typed())
-                .filter(text -> Words.fold(text).contains(part)).limit(MAX_SUGGESTIONS).toList();
+        return management.search(Typed.shortened(Typed.oneLine(typed), MAX_SEARCH_LENGTH)).stream()
+                .filter(found -> !found.disabled()).limit(MAX_SUGGESTIONS)
+                .map(found -> found.isGroup() ? found.principal() : DirectoryCopy.personOf(found).typed()).toList();
     }
 
     /** Finds a user or group in the cloud's directory as it is now. */
     Member lookUp(String typed, Right right) {
         String text = Typed.oneLine(typed);
         if (OUTSIDE_GROUP.matcher(text).matches()) {
-            return new Member(text.replaceFirst("/", ":"), text, "", text, right);
+            return new Member(text.replaceFirst("/", ":"), text, "", text, right, true);
         }
         String name = People.loginIn(text);
         List<Management.Principal> all = directory.refresh();
@@ -72,12 +78,15 @@ public final class Members {
                     + ". Type one of these.").at("who");
         }
         Management.Principal one = found.getFirst();
-        return one.isGroup() ? new Member("group:" + one.name(), one.principal(), one.id(), one.name(), right)
+        if (one.disabled()) {
+            throw Refusal.invalid("The user “" + one.name() + "” is disabled.").at("who");
+        }
+        return one.isGroup() ? new Member("group:" + one.name(), one.principal(), one.id(), one.name(), right, true)
                 : member(DirectoryCopy.personOf(one), right);
     }
 
     static Member member(Person person, Right right) {
-        return new Member("user:" + person.id(), "user/" + person.login(), person.id(), person.name(), right);
+        return new Member("user:" + person.id(), "user/" + person.login(), person.id(), person.name(), right, true);
     }
 
     /** Adds a member, or changes its right. */
@@ -106,14 +115,16 @@ public final class Members {
     /** The lock keeps two owners from removing each other. */
     private void change(Site site, Runnable statement) {
         db.transaction(() -> {
-            db.sql("select id from sites where id = ? and not deleted for no key update", site.id()).query(Long.class).optional()
-                    .orElseThrow(Refusal::notFound);
+            if (db.sql("select id from sites where id = ? and not deleted for no key update", site.id()).query(Long.class).list()
+                    .isEmpty()) {
+                throw Refusal.notFound();
+            }
             statement.run();
             List<Member> members = of(site);
             if (members.size() > MAX_MEMBERS) {
                 throw Refusal.conflict("A site can have " + MAX_MEMBERS + " members. Add a group for more people.");
             }
-            if (members.stream().noneMatch(member -> member.access() == Right.OWN)) {
+            if (members.stream().noneMatch(member -> member.access() == Right.OWN && member.active())) {
                 throw Refusal.conflict("A site needs an owner. Make somebody else an owner first.");
             }
         });

@@ -20,6 +20,7 @@ public final class Sites {
     public static final int MAX_SITES = 500;
     private static final int MAX_NAME_LENGTH = 80;
     private static final int MAX_SLUG_LENGTH = 40;
+    private static final int MAX_SLUG_SUFFIX = 20;
     private static final int MAX_PAGE_LENGTH = 50_000;
 
     /** @param version counts the changes, so that no editor overwrites another */
@@ -74,10 +75,14 @@ public final class Sites {
         if (db.sql("select count(*) from sites").query(Long.class).single() >= MAX_SITES) {
             throw Refusal.conflict("There can be at most " + MAX_SITES + " sites.");
         }
-        return db.sql("""
-                insert into sites (slug, name, sort_key) values (?, ?, ?) on conflict (slug) do nothing
-                returning id, slug, name""", slug, name, Words.sortKey(name)).query(Site.class).optional()
-                .orElseThrow(() -> Refusal.conflict("The address “" + slug + "” is taken. Choose another one.").at("slug"));
+        for (int number = 1; number <= (typedSlug.isBlank() ? MAX_SLUG_SUFFIX : 1); number++) {
+            String candidate = number == 1 ? slug : slug + "-" + number;
+            if (db.sql("insert into slugs values (?) on conflict do nothing", candidate).update() == 1) {
+                return db.sql("insert into sites (slug, name, sort_key) values (?, ?, ?) returning id, slug, name",
+                        candidate, name, Words.sortKey(name)).query(Site.class).single();
+            }
+        }
+        throw Refusal.conflict("A site has the address “" + slug + "”, or once had it. Choose another one.").at("slug");
     }
 
     /** Follows the rules for the names of containers. */

@@ -16,6 +16,7 @@ import org.springframework.dao.TransientDataAccessException;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
+import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.transaction.TransactionException;
 import org.springframework.web.ErrorResponse;
 import org.springframework.web.bind.annotation.ControllerAdvice;
@@ -31,6 +32,7 @@ final class Problems {
 
     private static final Logger LOG = LoggerFactory.getLogger(Problems.class);
     private static final int BUSY = 503;
+    private static final String LOCK_NOT_AVAILABLE = "55P03";
 
     @ExceptionHandler(Exception.class)
     ModelAndView answer(Exception failure, HttpServletRequest request, HttpServletResponse response) throws Exception {
@@ -87,6 +89,8 @@ final class Problems {
             case TransientDataAccessException e -> true;
             case RecoverableDataAccessException e -> true;
             case TransactionException e -> true;
+            case UncategorizedSQLException e -> e.getSQLException() != null
+                    && LOCK_NOT_AVAILABLE.equals(e.getSQLException().getSQLState());
             case Management.Failure e -> e.isTransient();
             case UncheckedIOException e -> true;
             default -> false;

@@ -17,7 +17,7 @@ class MarkdownTest {
     @ParameterizedTest
     @ValueSource(strings = {"<script>alert(1)</script>", "a <img src=x onerror=alert(1)>", "[a](javascript:alert(1))",
         "[a](JaVa&#x53;cript:alert(1))", "[a](data:text/html,x)", "<javascript:alert(1)>", "![a](https://example.org/a.png)",
-        "![a](//example.org/a.png)", "![a](/\\example.org/a.png)"})
+        "![a](/sites/../.auth/logout)", "![a](//example.org/a.png)", "![a](/\\example.org/a.png)"})
     void nothingRunsAndNothingIsLoadedFromElsewhere(String markdown) {
         String html = Markdown.toHtml(markdown);
         assertFalse(Pattern.compile("(?i)<script|<img|href=\"(javascript|data)").matcher(html).find(), html);
@@ -25,7 +25,8 @@ class MarkdownTest {
 
     @Test
     void aPictureOfTheSiteIsShown() {
-        assertTrue(Markdown.toHtml("![Logo](/sites/a/documents/1/picture)").contains("<img src=\"/sites/a/documents/1/picture\""));
+        assertTrue(Markdown.toHtml("![Logo](/sites/a/documents/1/picture)")
+                .contains("<img src=\"/sites/a/documents/1/picture\""));
     }
 
     @ParameterizedTest

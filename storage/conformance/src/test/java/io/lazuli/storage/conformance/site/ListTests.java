@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.testing.Await;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -55,13 +56,16 @@ abstract class ListTests extends OfficeTests {
         assertEquals(List.of("Ärger", "birne"), titlesIn(ada, filter(stage, "IS_NOT", "Paid")));
         assertEquals(List.of("birne"), titlesIn(ada, filter(sum, "IS_EMPTY", "")));
         assertEquals(List.of("Zoo"), titlesIn(bob, filter(owner, "IS", "me")));
-        assertTrue(ada.read(list).contains("€19.50"));
+        assertTrue(ada.read(list).contains("€19.50") && bob.read("/search?q=zoo&in=" + idOf(site)).contains("9 EUR"));
         assertEquals(List.of("€10.50", "€9.00", "€0.00"), ada.get(list + "?board=" + stage.substring(1)).all("\"sum\">([^<]+)"));
 
         String saved = ada.submit(list + "/views", "name", "Large", "query", filter(sum, "AT_LEAST", "10").split("\\?")[1]);
         assertTrue(bob.read(saved).contains(">Large</a>"));
         ada.submit(list + "/columns/" + sum.substring(1) + "/delete");
         assertTrue(bob.read(saved).contains("a column that was removed"));
+        Await.until("the search forgets the column", () -> !bob.read("/search?q=zoo&in=" + idOf(site)).contains("EUR"));
+        ada.submit(site + "/members/remove", "key", ada.get(site + "/members").all("name=\"key\" value=\"([^\"]+)").getLast());
+        assertEquals(List.of("Zoo"), titlesIn(ada, filter(owner, "IS", "bob")));
     }
 
     @Test
@@ -96,7 +100,8 @@ abstract class ListTests extends OfficeTests {
     void aFormThatComesTwiceCountsOnce() {
         String key = UUID.randomUUID().toString();
         List<String> answers = Stream.generate(() -> ada.send("POST", list + "/rows", Visitor.form(title, "Once"),
-                "Content-Type", "application/x-www-form-urlencoded", "Idempotency-Key", key).succeeded().text()).limit(2).toList();
+                "Content-Type", "application/x-www-form-urlencoded", "Idempotency-Key", key).succeeded().text()).limit(2)
+                .toList();
         assertEquals(answers.getFirst(), answers.getLast());
         assertEquals(List.of("Once"), titlesIn(ada, list));
     }

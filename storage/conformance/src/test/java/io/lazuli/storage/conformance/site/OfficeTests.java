@@ -61,7 +61,8 @@ abstract class OfficeTests {
 
     /** Returns the name of the column's field, such as {@code c12}. @param more such as "choices" and their lines */
     String addColumn(String list, String name, String type, String... more) {
-        ada.submit(list + "/columns", Stream.concat(Stream.of("name", name, "type", type), Stream.of(more)).toArray(String[]::new));
+        ada.submit(list + "/columns",
+                Stream.concat(Stream.of("name", name, "type", type), Stream.of(more)).toArray(String[]::new));
         return fieldsOf(list).getLast();
     }
 

@@ -90,8 +90,7 @@ abstract class SiteTests extends OfficeTests {
         ada.submit(site + "/delete", "confirmation", "Grants");
         assertEquals(404, eve.get(site).status());
         awaitGrants(scope, "user/bob blob-data-reader");
-        Await.until("the address is free", () ->
-                ada.post("/sites", "name", "Again", "slug", site.replace("/sites/", "")).status() == 200);
+        assertEquals(409, ada.post("/sites", "name", "Again", "slug", idOf(site)).status());
     }
 
     private void awaitGrants(String scope, String... expected) {

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.TestClassOrder;
 
-/** The team site on a cloud of three nodes, in a real browser. All its tests share one deployment, since that takes long to start. */
+/** The team site on a cloud of three nodes, in a real browser. All its tests share one deployment, which is slow to start. */
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
 class TeamSiteIT {
 
