@@ -56,6 +56,7 @@ public final class RoleHostMain {
     private final RoleActors actors = new RoleActors();
     private final PeerBoard peers = new PeerBoard();
     private final Map<InstanceKey, RunningCode> running = new HashMap<>();
+    private final LibraryLogLevels logLevels = new LibraryLogLevels(System.err);
     private final CodeRunner runner;
     /** A process that a job starts may leave half a line on standard output, which would hide the job's end. */
     private volatile String beforeMessage;
@@ -109,6 +110,7 @@ public final class RoleHostMain {
 
     private void start(CodeSpec spec) {
         beforeMessage = spec.kind() == RoleKind.JOB ? "\n" : beforeMessage;
+        logLevels.apply(spec.jars().jar());
         CodeEvents events = new CodeEvents() {
             @Override
             public void ready() {
