@@ -46,6 +46,20 @@ public final class Items {
         return ids;
     }
 
+    /** Gives items new titles and texts, and marks them as changed now. */
+    public void setAll(long[] ids, List<Draft> drafts) {
+        db.sql("""
+                update items i set title = d.title, folded_title = d.folded_title, sort_key = d.sort_key, place = d.place,
+                    title_words = d.title_words::tsvector, excerpt = d.excerpt, text_words = d.text_words::tsvector,
+                    changed_at = now()
+                from unnest(?, ?, ?, ?, ?, ?, ?, ?) as d (id, title, folded_title, sort_key, title_words, place, excerpt, text_words)
+                where i.id = d.id""",
+                ids, each(drafts, Draft::title), each(drafts, draft -> Words.fold(draft.title())),
+                each(drafts, draft -> Words.sortKey(draft.title())),
+                each(drafts, draft -> Words.vector(draft.title())), each(drafts, Draft::place),
+                each(drafts, draft -> excerpt(draft.text())), each(drafts, draft -> Words.vector(draft.text()))).update();
+    }
+
     private static String[] each(List<Draft> drafts, Function<Draft, String> part) {
         return drafts.stream().map(part).toArray(String[]::new);
     }

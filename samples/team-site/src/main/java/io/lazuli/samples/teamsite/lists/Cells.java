@@ -13,8 +13,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Service;
 
@@ -52,8 +55,7 @@ public final class Cells {
                 case DATE -> Values.date(column, text);
                 case CHOICE -> Values.choice(column, text);
                 case PERSON -> only(column, text, "member of this site", people.named(site.id(), text)).id();
-                case FILE -> Long.toString(only(column, text, "file in the library", itemsNamed(site, column, text)));
-                case REFERENCE -> Long.toString(only(column, text, "row of its list", itemsNamed(site, column, text)));
+                case FILE, REFERENCE -> onlyItem(column, text, itemsNamed(site, column, List.of(text)).get(text));
             };
         } catch (Refusal e) {
             throw e.at(column.field());
@@ -67,22 +69,44 @@ public final class Cells {
         return found.getFirst();
     }
 
-    private List<Long> itemsNamed(Site site, Column column, String text) {
-        Matcher withId = WITH_ID.matcher(text);
-        List<Long> byId = !withId.matches() ? List.of()
-                : db.sql("select i.id " + candidates(column) + " and i.id = ?", site.id(), Long.parseLong(withId.group(1)))
-                        .query(Long.class).list();
-        if (!byId.isEmpty()) {
-            return byId;
+    /** The stored form of what {@link #itemsNamed} has found for a text. @throws Refusal unless that is one item */
+    public static String onlyItem(Column column, String text, List<Long> found) {
+        return only(column, text, column.type() == ColumnType.FILE ? "file in the library" : "row of its list", found).toString();
+    }
+
+    /** For each of some different texts of one line, up to two of the files or rows that it can mean. */
+    public Map<String, List<Long>> itemsNamed(Site site, Column column, List<String> texts) {
+        List<Name> names = texts.stream().map(text -> Name.of(column, text)).toList();
+        Map<Integer, List<Match>> matches = db.sql("select n.number, found.* from unnest(?, ?, ?, ?) with ordinality"
+                + " as n (id, sort_key, place, title, number), lateral ((select i.id, i.title " + candidates(column)
+                + " and i.id = n.id) union all (select i.id, i.title " + candidates(column) + " and i.sort_key = n.sort_key"
+                + " and (n.place is null or i.place = n.place) order by i.title = n.title desc limit 2)) found",
+                names.stream().mapToLong(Name::id).toArray(),
+                names.stream().map(name -> Words.sortKey(name.title())).toArray(String[]::new),
+                names.stream().map(Name::place).toArray(String[]::new), names.stream().map(Name::title).toArray(String[]::new),
+                site.id(), site.id()).query((row, number) -> new Match(row.getInt(1), row.getLong(2), row.getString(3))).list()
+                .stream().collect(Collectors.groupingBy(Match::number));
+        return IntStream.range(0, texts.size()).boxed().collect(
+                Collectors.toMap(texts::get, index -> names.get(index).best(matches.getOrDefault(index + 1, List.of()))));
+    }
+
+    private record Match(int number, long id, String title) {}
+
+    /** @param id 0 if the text has none @param place null if the text has no folder */
+    private record Name(long id, String place, String title) {
+        static Name of(Column column, String text) {
+            Matcher withId = WITH_ID.matcher(text);
+            int start = column.type() == ColumnType.FILE ? text.lastIndexOf('/') + 1 : 0;
+            return new Name(withId.matches() ? Long.parseLong(withId.group(1)) : 0,
+                    start == 0 ? null : text.substring(0, start).replaceFirst("^/", ""), text.substring(start));
         }
-        int nameStart = column.type() == ColumnType.FILE ? text.lastIndexOf('/') + 1 : 0;
-        String title = text.substring(nameStart);
-        List<Item> alike = db.sql("select i.id, i.site_id, i.kind, i.title, i.place, i.deleted " + candidates(column)
-                + " and i.sort_key = ? and (? or i.place = ?) order by i.title = ? desc limit 2",
-                site.id(), Words.sortKey(title), nameStart == 0, text.substring(0, nameStart).replaceFirst("^/", ""), title)
-                .query(Item.class).list().stream().filter(item -> Words.fold(item.title()).equals(Words.fold(title))).toList();
-        List<Item> exact = alike.stream().filter(item -> item.title().equals(title)).toList();
-        return (exact.isEmpty() ? alike : exact).stream().map(Item::id).toList();
+
+        List<Long> best(List<Match> matches) {
+            return Stream.<Predicate<Match>>of(match -> match.id() == id, match -> match.title().equals(title),
+                            match -> Words.fold(match.title()).equals(Words.fold(title)))
+                    .map(fits -> matches.stream().filter(fits).map(Match::id).distinct().toList())
+                    .filter(ids -> !ids.isEmpty()).findFirst().orElse(List.of());
+        }
     }
 
     /** What a column of files or references can hold, as its field takes it. */
@@ -96,7 +120,7 @@ public final class Cells {
     private static String candidates(Column column) {
         return "from items i where i.site_id = ? and not i.deleted and " + (column.type() == ColumnType.FILE
                 ? "i.kind = 'DOCUMENT'"
-                : "exists (select from list_rows r where r.id = i.id and r.list_id = " + column.targetListId() + ")");
+                : "i.kind = 'ROW' and exists (select from list_rows r where r.id = i.id and r.list_id = " + column.targetListId() + ")");
     }
 
     /** Looks up the names of all people, rows and files in these cells. */

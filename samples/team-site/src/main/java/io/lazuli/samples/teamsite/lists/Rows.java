@@ -35,6 +35,31 @@ public final class Rows {
     public record Change(long id, Deed deed, String actorName, Map<Long, String> before, Map<Long, String> after,
             OffsetDateTime changedAt) {}
 
+    /** New values for some cells of a locked row. */
+    public record Edit(Row row, Map<Long, String> values) {
+        /** Without the values that the row has already. */
+        private Edit reduced(TeamList list) {
+            if (row.deleted()) {
+                throw Refusal.conflict("This row was deleted meanwhile. Open it in another tab and restore it, then save again.");
+            }
+            List<Column> changed = list.columns().stream()
+                    .filter(column -> values.containsKey(column.id()) && !values.get(column.id()).equals(row.value(column)))
+                    .toList();
+            requireValues(changed, values);
+            return new Edit(row, changed.stream().collect(Collectors.toMap(Column::id, column -> values.get(column.id()))));
+        }
+
+        private Map<Long, String> before() {
+            return values.keySet().stream().collect(Collectors.toMap(id -> id, id -> row.cells().getOrDefault(id, "")));
+        }
+
+        private Map<Long, String> result() {
+            Map<Long, String> merged = new HashMap<>(row.cells());
+            merged.putAll(values);
+            return filled(merged);
+        }
+    }
+
     private final Db db;
     private final Cells cells;
     private final Items items;
@@ -61,6 +86,12 @@ public final class Rows {
                 .optional().orElseThrow(Refusal::notFound);
     }
 
+    /** The same for those of some rows that are not deleted. */
+    public List<Row> lockAll(TeamList list, long[] ids) {
+        return db.sql("select * from list_rows where id = any (?) and list_id = ? and not deleted order by id for no key update",
+                ids, list.id()).query(Row::read).list();
+    }
+
     /** @param values in their stored form, from {@link Cells#parse} */
     public long add(TeamList list, Map<Long, String> values, Actor actor) {
         long id = addAll(list, List.of(values), actor)[0];
@@ -82,9 +113,7 @@ public final class Rows {
     }
 
     private long[] insert(TeamList list, List<Map<Long, String>> rows, Actor actor) {
-        Labels labels = cells.labels(list, rows);
-        long[] ids = items.addAll(list.site().id(), Item.Kind.ROW, rows.stream()
-                .map(values -> new Items.Draft(values.get(list.title().id()), list.name(), text(list, labels, values))).toList());
+        long[] ids = items.addAll(list.site().id(), Item.Kind.ROW, drafts(list, rows));
         db.sql("""
                 with added as (
                     insert into list_rows (id, list_id, cells, folded)
@@ -102,7 +131,7 @@ public final class Rows {
      * @param values in their stored form; an empty text empties its cell
      */
     public void change(TeamList list, Row row, Map<Long, String> values, Actor actor) {
-        Map<Long, String> now = changeQuietly(list, row, values, actor);
+        Map<Long, String> now = changeAll(list, List.of(new Edit(row, values)), actor).getOrDefault(row.id(), row.cells());
         if (!now.equals(row.cells())) {
             events.record(list.site().id(), list.id(), actor,
                     List.of(new ItemEvents.Event(row.id(), ItemEvents.Kind.CHANGED, row.cells(), now)));
@@ -110,28 +139,34 @@ public final class Rows {
         }
     }
 
-    /** The same without rules and activity, as for an import. Returns all cells of the row. */
-    public Map<Long, String> changeQuietly(TeamList list, Row row, Map<Long, String> values, Actor actor) {
-        if (row.deleted()) {
-            throw Refusal.conflict("This row was deleted meanwhile. Open it in another tab and restore it, then save again.");
+    /** The same for many rows, without rules and activity. Returns all cells of each row that has changed, by its id. */
+    public Map<Long, Map<Long, String>> changeAll(TeamList list, List<Edit> edits, Actor actor) {
+        List<Edit> real = edits.stream().map(edit -> edit.reduced(list)).filter(edit -> !edit.values().isEmpty()).toList();
+        if (real.isEmpty()) {
+            return Map.of();
         }
-        List<Column> changed = list.columns().stream()
-                .filter(column -> values.containsKey(column.id()) && !values.get(column.id()).equals(row.value(column))).toList();
-        if (changed.isEmpty()) {
-            return row.cells();
-        }
-        requireValues(changed, values);
-        Map<Long, String> after = changed.stream().collect(Collectors.toMap(Column::id, column -> values.get(column.id())));
-        Map<Long, String> merged = new HashMap<>(row.cells());
-        merged.putAll(after);
-        Map<Long, String> now = filled(merged);
-        db.sql("update list_rows set cells = ?::jsonb, folded = folded - ?::text[] || ?::jsonb where id = ?", Json.write(now),
-                after.keySet().stream().map(String::valueOf).toArray(String[]::new), folded(list, filled(after)), row.id())
-                .update();
-        log(row, Deed.CHANGED, actor, changed.stream().collect(Collectors.toMap(Column::id, row::value)), after);
-        items.setTitle(row.id(), now.get(list.title().id()), list.name());
-        items.setText(row.id(), text(list, cells.labels(list, List.of(now)), now));
-        return now;
+        long[] ids = real.stream().mapToLong(edit -> edit.row().id()).toArray();
+        List<Map<Long, String>> now = real.stream().map(Edit::result).toList();
+        db.sql("""
+                with edit as (select * from unnest(?, ?, ?, ?, ?) as edit (id, cells, folded, before, after)),
+                logged as (
+                    insert into row_changes (row_id, deed, actor_name, before, after)
+                    select id, ?, ?, before::jsonb, after::jsonb from edit)
+                update list_rows r set cells = edit.cells::jsonb,
+                    folded = r.folded - array(select jsonb_object_keys(edit.after::jsonb)) || edit.folded::jsonb
+                from edit where r.id = edit.id""",
+                ids, now.stream().map(Json::write).toArray(String[]::new),
+                real.stream().map(edit -> folded(list, filled(edit.values()))).toArray(String[]::new),
+                real.stream().map(edit -> Json.write(edit.before())).toArray(String[]::new),
+                real.stream().map(edit -> Json.write(edit.values())).toArray(String[]::new), Deed.CHANGED, actor.name()).update();
+        items.setAll(ids, drafts(list, now));
+        return IntStream.range(0, ids.length).boxed().collect(Collectors.toMap(index -> ids[index], now::get));
+    }
+
+    private List<Items.Draft> drafts(TeamList list, List<Map<Long, String>> rows) {
+        Labels labels = cells.labels(list, rows);
+        return rows.stream().map(values -> new Items.Draft(values.get(list.title().id()), list.name(), text(list, labels, values)))
+                .toList();
     }
 
     /** A deleted row stays in its list's bin. */
@@ -140,7 +175,7 @@ public final class Rows {
             count(list, deleted ? -1 : 1);
             db.sql("update list_rows set deleted = ? where id = ?", deleted, row.id()).update();
             items.setDeleted(row.id(), deleted);
-            log(row, deleted ? Deed.DELETED : Deed.RESTORED, actor, Map.of(), Map.of());
+            log(row, deleted ? Deed.DELETED : Deed.RESTORED, actor);
             record(list, actor, deleted ? "deleted" : "restored", row.id(), row.cells());
         }
     }
@@ -176,9 +211,9 @@ public final class Rows {
         }
     }
 
-    private void log(Row row, Deed deed, Actor actor, Map<Long, String> before, Map<Long, String> after) {
-        db.sql("insert into row_changes (row_id, deed, actor_name, before, after) values (?, ?, ?, ?::jsonb, ?::jsonb)",
-                row.id(), deed, actor.name(), Json.write(before), Json.write(after)).update();
+    private void log(Row row, Deed deed, Actor actor) {
+        db.sql("insert into row_changes (row_id, deed, actor_name, before, after) values (?, ?, ?, '{}', '{}')",
+                row.id(), deed, actor.name()).update();
     }
 
     private void record(TeamList list, Actor actor, String verb, long id, Map<Long, String> values) {
