@@ -120,7 +120,8 @@ async function submit(form, button) {
 
 document.addEventListener('submit', event => {
   const form = event.target;
-  if (form.getAttribute('method') !== 'post' || 'plain' in form.dataset || event.defaultPrevented) return;
+  const method = event.submitter?.getAttribute('formmethod') ?? form.getAttribute('method');
+  if (method !== 'post' || 'plain' in form.dataset || event.defaultPrevented) return;
   event.preventDefault();
   const question = event.submitter?.dataset.confirm ?? form.dataset.confirm;
   if (form.hasAttribute('aria-busy')) toast('The last change is still being saved.');

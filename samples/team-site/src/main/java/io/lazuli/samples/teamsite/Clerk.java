@@ -4,6 +4,7 @@ import io.lazuli.role.RoleContext;
 import io.lazuli.role.WorkerRole;
 import io.lazuli.samples.teamsite.base.Backend;
 import io.lazuli.samples.teamsite.base.Chore;
+import io.lazuli.samples.teamsite.customers.Reminders;
 import io.lazuli.samples.teamsite.inbox.Mailer;
 import io.lazuli.samples.teamsite.lists.Reindexing;
 import io.lazuli.samples.teamsite.people.DirectoryCopy;
@@ -23,6 +24,7 @@ public final class Clerk implements WorkerRole {
             StrayGrants.class,
             Reindexing.class,
             Mailer.class,
+            Reminders.class,
             Retention.class);
 
     @Override

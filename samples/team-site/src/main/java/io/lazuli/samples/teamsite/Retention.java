@@ -2,6 +2,7 @@ package io.lazuli.samples.teamsite;
 
 import io.lazuli.samples.teamsite.base.Chore;
 import io.lazuli.samples.teamsite.base.Db;
+import io.lazuli.samples.teamsite.sheets.Uploads;
 import java.time.Clock;
 import java.time.Duration;
 
@@ -29,6 +30,7 @@ final class Retention implements Chore {
     @Override
     public void run() {
         db.sql("delete from posts where created_at < ?", clock.instant().minus(POSTS)).update();
+        db.sql("delete from uploads where created_at < ?", clock.instant().minus(Uploads.KEPT)).update();
         db.sql("delete from activity where happened_at < ?", clock.instant().minus(ACTIVITY)).update();
         db.sql("delete from notifications where created_at < ?", clock.instant().minus(NOTIFICATIONS)).update();
     }

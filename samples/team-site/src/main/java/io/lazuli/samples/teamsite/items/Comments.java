@@ -43,7 +43,8 @@ public final class Comments {
         }
     }
 
-    public record Comment(long id, Kind kind, String authorId, String authorName, String text, OffsetDateTime writtenAt) {}
+    public record Comment(long id, long itemId, String itemTitle, Kind kind, String authorId, String authorName, String text,
+            OffsetDateTime writtenAt) {}
 
     private final Db db;
     private final Items items;
@@ -61,8 +62,14 @@ public final class Comments {
 
     /** The newest first. */
     public List<Comment> of(long itemId) {
-        return db.sql("select * from comments where item_id = ? order by id desc limit ?", itemId, MAX_COMMENTS)
-                .query(Comment.class).list();
+        return ofAll(new long[] {itemId});
+    }
+
+    /** The same for several items together. */
+    public List<Comment> ofAll(long[] itemIds) {
+        return db.sql("""
+                select c.*, i.title as item_title from comments c join items i on i.id = c.item_id
+                where c.item_id = any (?) order by c.id desc limit ?""", itemIds, MAX_COMMENTS).query(Comment.class).list();
     }
 
     void add(Membership member, Item item, Kind kind, String typed) {

@@ -52,7 +52,8 @@ public final class Items {
                 update items i set title = d.title, folded_title = d.folded_title, sort_key = d.sort_key, place = d.place,
                     title_words = d.title_words::tsvector, excerpt = d.excerpt, text_words = d.text_words::tsvector,
                     changed_at = now()
-                from unnest(?, ?, ?, ?, ?, ?, ?, ?) as d (id, title, folded_title, sort_key, title_words, place, excerpt, text_words)
+                from unnest(?, ?, ?, ?, ?, ?, ?, ?)
+                    as d (id, title, folded_title, sort_key, title_words, place, excerpt, text_words)
                 where i.id = d.id""",
                 ids, each(drafts, Draft::title), each(drafts, draft -> Words.fold(draft.title())),
                 each(drafts, draft -> Words.sortKey(draft.title())),

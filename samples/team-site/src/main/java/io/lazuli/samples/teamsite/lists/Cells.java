@@ -120,7 +120,8 @@ public final class Cells {
     private static String candidates(Column column) {
         return "from items i where i.site_id = ? and not i.deleted and " + (column.type() == ColumnType.FILE
                 ? "i.kind = 'DOCUMENT'"
-                : "i.kind = 'ROW' and exists (select from list_rows r where r.id = i.id and r.list_id = " + column.targetListId() + ")");
+                : "i.kind = 'ROW' and exists (select from list_rows r where r.id = i.id and r.list_id = " + column.targetListId()
+                        + ")");
     }
 
     /** Looks up the names of all people, rows and files in these cells. */

@@ -165,7 +165,8 @@ public final class Rows {
 
     private List<Items.Draft> drafts(TeamList list, List<Map<Long, String>> rows) {
         Labels labels = cells.labels(list, rows);
-        return rows.stream().map(values -> new Items.Draft(values.get(list.title().id()), list.name(), text(list, labels, values)))
+        return rows.stream()
+                .map(values -> new Items.Draft(values.get(list.title().id()), list.name(), text(list, labels, values)))
                 .toList();
     }
 

@@ -1,6 +1,7 @@
 package io.lazuli.samples.teamsite.web;
 
 import com.azure.storage.blob.models.BlobStorageException;
+import io.lazuli.samples.teamsite.base.Formats;
 import io.lazuli.samples.teamsite.base.Refusal;
 import io.lazuli.samples.teamsite.cloud.Management;
 import jakarta.servlet.http.HttpServletRequest;
@@ -10,6 +11,7 @@ import java.util.Objects;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.TypeMismatchException;
+import org.springframework.boot.servlet.autoconfigure.MultipartProperties;
 import org.springframework.dao.DataAccessResourceFailureException;
 import org.springframework.dao.RecoverableDataAccessException;
 import org.springframework.dao.TransientDataAccessException;
@@ -34,6 +36,12 @@ final class Problems {
     private static final int BUSY = 503;
     private static final String LOCK_NOT_AVAILABLE = "55P03";
 
+    private final String maxUpload;
+
+    Problems(MultipartProperties uploads) {
+        maxUpload = Formats.bytes(uploads.getMaxFileSize().toBytes());
+    }
+
     @ExceptionHandler(Exception.class)
     ModelAndView answer(Exception failure, HttpServletRequest request, HttpServletResponse response) throws Exception {
         if (response.isCommitted()) {
@@ -55,10 +63,10 @@ final class Problems {
         return answer.addObject("message", refusal.getMessage());
     }
 
-    private static Refusal refusalOf(Exception failure, HttpServletRequest request) {
+    private Refusal refusalOf(Exception failure, HttpServletRequest request) {
         return switch (failure) {
             case Refusal refusal -> refusal;
-            case MaxUploadSizeExceededException e -> Refusal.tooLarge("The file is larger than this form takes.");
+            case MaxUploadSizeExceededException e -> Refusal.tooLarge("This form takes a file of up to " + maxUpload + ".");
             case org.apache.tomcat.util.http.InvalidParameterException e ->
                 Refusal.of(e.getErrorCode(), "The form is too large, or its text is not UTF-8.");
             case TypeMismatchException e -> Refusal.invalid("“" + e.getPropertyName() + "” has a value that is not allowed.");

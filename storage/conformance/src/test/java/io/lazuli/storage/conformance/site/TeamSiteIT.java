@@ -30,4 +30,10 @@ class TeamSiteIT {
 
     @Nested
     class Lists extends ListTests {}
+
+    @Nested
+    class Sheets extends SheetTests {}
+
+    @Nested
+    class Customers extends CustomerTests {}
 }

@@ -1,0 +1,80 @@
+package io.lazuli.samples.teamsite.sheets;
+
+import java.math.BigDecimal;
+import java.text.Normalizer;
+import java.util.Currency;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Reads numbers as people and spreadsheets write them. */
+final class Numbers {
+    private static final int MAX_LENGTH = 60;
+    /** The first currency of a sign is the likeliest. */
+    private static final Map<String, String> SIGNS = Map.ofEntries(Map.entry("€", "EUR"), Map.entry("£", "GBP"),
+            Map.entry("$", "USD CAD AUD NZD SGD HKD MXN ARS CLP COP TWD"), Map.entry("US$", "USD"), Map.entry("CA$", "CAD"),
+            Map.entry("A$", "AUD"), Map.entry("R$", "BRL"), Map.entry("¥", "JPY CNY"), Map.entry("₹", "INR"),
+            Map.entry("₩", "KRW"), Map.entry("₺", "TRY"), Map.entry("₪", "ILS"), Map.entry("₴", "UAH"), Map.entry("₽", "RUB"),
+            Map.entry("Fr.", "CHF"), Map.entry("kr", "SEK NOK DKK ISK"), Map.entry("kr.", "DKK NOK SEK ISK"),
+            Map.entry("zł", "PLN"), Map.entry("Kč", "CZK"), Map.entry("Ft", "HUF"), Map.entry("Euro", "EUR"));
+    private static final Set<String> CODES = Currency.getAvailableCurrencies().stream()
+            .filter(currency -> currency.getDefaultFractionDigits() >= 0).map(Currency::getCurrencyCode)
+            .collect(Collectors.toUnmodifiableSet());
+    /** What stands before the digits, the digits, and what follows. In "12,-" the dash is no minus. */
+    private static final Pattern PARTS = Pattern.compile("(\\D*?)((?:(?<!\\p{L})[.,])?\\d(?:.*\\d)?)(?:[.,]-{1,2})?(\\D*)");
+    private static final Pattern WITH_POINT = digits('.', ',');
+    private static final Pattern WITH_COMMA = digits(',', '.');
+    private static final Pattern GROUPING = Pattern.compile("\\D");
+    private static final Pattern MARKS = Pattern.compile("[-+() ]");
+    private static final Set<String> NEGATIVE = Set.of("-", "()");
+
+    /** @param sign of a currency, a percent sign, or empty */
+    record Amount(BigDecimal value, String sign) {}
+
+    private Numbers() {}
+
+    /** Groups have three digits. In India, those before the last have two. */
+    private static Pattern digits(char decimal, char group) {
+        return Pattern.compile("(\\d*|[1-9]\\d{0,2}([" + group + " '’])(?:\\d{3}\\2)*\\d{3}|[1-9]\\d?(?:,\\d\\d)+,\\d{3})"
+                + "(?:[" + decimal + "](\\d+))?([eE][+-]?\\d{1,2})?");
+    }
+
+    static Optional<Amount> read(Cell cell, Notation notation) {
+        if (cell.kind() == Cell.Kind.NUMBER) {
+            return Optional.of(new Amount(new BigDecimal(cell.text()), cell.sign()));
+        }
+        if (cell.text().length() > MAX_LENGTH) {
+            return Optional.empty();
+        }
+        Matcher parts =
+                PARTS.matcher(Normalizer.normalize(cell.text(), Normalizer.Form.NFKC).replace('−', '-').replace('–', '-'));
+        Matcher digits = (notation == Notation.COMMA ? WITH_COMMA : WITH_POINT).matcher(parts.matches() ? parts.group(2) : "-");
+        if (!digits.matches()) {
+            return Optional.empty();
+        }
+        String around = parts.group(1) + parts.group(3);
+        String sign = MARKS.matcher(around).replaceAll("");
+        String marks = around.replace(" ", "").replace(sign, "");
+        if (!(sign.isEmpty() || sign.equals("%") || isCurrency(sign))
+                || !(marks.isEmpty() || marks.equals("+") || NEGATIVE.contains(marks))) {
+            return Optional.empty();
+        }
+        BigDecimal value = new BigDecimal("0" + GROUPING.matcher(digits.group(1)).replaceAll("") + "."
+                + Objects.toString(digits.group(3), "0") + Objects.toString(digits.group(4), "")).stripTrailingZeros();
+        return Optional.of(new Amount(NEGATIVE.contains(marks) ? value.negate() : value, sign));
+    }
+
+    static boolean isCurrency(String sign) {
+        return SIGNS.containsKey(sign) || CODES.contains(sign);
+    }
+
+    /** The codes that a sign can stand for. */
+    static List<String> currencies(String sign) {
+        return SIGNS.containsKey(sign) ? List.of(SIGNS.get(sign).split(" ")) : CODES.contains(sign) ? List.of(sign) : List.of();
+    }
+}

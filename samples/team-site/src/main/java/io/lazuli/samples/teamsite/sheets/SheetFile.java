@@ -1,0 +1,118 @@
+package io.lazuli.samples.teamsite.sheets;
+
+import io.lazuli.samples.teamsite.base.Formats;
+import io.lazuli.samples.teamsite.base.Refusal;
+import io.lazuli.samples.teamsite.customers.CardReader;
+import io.lazuli.samples.teamsite.customers.Field;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
+import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
+import java.nio.charset.CoderResult;
+import java.nio.charset.StandardCharsets;
+import java.util.Iterator;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Reads a file by what is in it, whatever its name says. */
+final class SheetFile {
+    static final List<String> CHARSETS = List.of("UTF-8", "UTF-16LE", "UTF-16BE", "windows-1252", "windows-1250", "windows-1251",
+            "windows-1253", "windows-1254", "x-MacRoman", "IBM850", "Shift_JIS", "GBK", "EUC-KR");
+    static final String ADVICE = " Save it as an Excel workbook (.xlsx) or as CSV, and import that.";
+
+    private static final int HEAD_BYTES = 4_096;
+    private static final Pattern CARD = Pattern.compile("(?i)\\s*BEGIN:VCARD");
+    private static final Pattern CARD_CHARSET = Pattern.compile("(?i);CHARSET=\"?(\\p{Alnum}[\\w-]{1,30})");
+    private static final Pattern OTHER_TEXT = Pattern.compile("(?i)\\s*(<[?!]|<html|<table|%PDF|\\{\\\\rtf|[\\[{\\s]*\\{\\s*\")");
+
+    private SheetFile() {}
+
+    /** @throws Refusal that says what to do with a file that cannot be read */
+    static Sheet read(byte[] file, Options options) {
+        String head = new String(file, 0, Math.min(file.length, HEAD_BYTES), StandardCharsets.ISO_8859_1);
+        if (head.startsWith("\u00D0\u00CF\u0011\u00E0")) {
+            throw Refusal.invalid("This is an old Office file (.xls), or one with a password. Remove any password." + ADVICE);
+        }
+        Sheet sheet = head.startsWith("PK\3\4") ? XlsxFile.read(file, options) : readText(file, head, options);
+        if (sheet.lines().isEmpty() && options.form().isEmpty()) {
+            throw Refusal.invalid("The file is empty.");
+        }
+        return sheet;
+    }
+
+    private static Sheet readText(byte[] file, String head, Options options) {
+        Charset guessed = charset(file, head);
+        Charset charset = options.text("charset").map(name -> Charset.forName(Stream.concat(CHARSETS.stream(),
+                Stream.of(guessed.name())).filter(name::equals).findFirst().orElseThrow(() -> Options.wrong("charset"))))
+                .orElse(guessed);
+        // Files that were joined have a byte order mark at each seam.
+        String text = new String(file, charset).replace("\uFEFF", "");
+        String start = text.substring(0, Math.min(text.length(), HEAD_BYTES));
+        long controls = start.chars().filter(character -> character < ' ' && !Character.isWhitespace(character)).count();
+        if (charset.equals(guessed) && (OTHER_TEXT.matcher(start).lookingAt() || controls > 2 + start.length() / 20)) {
+            throw Refusal.invalid("This is no CSV, xlsx or vCard file. If it has a table, open it in a spreadsheet." + ADVICE);
+        }
+        Sheet sheet = CARD.matcher(start).lookingAt() ? cards(text.strip(), charset) : CsvFile.read(text, charset, options);
+        if (text.indexOf('\uFFFD') >= 0) {
+            sheet.note("Some characters cannot be read, and appear as “\uFFFD”. Try another character set.");
+        } else if (options.text("charset").isEmpty() && !charset.name().startsWith("UTF")) {
+            sheet.note("The file is read as " + charset.name() + ". If letters look wrong, choose another character set.");
+        }
+        return sheet;
+    }
+
+    private static Charset charset(byte[] file, String head) {
+        if (head.startsWith("\u00FF\u00FE") || hasZeros(head, 1)) {
+            return StandardCharsets.UTF_16LE;
+        }
+        if (head.startsWith("\u00FE\u00FF") || hasZeros(head, 0)) {
+            return StandardCharsets.UTF_16BE;
+        }
+        if (head.startsWith("\u00EF\u00BB\u00BF") || isUtf8(file)) {
+            return StandardCharsets.UTF_8;
+        }
+        return CARD_CHARSET.matcher(head).results().map(found -> found.group(1)).filter(Charset::isSupported)
+                .map(Charset::forName)
+                .filter(named -> !named.name().startsWith("UTF") && !named.equals(StandardCharsets.ISO_8859_1)).findFirst()
+                .orElse(Charset.forName("windows-1252"));
+    }
+
+    /** In UTF-16, each second byte of Latin text is zero. */
+    private static boolean hasZeros(String head, int offset) {
+        return IntStream.range(0, head.length() / 2)
+                .filter(pair -> head.charAt(2 * pair + offset) == 0 && head.charAt(2 * pair + 1 - offset) != 0).count()
+                > head.length() / 4;
+    }
+
+    private static boolean isUtf8(byte[] file) {
+        CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
+        ByteBuffer bytes = ByteBuffer.wrap(file);
+        CharBuffer scratch = CharBuffer.allocate(HEAD_BYTES);
+        CoderResult result;
+        do {
+            result = decoder.decode(bytes, scratch.clear(), true);
+        } while (result.isOverflow());
+        return !result.isError();
+    }
+
+    /** Each card is a line, below a line of headings that has the number 0. */
+    private static Sheet cards(String text, Charset charset) {
+        Sheet sheet = new Sheet(new Sheet.Source(Sheet.Format.VCARD, List.of(), 0, charset.name(), Separator.COMMA));
+        sheet.add(0, Stream.of(Field.values()).map(field -> Cell.of(field.label())).toList());
+        int number = 0;
+        int photos = 0;
+        for (Iterator<CardReader.Card> cards = CardReader.read(text).iterator(); cards.hasNext();) {
+            CardReader.Card card = cards.next();
+            String fault = card.fault().isEmpty() && card.fields().isEmpty() ? "The card is empty." : card.fault();
+            sheet.add(++number, Stream.of(Field.values()).map(field -> field == Field.NAME && !fault.isEmpty() ? Cell.fault(fault)
+                    : Cell.of(card.fields().getOrDefault(field, ""))).toList());
+            photos += card.hasPhoto() ? 1 : 0;
+        }
+        if (photos > 0) {
+            sheet.note("The file has " + Formats.count(photos, "photo") + ". Photos are not imported.");
+        }
+        return sheet;
+    }
+}

@@ -1,0 +1,59 @@
+package io.lazuli.samples.teamsite.sheets;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.nio.charset.Charset;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class CardFileTest {
+    private static String card(String version, String lines) {
+        return ("BEGIN:VCARD\nVERSION:" + version + "\n" + lines + "END:VCARD\n").replace("\n", "\r\n");
+    }
+
+    @Test
+    void cardsOfPhonesAreReadAndNothingButPhotosIsLost() {
+        Reading read = Reading.of(card("2.1", """
+                N;CHARSET=UTF-8;ENCODING=QUOTED-PRINTABLE:=4D=C3=BC=6C=6C=
+                =65=72;=4A=C3=B6=72=67;;;
+                TEL;CELL:0171 1
+                TEL;CELL;PREF:0171 2
+                PHOTO;ENCODING=BASE64;JPEG:/9j/4AAQ
+                 SkZJRgAB
+
+                """) + card("3.0", """
+                FN:Ada Lovelace
+                ORG:Engines\\, Ltd;Research
+                item1.EMAIL;type=INTERNET:old@example.org
+                item2.EMAIL;type=INTERNET;type=pref:ada@example.org
+                item2.X-ABLabel:_$!<Other>!$_
+                BDAY;X-APPLE-OMIT-YEAR=1604:1604-12-10
+                PHOTO;ENCODING=b;TYPE=JPEG:/9j/4AAQ
+                """) + card("4.0", """
+                ORG:Acme
+                TEL;VALUE=uri;TYPE="work,voice":tel:+1-555-0100;ext=7
+                TEL;TYPE=fax:555-0101
+                BDAY:19700102
+                """));
+        assertEquals(List.of("Jörg Müller|||||0171 2|||Mobile: 0171 1",
+                "Ada Lovelace|Engines, Ltd||ada@example.org|||||Department: Research\nMail: old@example.org\nBirthday: --12-10",
+                "Acme|Acme|||+1-555-0100 x7|||1970-01-02|Fax: 555-0101"), read.rows());
+        assertEquals("The file has 2 photos. Photos are not imported.", read.notes());
+    }
+
+    @Test
+    void cardsOfOutlookHaveTheirOwnCharacterSet() {
+        Map.of("windows-1252", "Jörg", "windows-1251", "Иван").forEach((charset, name) -> assertEquals(
+                List.of(name + "||||||||é\nb"), Reading.of(card("2.1", "FN;CHARSET=" + charset + ":" + name
+                        + "\nNOTE;CHARSET=Windows-1252;ENCODING=QUOTED-PRINTABLE:=E9=0D=0A=\nb\n")
+                        .getBytes(Charset.forName(charset))).rows()));
+    }
+
+    @Test
+    void aBrokenCardIsNamedAndSpoilsNoOther() {
+        assertEquals(List.of("1: The card has no end. The file may be cut off.", "Bob||||||||Birthday: soon",
+                "3: The card is empty."),
+                Reading.of("BEGIN:VCARD\nFN:Ada\n" + card("3.0", "FN:Bob\nBDAY:soon\n") + card("3.0", ""), "title", "0").rows());
+    }
+}
