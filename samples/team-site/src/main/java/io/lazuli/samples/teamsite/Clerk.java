@@ -8,6 +8,7 @@ import io.lazuli.samples.teamsite.customers.Reminders;
 import io.lazuli.samples.teamsite.inbox.Mailer;
 import io.lazuli.samples.teamsite.lists.Reindexing;
 import io.lazuli.samples.teamsite.people.DirectoryCopy;
+import io.lazuli.samples.teamsite.rules.Dispatcher;
 import io.lazuli.samples.teamsite.sites.Libraries;
 import io.lazuli.samples.teamsite.sites.StrayGrants;
 import java.util.List;
@@ -20,6 +21,7 @@ public final class Clerk implements WorkerRole {
 
     private static final List<Class<? extends Chore>> CHORES = List.of(
             DirectoryCopy.class,
+            Dispatcher.class,
             Libraries.class,
             StrayGrants.class,
             Reindexing.class,

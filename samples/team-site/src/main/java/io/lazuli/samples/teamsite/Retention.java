@@ -13,6 +13,7 @@ final class Retention implements Chore {
     private static final Duration POSTS = Duration.ofDays(1);
     private static final Duration ACTIVITY = Duration.ofDays(90);
     private static final Duration NOTIFICATIONS = Duration.ofDays(90);
+    private static final Duration RULE_RUNS = Duration.ofDays(90);
 
     private final Db db;
     private final Clock clock;
@@ -33,5 +34,9 @@ final class Retention implements Chore {
         db.sql("delete from uploads where created_at < ?", clock.instant().minus(Uploads.KEPT)).update();
         db.sql("delete from activity where happened_at < ?", clock.instant().minus(ACTIVITY)).update();
         db.sql("delete from notifications where created_at < ?", clock.instant().minus(NOTIFICATIONS)).update();
+        // Who has approved an item stays known for as long as the item.
+        db.sql("""
+                delete from rule_runs r where outcome <> 'RUNNING' and started_at < ?
+                and not exists (select from approvals where run_id = r.id)""", clock.instant().minus(RULE_RUNS)).update();
     }
 }

@@ -1,0 +1,91 @@
+package io.lazuli.samples.teamsite.rules;
+
+import io.lazuli.samples.teamsite.base.Db;
+import io.lazuli.samples.teamsite.base.Json;
+import io.lazuli.samples.teamsite.items.Item;
+import io.lazuli.samples.teamsite.lists.Cells;
+import io.lazuli.samples.teamsite.lists.Labels;
+import io.lazuli.samples.teamsite.lists.TeamList;
+import io.lazuli.samples.teamsite.people.Person;
+import io.lazuli.samples.teamsite.sites.Site;
+import java.time.OffsetDateTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.springframework.stereotype.Service;
+
+/** What pages show of approvals. Templates call it as {@code @approvalCards}. */
+@Service
+public final class ApprovalCards {
+
+    private static final int MAX_SHOWN = 50;
+
+    public record Waiting(String siteName, String title, String url, String ruleName, OffsetDateTime deadline) {}
+
+    /** @param content the item when the approver was asked, as JSON */
+    public record Card(long id, String ruleName, String authorName, String approverId, String approverName, boolean approverLeft,
+            Verdict verdict, String comment, OffsetDateTime deadline, OffsetDateTime closedAt, String content) {}
+
+    public record Difference(String column, String before, String after) {}
+
+    /** @param changed whether the item has changed since the approver was asked */
+    public record Open(Card card, boolean changed, List<Difference> differences) {}
+
+    public record OfItem(List<Open> open, List<Card> closed) {}
+
+    private final Db db;
+    private final Subjects subjects;
+    private final Cells cells;
+
+    ApprovalCards(Db db, Subjects subjects, Cells cells) {
+        this.db = db;
+        this.subjects = subjects;
+        this.cells = cells;
+    }
+
+    /** The most urgent first. */
+    public List<Waiting> waitingFor(Person person) {
+        return db.sql("""
+                select s.id, s.slug, s.name, i.kind, i.title, r.item_id, r.design ->> 'name' as rule_name, a.deadline
+                from approvals a join rule_runs r on r.id = a.run_id join items i on i.id = r.item_id
+                    join sites s on s.id = r.site_id
+                where a.approver_id = ? and a.verdict = 'NONE' and a.deadline > now() and not i.deleted
+                    and exists (select from members m where m.site_id = s.id and m.member_key = any (?))
+                order by a.deadline limit ?""", person.id(), person.memberKeys(), MAX_SHOWN).query((row, number) -> {
+                    Site site = new Site(row.getLong("id"), row.getString("slug"), row.getString("name"));
+                    return new Waiting(site.name(), row.getString("title"),
+                            Item.Kind.valueOf(row.getString("kind")).url(site, row.getLong("item_id")),
+                            row.getString("rule_name"), row.getObject("deadline", OffsetDateTime.class));
+                }).list();
+    }
+
+    /** The newest first. */
+    public OfItem of(Item item) {
+        List<Card> cards = db.sql("""
+                select a.*, r.design ->> 'name' as rule_name, r.author_name, p.name as approver_name, not (p.active and exists (
+                    select from members m where m.site_id = r.site_id and m.member_key = any (p.member_keys))) as approver_left
+                from approvals a join rule_runs r on r.id = a.run_id join people p on p.id = a.approver_id
+                where r.item_id = ? and a.verdict <> 'WITHDRAWN' order by a.verdict = 'NONE' desc, a.id desc limit ?""",
+                item.id(), MAX_SHOWN).query(Card.class).list();
+        List<Card> waiting = cards.stream().filter(card -> card.verdict() == Verdict.NONE).toList();
+        Optional<Subject> subject = waiting.isEmpty() ? Optional.empty() : subjects.find(item.id());
+        return new OfItem(subject.stream().flatMap(now -> waiting.stream().map(card -> open(card, now))).toList(),
+                cards.stream().filter(card -> card.verdict() != Verdict.NONE).toList());
+    }
+
+    private Open open(Card card, Subject subject) {
+        Content asked = Json.read(card.content(), Content.class);
+        if (subject.list().isEmpty()) {
+            return new Open(card, !asked.version().equals(subject.content().version()), List.of());
+        }
+        TeamList list = subject.list().get();
+        Map<Long, String> now = subject.content().cells();
+        Labels labels = cells.labels(list, List.of(asked.cells(), now));
+        List<Difference> differences = list.columns().stream()
+                .filter(column -> !Objects.equals(asked.cells().get(column.id()), now.get(column.id())))
+                .map(column -> new Difference(column.name(), labels.text(column, asked.cells().getOrDefault(column.id(), "")),
+                        labels.text(column, now.getOrDefault(column.id(), "")))).toList();
+        return new Open(card, !differences.isEmpty(), differences);
+    }
+}

@@ -1,0 +1,31 @@
+package io.lazuli.samples.teamsite.rules;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** What an owner has written. Each run keeps a copy, so a later edit does not change it. */
+public record Design(String name, Trigger trigger, List<Action> actions) {
+
+    <A extends Action> Stream<A> all(Class<A> kind) {
+        return actions.stream().filter(kind::isInstance).map(kind::cast);
+    }
+
+    /** The ids of the members or of the columns that it asks or tells. */
+    List<String> addressed(Who.Kind kind) {
+        return Stream.concat(all(Action.Ask.class).map(Action.Ask::who), all(Action.Notify.class).map(Action.Notify::who))
+                .filter(who -> who.kind() == kind).map(Who::id).toList();
+    }
+
+    /** Each value that it compares or sets, by its column. */
+    List<Map<Long, String>> values() {
+        return Stream.concat(trigger.conditions().stream().map(condition -> Map.of(condition.columnId(), condition.value())),
+                all(Action.SetValue.class).map(set -> Map.of(set.columnId(), set.value()))).toList();
+    }
+
+    List<Long> columnIds() {
+        return Stream.of(values().stream().flatMap(value -> value.keySet().stream()),
+                addressed(Who.Kind.COLUMN).stream().map(Long::valueOf),
+                Stream.of(trigger.watchedColumnId()).filter(id -> id != 0)).flatMap(ids -> ids).toList();
+    }
+}

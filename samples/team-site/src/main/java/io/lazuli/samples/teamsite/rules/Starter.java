@@ -1,0 +1,91 @@
+package io.lazuli.samples.teamsite.rules;
+
+import io.lazuli.samples.teamsite.base.Db;
+import io.lazuli.samples.teamsite.base.Formats;
+import io.lazuli.samples.teamsite.base.Json;
+import io.lazuli.samples.teamsite.items.ItemEvents;
+import io.lazuli.samples.teamsite.people.Actor;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.time.Clock;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.List;
+import org.springframework.stereotype.Service;
+
+/** Turns the changes of the outbox into runs, and stops the runs of what was deleted. */
+@Service
+final class Starter {
+
+    private static final int BATCH_SIZE = 100;
+    private static final int MAX_OPEN_RUNS = 20_000;
+
+    private record Change(long id, long listId, Actor author, Instant happenedAt, ItemEvents.Event event) {
+
+        static Change read(ResultSet row, int number) throws SQLException {
+            return new Change(row.getLong("id"), row.getLong("list_id"),
+                    new Actor(row.getString("actor_id"), row.getString("actor_name")), row.getTimestamp("happened_at").toInstant(),
+                    new ItemEvents.Event(row.getLong("item_id"), ItemEvents.Kind.valueOf(row.getString("kind")),
+                            Json.textsById(row.getString("before")), Json.textsById(row.getString("after"))));
+        }
+    }
+
+    private final Db db;
+    private final Rules rules;
+    private final Runs runs;
+    private final Subjects subjects;
+    private final Clock clock;
+
+    Starter(Db db, Rules rules, Runs runs, Subjects subjects, Clock clock) {
+        this.db = db;
+        this.rules = rules;
+        this.runs = runs;
+        this.subjects = subjects;
+        this.clock = clock;
+    }
+
+    /** A change leaves the outbox in the transaction that makes its runs. Two clerks take turns, so changes keep their order. */
+    void startRuns() {
+        for (Change change : db.sql("select * from item_events order by id limit ?", BATCH_SIZE).query(Change::read).list()) {
+            db.transaction(() -> {
+                if (db.sql("delete from item_events where id = ?", change.id()).update() == 1) {
+                    subjects.find(change.event().itemId()).ifPresent(subject -> rules.of(subject.site()).stream()
+                            .filter(rule -> fires(rule, change, subject)).forEach(rule -> start(rule, change, subject)));
+                }
+            });
+        }
+    }
+
+    private static boolean fires(Rule rule, Change change, Subject subject) {
+        Trigger trigger = rule.design().trigger();
+        return rule.enabled() && rule.listId() == change.listId() && !change.happenedAt().isBefore(rule.enabledAt())
+                && (rule.listId() == ItemEvents.LIBRARY ? trigger.firesForDocument(change.event().kind(), subject.item())
+                        : subject.list().filter(list -> trigger.firesForRow(list, change.event())).isPresent());
+    }
+
+    private void start(Rule rule, Change change, Subject subject) {
+        List<Run> earlier = runs.lockOpen(rule, subject.item().id());
+        // Programs save a document again and again. Its approver sees that it has changed, and is not asked each time.
+        if (rule.listId() == ItemEvents.LIBRARY && earlier.stream().anyMatch(Starter::awaitsFirstAnswer)) {
+            return;
+        }
+        Run run = runs.create(rule, subject, change.event(), change.author());
+        earlier.forEach(runs::wake);
+        if (runs.countOpen(run.siteId()) > MAX_OPEN_RUNS) {
+            runs.fail(run, subject, "A site can have " + Formats.count(MAX_OPEN_RUNS) + " open runs.", LocalDate.now(clock));
+        }
+    }
+
+    private static boolean awaitsFirstAnswer(Run run) {
+        return run.verdict() == Verdict.NONE && run.design().all(Action.Ask.class).findAny().isPresent();
+    }
+
+    /** The runs of an item that is erased go with it. Their workflows end at their next timer. */
+    void stopOrphans() {
+        db.transaction(() -> db.sql("""
+                select r.* from rule_runs r join items i on i.id = r.item_id join sites s on s.id = r.site_id
+                where r.outcome = 'RUNNING' and (i.deleted or s.deleted or r.rule_id is null)
+                limit ? for no key update of r skip locked""", BATCH_SIZE).query(Run::read).list()
+                .forEach(run -> runs.stop(run, Runner.DELETED)));
+    }
+}
