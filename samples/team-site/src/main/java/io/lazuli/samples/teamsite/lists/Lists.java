@@ -102,6 +102,8 @@ public final class Lists {
             }
         }
         db.sql("select id from lists where id = ? for update", list.id()).query(Long.class).optional();
+        db.sql("delete from notifications where site_id = ? and url in (select ? || id from list_rows where list_id = ?)",
+                list.site().id(), list.site().url() + "/rows/", list.id()).update();
         db.sql("delete from items where id in (select id from list_rows where list_id = ?)", list.id()).update();
         db.sql("delete from lists where id = ?", list.id()).update();
     }
