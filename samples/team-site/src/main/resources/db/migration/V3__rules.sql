@@ -65,7 +65,7 @@ create table approvals (
     run_id bigint not null references rule_runs on delete cascade,
     position int not null,
     approver_id text not null,
-    -- The item when the approver was asked.
+    -- The item when the approver was asked, and later as it was at the answer.
     content jsonb not null,
     asked_at timestamptz not null,
     remind_at timestamptz not null,

@@ -1,6 +1,5 @@
 package io.lazuli.samples.teamsite.rules;
 
-import io.lazuli.samples.teamsite.base.Json;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
@@ -9,19 +8,16 @@ import java.time.Instant;
 /**
  * A question to one person.
  *
- * @param content the item when the person was asked
  * @param remindAt when the next reminder is due; the deadline if none is left
  */
-record Approval(long id, long runId, String approverId, Content content, Instant askedAt, Instant remindAt, Instant deadline,
-        Verdict verdict) {
+record Approval(long id, long runId, String approverId, Instant askedAt, Instant remindAt, Instant deadline, Verdict verdict) {
 
     enum Due { NOTHING, REMINDER, DEADLINE }
 
     static Approval read(ResultSet row, int number) throws SQLException {
         return new Approval(row.getLong("id"), row.getLong("run_id"), row.getString("approver_id"),
-                Json.read(row.getString("content"), Content.class), row.getTimestamp("asked_at").toInstant(),
-                row.getTimestamp("remind_at").toInstant(), row.getTimestamp("deadline").toInstant(),
-                Verdict.valueOf(row.getString("verdict")));
+                row.getTimestamp("asked_at").toInstant(), row.getTimestamp("remind_at").toInstant(),
+                row.getTimestamp("deadline").toInstant(), Verdict.valueOf(row.getString("verdict")));
     }
 
     /** Of its notification. */

@@ -4,6 +4,7 @@ import io.lazuli.samples.teamsite.base.Db;
 import io.lazuli.samples.teamsite.base.Json;
 import io.lazuli.samples.teamsite.items.Item;
 import io.lazuli.samples.teamsite.lists.Cells;
+import io.lazuli.samples.teamsite.lists.Column;
 import io.lazuli.samples.teamsite.lists.Labels;
 import io.lazuli.samples.teamsite.lists.TeamList;
 import io.lazuli.samples.teamsite.people.Person;
@@ -13,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import org.springframework.stereotype.Service;
 
 /** What pages show of approvals. Templates call it as {@code @approvalCards}. */
@@ -23,16 +25,16 @@ public final class ApprovalCards {
 
     public record Waiting(String siteName, String title, String url, String ruleName, OffsetDateTime deadline) {}
 
-    /** @param content the item when the approver was asked, as JSON */
-    public record Card(long id, String ruleName, String authorName, String approverId, String approverName, boolean approverLeft,
-            Verdict verdict, String comment, OffsetDateTime deadline, OffsetDateTime closedAt, String content) {}
+    /** The content and the design are JSON. */
+    public record Stored(long id, String ruleName, String authorName, String approverId, String approverName, boolean approverLeft,
+            Verdict verdict, String comment, OffsetDateTime deadline, OffsetDateTime closedAt, String content, String design) {}
 
     public record Difference(String column, String before, String after) {}
 
-    /** @param changed whether the item has changed since the approver was asked */
-    public record Open(Card card, boolean changed, List<Difference> differences) {}
+    /** @param changed whether the item has changed since the approver was asked, or since the answer if there is one */
+    public record Card(Stored approval, boolean changed, List<Difference> differences) {}
 
-    public record OfItem(List<Open> open, List<Card> closed) {}
+    public record OfItem(List<Card> open, List<Card> closed) {}
 
     private final Db db;
     private final Subjects subjects;
@@ -60,32 +62,37 @@ public final class ApprovalCards {
                 }).list();
     }
 
-    /** The newest first. */
+    /** The newest first. A deleted item shows none. */
     public OfItem of(Item item) {
-        List<Card> cards = db.sql("""
-                select a.*, r.design ->> 'name' as rule_name, r.author_name, p.name as approver_name, not (p.active and exists (
-                    select from members m where m.site_id = r.site_id and m.member_key = any (p.member_keys))) as approver_left
+        List<Stored> all = db.sql("""
+                select a.*, r.design, r.design ->> 'name' as rule_name, r.author_name, p.name as approver_name,
+                    not (p.active and exists (
+                        select from members m where m.site_id = r.site_id and m.member_key = any (p.member_keys))) as approver_left
                 from approvals a join rule_runs r on r.id = a.run_id join people p on p.id = a.approver_id
                 where r.item_id = ? and a.verdict <> 'WITHDRAWN' order by a.verdict = 'NONE' desc, a.id desc limit ?""",
-                item.id(), MAX_SHOWN).query(Card.class).list();
-        List<Card> waiting = cards.stream().filter(card -> card.verdict() == Verdict.NONE).toList();
-        Optional<Subject> subject = waiting.isEmpty() ? Optional.empty() : subjects.find(item.id());
-        return new OfItem(subject.stream().flatMap(now -> waiting.stream().map(card -> open(card, now))).toList(),
-                cards.stream().filter(card -> card.verdict() != Verdict.NONE).toList());
+                item.id(), MAX_SHOWN).query(Stored.class).list();
+        Optional<Subject> subject = all.isEmpty() ? Optional.empty() : subjects.find(item.id());
+        Map<Boolean, List<Card>> cards = subject.stream().flatMap(now -> all.stream().map(approval -> card(approval, now)))
+                .collect(Collectors.partitioningBy(card -> card.approval().verdict() == Verdict.NONE));
+        return new OfItem(cards.get(true), cards.get(false));
     }
 
-    private Open open(Card card, Subject subject) {
-        Content asked = Json.read(card.content(), Content.class);
+    private Card card(Stored approval, Subject subject) {
+        Content then = Json.read(approval.content(), Content.class);
         if (subject.list().isEmpty()) {
-            return new Open(card, !asked.version().equals(subject.content().version()), List.of());
+            return new Card(approval, !then.version().equals(subject.content().version()), List.of());
         }
         TeamList list = subject.list().get();
         Map<Long, String> now = subject.content().cells();
-        Labels labels = cells.labels(list, List.of(asked.cells(), now));
-        List<Difference> differences = list.columns().stream()
-                .filter(column -> !Objects.equals(asked.cells().get(column.id()), now.get(column.id())))
-                .map(column -> new Difference(column.name(), labels.text(column, asked.cells().getOrDefault(column.id(), "")),
-                        labels.text(column, now.getOrDefault(column.id(), "")))).toList();
-        return new Open(card, !differences.isEmpty(), differences);
+        Design design = Json.read(approval.design(), Design.class);
+        List<Column> changed = list.columns().stream()
+                .filter(column -> !Objects.equals(then.cells().get(column.id()), now.get(column.id()))).toList();
+        if (approval.verdict() != Verdict.NONE) {
+            return new Card(approval, changed.stream().anyMatch(column -> !design.sets(column, now)), List.of());
+        }
+        Labels labels = cells.labels(list, List.of(then.cells(), now));
+        return new Card(approval, !changed.isEmpty(), changed.stream().map(column -> new Difference(column.name(),
+                labels.text(column, then.cells().getOrDefault(column.id(), "")),
+                labels.text(column, now.getOrDefault(column.id(), "")))).toList());
     }
 }

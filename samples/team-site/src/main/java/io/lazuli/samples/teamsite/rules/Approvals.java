@@ -24,7 +24,7 @@ import org.springframework.stereotype.Service;
 final class Approvals {
 
     private static final int MAX_COMMENT_LENGTH = 1_000;
-    private static final DateTimeFormatter DEADLINE = DateTimeFormatter.ofPattern("d MMM uuuu, HH:mm z", Locale.US);
+    private static final DateTimeFormatter DEADLINE = DateTimeFormatter.ofPattern("d MMM uuuu, HH:mm O", Locale.US);
 
     private record Open(Run run, Approval approval, Subject subject) {}
 
@@ -156,7 +156,8 @@ final class Approvals {
     private void close(Open open, Verdict verdict, String comment, String deed) {
         Run run = open.run();
         long id = open.approval().id();
-        db.sql("update approvals set verdict = ?, comment = ?, closed_at = now() where id = ?", verdict, comment, id).update();
+        db.sql("update approvals set verdict = ?, comment = ?, content = ?::jsonb, closed_at = now() where id = ?",
+                verdict, comment, Json.write(open.subject().content()), id).update();
         String news = deed + " " + open.subject().quotedTitle() + (comment.isEmpty() ? "." : ": " + comment);
         runs.note(run, news);
         runs.setState(run, verdict, open.subject().content());

@@ -1,5 +1,6 @@
 package io.lazuli.samples.teamsite.rules;
 
+import io.lazuli.samples.teamsite.lists.Column;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -21,6 +22,12 @@ public record Design(String name, Trigger trigger, List<Action> actions) {
     List<Map<Long, String>> values() {
         return Stream.concat(trigger.conditions().stream().map(condition -> Map.of(condition.columnId(), condition.value())),
                 all(Action.SetValue.class).map(set -> Map.of(set.columnId(), set.value()))).toList();
+    }
+
+    /** Whether one of its own actions explains what the cells have in this column. */
+    boolean sets(Column column, Map<Long, String> cells) {
+        return all(Action.SetValue.class).anyMatch(set -> set.columnId() == column.id()
+                && (set.isToday(column) || set.value().equals(cells.getOrDefault(column.id(), ""))));
     }
 
     List<Long> columnIds() {

@@ -39,7 +39,7 @@ class RuleFlowTest {
                 return ended ? new End() : new Call(1);
             }
             Instant now = cloud.now();
-            Approval approval = new Approval(1, 1, "ada", null, askedAt,
+            Approval approval = new Approval(1, 1, "ada", askedAt,
                     remindAt == null ? Approval.nextReminder(ask, askedAt, askedAt) : remindAt,
                     askedAt.plus(ask.deadline().duration()), Verdict.NONE);
             Approval.Due due = approval.due(now);

@@ -91,6 +91,9 @@ abstract class RuleTests extends OfficeTests {
             assertThat(designer.locator("#runs .tag")).hasText("Approved");
             look(designer, "rule-runs");
             assertTrue(bob.read(row).contains(">Accepted<"));
+            assertFalse(bob.read(row).contains("It has changed"));
+            change(row, sum, "900", "9000");
+            assertTrue(bob.read(row).contains("It has changed since this approval."));
             assertTrue(eve.read("/inbox").contains("approved “Flight to &lt;i&gt;Oslo&lt;/i&gt;”: Have a good trip"));
             assertTrue(receiver.calls().getFirst().body().contains("\"Sum\":{\"value\":\"900\",\"text\":\"€900.00\"}"));
         }

@@ -35,5 +35,8 @@ class TeamSiteIT {
     class Sheets extends SheetTests {}
 
     @Nested
+    class Rules extends RuleTests {}
+
+    @Nested
     class Customers extends CustomerTests {}
 }
