@@ -1,5 +1,9 @@
 package io.lazuli.cli.workflow;
 
+import io.lazuli.api.Name;
+import io.lazuli.api.Resource;
+import io.lazuli.api.fabric.DeploymentApi;
+import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.api.workflow.HubApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
@@ -7,8 +11,11 @@ import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
@@ -60,6 +67,23 @@ abstract class AccountCall extends CloudCommand {
 
     AdminClient inProjectOfHub() {
         return cloud();
+    }
+
+    /** The hub of a deployment is in the account of its project. A removed one may have left a hub in the chosen project. */
+    final AdminClient inProjectOf(String deployment) {
+        if (deployment == null || !deployment.matches(Name.DEPLOYMENT.pattern())) {
+            return cloud();
+        }
+        try {
+            String project = cloud().call(DeploymentApi.SHOW, new OfDeployment(deployment)).project();
+            return project == null && !cloud().mayBeInOtherProject() ? cloud()
+                    : cloud().inProject(Optional.of(Objects.requireNonNullElse(project, Resource.DEFAULT_PROJECT)));
+        } catch (AdminException e) {
+            if (e.status() != HttpURLConnection.HTTP_NOT_FOUND) {
+                throw e;
+            }
+            return cloud();
+        }
     }
 
     /** Prints the reply, or else one line that may have users' text. */

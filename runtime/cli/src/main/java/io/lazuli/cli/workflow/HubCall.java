@@ -1,15 +1,8 @@
 package io.lazuli.cli.workflow;
 
-import io.lazuli.api.Name;
-import io.lazuli.api.Resource;
-import io.lazuli.api.fabric.DeploymentApi;
-import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.api.workflow.HubApi;
 import io.lazuli.cli.admin.AdminClient;
-import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.terminal.CliException;
-import java.net.HttpURLConnection;
-import java.util.Objects;
 import java.util.Optional;
 import picocli.CommandLine.Option;
 
@@ -22,22 +15,9 @@ abstract class HubCall extends AccountCall {
     @Option(names = "--deployment", paramLabel = "NAME", description = "The hub of this deployment.")
     private String deployment;
 
-    /** The hub of a deployment is in the account of its project. A removed one may have left a hub in the chosen project. */
     @Override
     final AdminClient inProjectOfHub() {
-        if (deployment == null || chosenHub().isEmpty() || !deployment.matches(Name.DEPLOYMENT.pattern())) {
-            return cloud();
-        }
-        try {
-            String project = cloud().call(DeploymentApi.SHOW, new OfDeployment(deployment)).project();
-            return project == null && !cloud().mayBeInOtherProject() ? cloud()
-                    : cloud().inProject(Optional.of(Objects.requireNonNullElse(project, Resource.DEFAULT_PROJECT)));
-        } catch (AdminException e) {
-            if (e.status() != HttpURLConnection.HTTP_NOT_FOUND) {
-                throw e;
-            }
-            return cloud();
-        }
+        return chosenHub().isEmpty() ? cloud() : inProjectOf(deployment);
     }
 
     final String hub() {

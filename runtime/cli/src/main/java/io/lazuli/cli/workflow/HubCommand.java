@@ -2,6 +2,7 @@ package io.lazuli.cli.workflow;
 
 import io.lazuli.api.workflow.HubApi;
 import io.lazuli.api.workflow.OfHub;
+import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.terminal.CliException;
@@ -42,6 +43,11 @@ final class HubCommand implements Runnable {
 
         @Option(names = "--deployment", paramLabel = "NAME", description = "The hub of this deployment, in place of HUB.")
         private String deployment;
+
+        @Override
+        final AdminClient inProjectOfHub() {
+            return inProjectOf(deployment);
+        }
 
         final OfHub hub() {
             if ((name == null) == (deployment == null) || deployment != null && givenAccount != null) {

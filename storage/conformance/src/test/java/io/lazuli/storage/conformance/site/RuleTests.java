@@ -228,13 +228,12 @@ abstract class RuleTests extends OfficeTests {
             String missing = addRow("Missing");
             String lost = awaitApproval(bob, missing);
 
-            String hub = "deployment-" + office.deployment();
-            office.cloud().command("restore", backups.toString(), "--hub", hub, "--replace");
+            office.cloud().command("restore", backups.toString(), "--hub", "deployment-" + office.deployment(), "--replace");
             try {
                 answer(bob, second, behind, "APPROVE").succeeded();
                 answer(bob, lost, missing, "REJECT").succeeded();
             } finally {
-                office.cloud().command("workflow", "hub", "resume", hub, "--account", office.account());
+                office.cloud().command("workflow", "hub", "resume", "--deployment", office.deployment());
             }
             Await.until("both runs have ended", () -> outcomes().equals(List.of("Rejected", "Approved")));
             assertEquals(1, receiver.calls().size());
