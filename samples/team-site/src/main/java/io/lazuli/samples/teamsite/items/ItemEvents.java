@@ -5,6 +5,7 @@ import io.lazuli.samples.teamsite.base.Json;
 import io.lazuli.samples.teamsite.people.Actor;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.springframework.stereotype.Service;
 
 /** The outbox of changes that rules may act on. An event is stored in the transaction of its change. */
@@ -14,10 +15,22 @@ public final class ItemEvents {
     /** Stands for the library where a list's id is expected. */
     public static final long LIBRARY = 0;
 
-    public enum Kind { ADDED, CHANGED }
+    public enum Kind { ADDED, CHANGED, MOVED }
 
-    /** The cells of a row around its change. Those of a document are empty. */
-    public record Event(long itemId, Kind kind, Map<Long, String> before, Map<Long, String> after) {}
+    /** The cells of a row around its change. A document has none, but its move has the former path. */
+    public record Event(long itemId, Kind kind, Map<Long, String> before, Map<Long, String> after) {
+
+        private static final long PATH = 0;
+
+        /** A document has got another name or folder. */
+        public static Event moved(long itemId, String formerPath) {
+            return new Event(itemId, Kind.MOVED, Map.of(PATH, formerPath), Map.of());
+        }
+
+        public Optional<String> formerPath() {
+            return Optional.ofNullable(before.get(PATH));
+        }
+    }
 
     private final Db db;
 

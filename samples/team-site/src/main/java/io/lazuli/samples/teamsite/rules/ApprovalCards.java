@@ -26,8 +26,9 @@ public final class ApprovalCards {
     public record Waiting(String siteName, String title, String url, String ruleName, OffsetDateTime deadline) {}
 
     /** The content and the design are JSON. */
-    public record Stored(long id, String ruleName, String authorName, String approverId, String approverName, boolean approverLeft,
-            Verdict verdict, String comment, OffsetDateTime deadline, OffsetDateTime closedAt, String content, String design) {}
+    public record Stored(long id, String ruleName, String authorName, String approverId, String approverName,
+            boolean approverLeft, Verdict verdict, String comment, OffsetDateTime deadline, OffsetDateTime closedAt,
+            String content, String design) {}
 
     public record Difference(String column, String before, String after) {}
 
@@ -66,8 +67,8 @@ public final class ApprovalCards {
     public OfItem of(Item item) {
         List<Stored> all = db.sql("""
                 select a.*, r.design, r.design ->> 'name' as rule_name, r.author_name, p.name as approver_name,
-                    not (p.active and exists (
-                        select from members m where m.site_id = r.site_id and m.member_key = any (p.member_keys))) as approver_left
+                    not (p.active and exists (select from members m
+                        where m.site_id = r.site_id and m.member_key = any (p.member_keys))) as approver_left
                 from approvals a join rule_runs r on r.id = a.run_id join people p on p.id = a.approver_id
                 where r.item_id = ? and a.verdict <> 'WITHDRAWN' order by a.verdict = 'NONE' desc, a.id desc limit ?""",
                 item.id(), MAX_SHOWN).query(Stored.class).list();

@@ -27,7 +27,8 @@ public record Designer(String name, Trigger trigger, List<Clause> clauses, List<
         return new Designer(design.name(), design.trigger(), design.trigger().conditions().stream()
                 .map(one -> new Clause(one.columnId(), one.operator(), wording.typed(one.columnId(), one.value()))).toList(),
                 design.actions().stream().map(action -> block(action,
-                        action instanceof Action.SetValue set ? wording.typed(set.columnId(), set.value()) : "")).toList(), choices);
+                        action instanceof Action.SetValue set ? wording.typed(set.columnId(), set.value()) : "")).toList(),
+                choices);
     }
 
     private static Block block(Action action, String typed) {

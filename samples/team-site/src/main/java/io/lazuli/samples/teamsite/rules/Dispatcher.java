@@ -46,8 +46,9 @@ public final class Dispatcher implements Chore {
                 return;
             }
             if (!wake(context.workflow(RuleFlow.class, due.get().workflowId()), due.get().open())) {
-                db.sql("update rule_runs set workflow_id = default, wake_at = now() where workflow_id = ? and outcome = 'RUNNING'",
-                        due.get().workflowId()).update();
+                db.sql("""
+                        update rule_runs set workflow_id = default, wake_at = now()
+                        where workflow_id = ? and outcome = 'RUNNING'""", due.get().workflowId()).update();
             }
         }
     }
@@ -57,7 +58,8 @@ public final class Dispatcher implements Chore {
         return db.sql("""
                 update rule_runs set wakes = least(wakes + 1, ?),
                     wake_at = case when outcome = 'RUNNING' then now() + interval '1 second' * ? * power(2, wakes) end
-                where id = (select id from rule_runs where wake_at <= now() order by wake_at limit 1 for no key update skip locked)
+                where id = (select id from rule_runs where wake_at <= now() order by wake_at limit 1
+                    for no key update skip locked)
                 returning workflow_id, outcome = 'RUNNING' as open""", MAX_DOUBLINGS, FIRST_PAUSE.toSeconds())
                 .query(Due.class).optional();
     }

@@ -106,7 +106,8 @@ public final class RulePages {
     }
 
     private List<Designer.Choice> choices(Site site, Optional<TeamList> list) {
-        List<Designer.Choice> choices = new ArrayList<>(List.of(new Designer.Choice(Who.AUTHOR, "The person who made the change")));
+        List<Designer.Choice> choices = new ArrayList<>();
+        choices.add(new Designer.Choice(Who.AUTHOR, "The person who made the change"));
         list.stream().flatMap(own -> own.columns().stream()).filter(column -> column.type() == ColumnType.PERSON)
                 .forEach(column -> choices.add(new Designer.Choice(Who.of(column), "The person in " + column.name())));
         people.ofSite(site.id()).forEach(person -> choices.add(new Designer.Choice(Who.of(person), person.typed())));

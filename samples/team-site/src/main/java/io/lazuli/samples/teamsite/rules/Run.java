@@ -29,7 +29,8 @@ record Run(long id, String key, long siteId, long ruleId, long itemId, Design de
     static Run read(ResultSet row, int number) throws SQLException {
         return new Run(row.getLong("id"), row.getString("key"), row.getLong("site_id"), row.getLong("rule_id"),
                 row.getLong("item_id"), Json.read(row.getString("design"), Design.class),
-                ItemEvents.Kind.valueOf(row.getString("event")), new Actor(row.getString("author_id"), row.getString("author_name")),
+                ItemEvents.Kind.valueOf(row.getString("event")),
+                new Actor(row.getString("author_id"), row.getString("author_name")),
                 row.getObject("started_at", OffsetDateTime.class), Json.read(row.getString("content"), Content.class),
                 row.getInt("position"), Verdict.valueOf(row.getString("verdict")), Outcome.valueOf(row.getString("outcome")),
                 Db.texts(row, "notes"), row.getString("webhook_body"), row.getString("webhook_problem"));

@@ -66,7 +66,8 @@ public final class RunPages {
 
     private static Tag tag(Run run) {
         return switch (run.outcome()) {
-            case RUNNING -> new Tag(run.action().filter(Action.Ask.class::isInstance).isPresent() ? "Waiting" : "Running", "tone-1");
+            case RUNNING ->
+                new Tag(run.action().filter(Action.Ask.class::isInstance).isPresent() ? "Waiting" : "Running", "tone-1");
             case DONE -> run.verdict() == Verdict.NONE ? new Tag("Done", "tone-4")
                     : new Tag(run.verdict().label(), run.verdict() == Verdict.APPROVED ? "tone-4" : "tone-2");
             case FAILED -> new Tag("Failed", "tone-5");

@@ -143,7 +143,8 @@ final class Runner implements RunSteps {
         if (secret.isEmpty() || !(run.action().orElseThrow() instanceof Action.Webhook webhook)) {
             return;
         }
-        Webhooks.Result result = webhooks.post(webhook.address(), run.key() + "-" + run.position(), run.webhookBody(), secret.get());
+        Webhooks.Result result =
+                webhooks.post(webhook.address(), run.key() + "-" + run.position(), run.webhookBody(), secret.get());
         db.transaction(() -> standingAt(workflowId, call).ifPresent(locked -> {
             switch (result.kind()) {
                 case DELIVERED -> done(locked, result.text());

@@ -30,8 +30,8 @@ final class Runs {
 
     /** The newest first. @param before the id that ends the last page */
     List<Run> recent(Site site, long before) {
-        return db.sql("select * from rule_runs where site_id = ? and id < ? order by id desc limit ?", site.id(), before, MAX_SHOWN)
-                .query(Run::read).list();
+        return db.sql("select * from rule_runs where site_id = ? and id < ? order by id desc limit ?",
+                site.id(), before, MAX_SHOWN).query(Run::read).list();
     }
 
     Optional<Run> lock(long siteId, long id) {
@@ -49,8 +49,9 @@ final class Runs {
         return db.sql("""
                 insert into rule_runs (site_id, rule_id, item_id, design, event, author_id, author_name, content)
                 values (?, (select id from rules where id = ? for key share), ?, ?::jsonb, ?, ?, ?, ?::jsonb) returning *""",
-                subject.site().id(), rule.id(), event.itemId(), Json.write(rule.design()), event.kind(), author.id(), author.name(),
-                Json.write(new Content(now.title(), now.place(), event.after(), now.version()))).query(Run::read).single();
+                subject.site().id(), rule.id(), event.itemId(), Json.write(rule.design()), event.kind(), author.id(),
+                author.name(), Json.write(new Content(now.title(), now.place(), event.after(), now.version())))
+                .query(Run::read).single();
     }
 
     List<Run> lockOpen(Rule rule, long itemId) {
@@ -115,8 +116,9 @@ final class Runs {
     void fail(Run run, Subject subject, String reason, LocalDate today) {
         note(run, reason);
         end(run, Run.Outcome.FAILED);
-        tellOwners(subject.site(), "rule-" + run.ruleId() + "-failed-" + today, "The rule " + run.quotedName() + " has failed for "
-                + subject.quotedTitle() + ". " + reason, subject.site().url() + "/rules/runs");
+        tellOwners(subject.site(), "rule-" + run.ruleId() + "-failed-" + today,
+                "The rule " + run.quotedName() + " has failed for " + subject.quotedTitle() + ". " + reason,
+                subject.site().url() + "/rules/runs");
     }
 
     void tellOwners(Site site, String cause, String text, String url) {

@@ -24,7 +24,8 @@ final class Starter {
 
         static Change read(ResultSet row, int number) throws SQLException {
             return new Change(row.getLong("id"), row.getLong("list_id"),
-                    new Actor(row.getString("actor_id"), row.getString("actor_name")), row.getTimestamp("happened_at").toInstant(),
+                    new Actor(row.getString("actor_id"), row.getString("actor_name")),
+                    row.getTimestamp("happened_at").toInstant(),
                     new ItemEvents.Event(row.getLong("item_id"), ItemEvents.Kind.valueOf(row.getString("kind")),
                             Json.textsById(row.getString("before")), Json.textsById(row.getString("after"))));
         }
@@ -59,7 +60,7 @@ final class Starter {
     private static boolean fires(Rule rule, Change change, Subject subject) {
         Trigger trigger = rule.design().trigger();
         return rule.enabled() && rule.listId() == change.listId() && !change.happenedAt().isBefore(rule.enabledAt())
-                && (rule.listId() == ItemEvents.LIBRARY ? trigger.firesForDocument(change.event().kind(), subject.item())
+                && (rule.listId() == ItemEvents.LIBRARY ? trigger.firesForDocument(change.event(), subject.item())
                         : subject.list().filter(list -> trigger.firesForRow(list, change.event())).isPresent());
     }
 

@@ -36,6 +36,7 @@ public record Trigger(On on, List<Condition> conditions, long watchedColumnId, D
             return switch (kind) {
                 case ADDED -> this != CHANGED;
                 case CHANGED -> this != ADDED;
+                case MOVED -> true;
             };
         }
     }
@@ -52,15 +53,17 @@ public record Trigger(On on, List<Condition> conditions, long watchedColumnId, D
 
         static final Documents ALL = new Documents("", "", List.of());
 
-        private boolean include(Item document) {
-            String name = Words.fold(document.title());
-            return name.contains(Words.fold(namePart)) && Words.fold(document.place()).startsWith(Words.fold(folder))
+        private boolean include(String path) {
+            String name = Words.fold(path.substring(path.lastIndexOf('/') + 1));
+            return name.contains(Words.fold(namePart)) && Words.fold(path).startsWith(Words.fold(folder))
                     && (extensions.isEmpty() || extensions.stream().anyMatch(one -> name.endsWith("." + Words.fold(one))));
         }
     }
 
-    boolean firesForDocument(ItemEvents.Kind kind, Item document) {
-        return on.includes(kind) && documents.include(document);
+    /** A move counts only if it makes the conditions true. */
+    boolean firesForDocument(ItemEvents.Event event, Item document) {
+        return on.includes(event.kind()) && documents.include(document.place() + document.title())
+                && event.formerPath().filter(documents::include).isEmpty();
     }
 
     /** A condition on a column that was removed never holds. */

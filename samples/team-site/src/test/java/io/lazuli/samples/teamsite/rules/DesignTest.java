@@ -35,6 +35,7 @@ class DesignTest {
     private static final Column PAID = new Column(4, "Paid", ColumnType.DATE, false, List.of(), "", 0, "");
     private static final TeamList LIST = new TeamList(7, SITE, "Expenses", "", List.of(TITLE, SUM, BOSS, PAID));
     private static final Labels LABELS = new Labels(SITE, Map.of(BOB.id(), BOB), Map.of());
+    private static final ItemEvents.Event ADDED = new ItemEvents.Event(1, ItemEvents.Kind.ADDED, Map.of(), Map.of());
 
     private static final String LARGE = "&column=2&operator=AT_LEAST&value=100";
     private static final String NOTIFY = "&action=notify&when=ALWAYS&who=member:b&message=";
@@ -64,9 +65,9 @@ class DesignTest {
         Design design = read("on=EITHER&watched=2" + LARGE + ask("3", "1") + "&action=set&when=APPROVED&target=4&newValue=Today"
                 + "&action=notify&when=NOT_APPROVED&who=author&message=Sorry&action=webhook&when=ALWAYS&address=https://hidden");
         assertEquals("When a row of “Expenses” is added or changed so that Sum is at least €100.00 (and again each time Sum "
-                + "changes), ask the person in Boss for approval within 3 days, with a reminder every hour; if approved, set Paid "
-                + "to the date of that day; if rejected or at the deadline, notify the person who made the change with “Sorry”; "
-                + "in any case, call a webhook.", new Wording(Optional.of(LIST), LABELS).sentence(design));
+                + "changes), ask the person in Boss for approval within 3 days, with a reminder every hour; if approved, set "
+                + "Paid to the date of that day; if rejected or at the deadline, notify the person who made the change with "
+                + "“Sorry”; in any case, call a webhook.", new Wording(Optional.of(LIST), LABELS).sentence(design));
         assertEquals(design, Json.read(Json.write(design), Design.class));
     }
 
@@ -87,9 +88,8 @@ class DesignTest {
     void aRuleWhoseColumnWasRemovedDoesNotStartAndSaysSo() {
         Design design = read("on=ADDED&column=2&operator=IS_EMPTY" + NOTIFY);
         TeamList without = new TeamList(7, SITE, "Expenses", "", List.of(TITLE));
-        ItemEvents.Event added = new ItemEvents.Event(1, ItemEvents.Kind.ADDED, Map.of(), Map.of());
-        assertTrue(design.trigger().firesForRow(LIST, added));
-        assertFalse(design.trigger().firesForRow(without, added));
+        assertTrue(design.trigger().firesForRow(LIST, ADDED));
+        assertFalse(design.trigger().firesForRow(without, ADDED));
         assertEquals(List.of("A column that this rule needs was removed.", "Bob Baker is no longer a member."),
                 new Wording(Optional.of(without), LABELS).faults(design, Set.of()));
     }
@@ -102,8 +102,11 @@ class DesignTest {
         Map.of("VERTRÄGE/2030/old/|Offer 7.Pdf", true, "Verträge/2030/|offer.pdf.txt", false, "Verträge/20301/|offer.pdf", false,
                 "Verträge/2030/|bill.docx", false, "|offer.pdf", false).forEach((path, fires) -> {
                     String[] parts = path.split("\\|", 2);
-                    assertEquals(fires, design.trigger().firesForDocument(
-                            ItemEvents.Kind.ADDED, new Item(1, 1, Item.Kind.DOCUMENT, parts[1], parts[0], false)), path);
+                    Item document = new Item(1, 1, Item.Kind.DOCUMENT, parts[1], parts[0], false);
+                    Trigger trigger = design.trigger();
+                    assertEquals(fires, trigger.firesForDocument(ADDED, document), path);
+                    assertEquals(fires, trigger.firesForDocument(ItemEvents.Event.moved(1, "Drafts/offer.pdf"), document), path);
+                    assertFalse(trigger.firesForDocument(ItemEvents.Event.moved(1, "Verträge/2030/offer.pdf"), document), path);
                 });
     }
 

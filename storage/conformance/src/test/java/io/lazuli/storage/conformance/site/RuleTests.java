@@ -15,6 +15,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -153,7 +157,8 @@ abstract class RuleTests extends OfficeTests {
         String shown = versionOf(row);
         ada.submit(site + "/members/remove", "key", "user:" + personId(bob));
         assertEquals(404, bob.post(approval, "answer", "APPROVE", "shown", shown).status());
-        Stream.concat(ownersPages.stream(), Stream.of(rules, runs)).forEach(path -> assertEquals(404, bob.get(path).status(), path));
+        Stream.concat(ownersPages.stream(), Stream.of(rules, runs))
+                .forEach(path -> assertEquals(404, bob.get(path).status(), path));
         ownersForms.forEach(path -> assertEquals(404, bob.post(path, fields).status(), path));
         assertFalse(bob.read("/").contains(row + "\""));
         passTime(row, "25 hours");
@@ -180,6 +185,22 @@ abstract class RuleTests extends OfficeTests {
         awaitText(eve, "/inbox", "“Hotel”: Ask again");
         assertEquals(List.of("Late"), bob.get(runs).all("Set Status to “(\\w+)”"));
         assertFalse(bob.read("/inbox").contains("“Hotel”"));
+    }
+
+    @Test
+    void ofTwoAnswersAndADeadlineAtOnceOnlyOneCounts() {
+        newRule(ask("ALWAYS"), set("APPROVED", "Accepted"), set("REJECTED", "Declined"), set("EXPIRED", "Late"));
+        String row = addRow("Race");
+        String approval = awaitApproval(bob, row);
+        Map<String, CompletableFuture<Visitor.Answer>> answers;
+        try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+            answers = Map.of("Accepted", CompletableFuture.supplyAsync(() -> answer(bob, approval, row, "APPROVE"), threads),
+                    "Declined", CompletableFuture.supplyAsync(() -> answer(bob, approval, row, "REJECT"), threads));
+            passTime(row, "3 days");
+        }
+        List<String> taken = answers.keySet().stream().filter(value -> answers.get(value).join().status() == 200).toList();
+        awaitText(bob, runs, "Set Status to");
+        assertEquals(taken.isEmpty() ? List.of("Late") : taken, bob.get(runs).all("Set Status to “(\\w+)”"));
     }
 
     @Test
@@ -257,8 +278,8 @@ abstract class RuleTests extends OfficeTests {
     /** A rule for rows whose sum is at least 100. */
     @SafeVarargs
     private String[] form(List<String>... parts) {
-        List<String> fields = new ArrayList<>(List.of("list", idOf(list), "name", "Check", "on", "EITHER", "column", columnId(sum),
-                "operator", "AT_LEAST", "value", "100"));
+        List<String> fields = new ArrayList<>(List.of("list", idOf(list), "name", "Check", "on", "EITHER",
+                "column", columnId(sum), "operator", "AT_LEAST", "value", "100"));
         for (List<String> part : parts) {
             fields.addAll(part);
         }
