@@ -77,9 +77,13 @@ public final class Cells {
     /** For each of some different texts of one line, up to two of the files or rows that it can mean. */
     public Map<String, List<Long>> itemsNamed(Site site, Column column, List<String> texts) {
         List<Name> names = texts.stream().map(text -> Name.of(column, text)).toList();
+        // The search must begin at the item. Without statistics of a new list, a join would read all its rows for each text.
+        String fitting = "select i.id, i.title from items i where i.site_id = ? and not i.deleted and "
+                + (column.type() == ColumnType.FILE ? "i.kind = 'DOCUMENT'"
+                        : "i.kind = 'ROW' and (select list_id from list_rows r where r.id = i.id) = " + column.targetListId());
         Map<Integer, List<Match>> matches = db.sql("select n.number, found.* from unnest(?, ?, ?, ?) with ordinality"
-                + " as n (id, sort_key, place, title, number), lateral ((select i.id, i.title " + candidates(column)
-                + " and i.id = n.id) union all (select i.id, i.title " + candidates(column) + " and i.sort_key = n.sort_key"
+                + " as n (id, sort_key, place, title, number), lateral ((" + fitting + " and n.id <> 0 and i.id = n.id)"
+                + " union all (" + fitting + " and i.sort_key = n.sort_key"
                 + " and (n.place is null or i.place = n.place) order by i.title = n.title desc limit 2)) found",
                 names.stream().mapToLong(Name::id).toArray(),
                 names.stream().map(name -> Words.sortKey(name.title())).toArray(String[]::new),
