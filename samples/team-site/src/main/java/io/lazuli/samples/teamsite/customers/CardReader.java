@@ -24,8 +24,9 @@ import java.util.stream.Stream;
 
 /** Reads vCards 2.1, 3.0 and 4.0 as contacts. What has no column of its own goes into the notes. */
 public final class CardReader {
-    /** The library holds a whole card in memory, with some objects for each line. */
-    private static final int MAX_CARD_LINES = 100_000;
+    /** The library holds a whole card in memory, with some objects for each line and each part of one. */
+    private static final int MAX_CARD_PARTS = 200_000;
+    private static final int MAX_CARD_LENGTH = 4 << 20;
     /** Apple's programs write this year for a birthday without one. */
     private static final int NO_YEAR = 1604;
     private static final Pattern BEGIN = Pattern.compile("(?im)^(?=BEGIN:VCARD)");
@@ -45,8 +46,11 @@ public final class CardReader {
     }
 
     private static Card readOne(String text) {
-        if (text.lines().count() > MAX_CARD_LINES) {
-            return new Card(Map.of(), false, "The card has more than " + Formats.count(MAX_CARD_LINES) + " lines.");
+        if (text.length() > MAX_CARD_LENGTH) {
+            return new Card(Map.of(), false, "The card has more than " + Formats.bytes(MAX_CARD_LENGTH) + ". Remove its photo.");
+        }
+        if (text.chars().filter(character -> ",;\r\n".indexOf(character) >= 0).count() > MAX_CARD_PARTS) {
+            return new Card(Map.of(), false, "The card has more than " + Formats.count(MAX_CARD_PARTS) + " parts.");
         }
         try (VCardReader reader = new VCardReader(text)) {
             reader.setDefaultQuotedPrintableCharset(StandardCharsets.UTF_8);

@@ -47,7 +47,9 @@ public final class Reminders implements Chore {
     @Override
     public void run() {
         LocalDate today = LocalDate.now(clock);
-        for (long siteId : db.sql("select site_id from lists where purpose = ?", Customers.TASKS).query(Long.class).list()) {
+        List<Long> siteIds =
+                db.sql("select site_id from lists where purpose = ? and row_count > 0", Customers.TASKS).query(Long.class).list();
+        for (long siteId : siteIds) {
             sites.byId(siteId).flatMap(site -> customers.find(site, Customers.TASKS)).ifPresent(tasks -> remind(tasks, today));
         }
     }

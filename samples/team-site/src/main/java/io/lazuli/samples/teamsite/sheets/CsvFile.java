@@ -3,7 +3,9 @@ package io.lazuli.samples.teamsite.sheets;
 import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
+import io.lazuli.samples.teamsite.base.Formats;
 import io.lazuli.samples.teamsite.base.Refusal;
+import io.lazuli.samples.teamsite.lists.Values;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,6 +19,7 @@ import java.util.stream.Stream;
 /** Reads the text of a CSV file. */
 final class CsvFile {
     private static final int SAMPLE_RECORDS = 50;
+    private static final int MAX_FIELD_LENGTH = 1 << 20;
     /** The library accepts a quote without an end. Such a quote swallows this line, which is added to the text. */
     private static final String END = "\uFFFE";
     private static final Pattern SEPARATOR_LINE = Pattern.compile("(?i)\"?sep=([\t;,|])\"?[\t;,]*(?=[\r\n])");
@@ -40,8 +43,9 @@ final class CsvFile {
                 sheet.add(line, record.getFields().stream().map(field -> Cell.of(CsvOutput.unguarded(field))).toList());
             }
         } catch (CsvParseException e) {
-            throw Refusal.invalid("The row after line " + line + " is no CSV. Look at its quotation marks: "
-                    + "one within a cell must be doubled, and the cell must stand between two more.");
+            throw Refusal.invalid((line == 0 ? "The first row" : "The row after line " + line) + " is no CSV. A quotation mark "
+                    + "within a cell must be doubled, and the cell must stand between two more. A row can have "
+                    + Sheet.MAX_COLUMNS + " cells, each of " + Formats.count(Values.MAX_LONG_TEXT_LENGTH) + " characters.");
         }
         if (!ended) {
             throw Refusal.invalid("A quotation mark in line " + line + " has no end. The file may be cut off.");
@@ -51,7 +55,7 @@ final class CsvFile {
 
     private static CsvReader<CsvRecord> reader(String text, Separator separator) {
         return CsvReader.builder().fieldSeparator(separator.character()).allowExtraFields(true).allowMissingFields(true)
-                .trimWhitespacesAroundQuotes(separator != Separator.TAB).ofCsvRecord(text);
+                .maxBufferSize(MAX_FIELD_LENGTH).trimWhitespacesAroundQuotes(separator != Separator.TAB).ofCsvRecord(text);
     }
 
     private static Separator guess(String text) {

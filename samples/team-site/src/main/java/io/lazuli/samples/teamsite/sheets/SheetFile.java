@@ -54,7 +54,8 @@ final class SheetFile {
         if (charset.equals(guessed) && (OTHER_TEXT.matcher(start).lookingAt() || controls > 2 + start.length() / 20)) {
             throw Refusal.invalid("This is no CSV, xlsx or vCard file. If it has a table, open it in a spreadsheet." + ADVICE);
         }
-        Sheet sheet = CARD.matcher(start).lookingAt() ? cards(text.strip(), charset) : CsvFile.read(text, charset, options);
+        Sheet sheet = CARD.matcher(start).lookingAt() ? cards(text.stripLeading(), charset)
+                : CsvFile.read(text, charset, options);
         if (text.indexOf('\uFFFD') >= 0) {
             sheet.note("Some characters cannot be read, and appear as “\uFFFD”. Try another character set.");
         } else if (options.text("charset").isEmpty() && !charset.name().startsWith("UTF")) {

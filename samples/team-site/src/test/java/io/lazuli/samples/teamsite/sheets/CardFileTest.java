@@ -51,6 +51,14 @@ class CardFileTest {
     }
 
     @Test
+    void aCardThatWouldFillTheHeapIsNotParsed() {
+        assertEquals(List.of("1: The card has more than 4 MB. Remove its photo."),
+                Reading.of(card("3.0", "PHOTO;ENCODING=b:" + "A".repeat(4 << 20) + "\n"), "title", "0").rows());
+        assertEquals(List.of("1: The card has more than 200,000 parts."),
+                Reading.of(card("3.0", "N:" + "a,".repeat(200_000) + "\n"), "title", "0").rows());
+    }
+
+    @Test
     void aBrokenCardIsNamedAndSpoilsNoOther() {
         assertEquals(List.of("1: The card has no end. The file may be cut off.", "Bob||||||||Birthday: soon",
                 "3: The card is empty."),
