@@ -4,6 +4,7 @@ import io.lazuli.samples.teamsite.base.Db;
 import io.lazuli.samples.teamsite.base.Refusal;
 import io.lazuli.samples.teamsite.people.Person;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.springframework.http.HttpHeaders;
@@ -16,7 +17,7 @@ import org.springframework.http.ResponseEntity;
  */
 public final class Post {
 
-    static final String KEY_HEADER = "Idempotency-Key";
+    public static final String KEY_HEADER = "Idempotency-Key";
     private static final Pattern KEY = Pattern.compile("[\\w-]{16,64}");
 
     public record Done(String location) {}
@@ -24,6 +25,7 @@ public final class Post {
     private final Db db;
     private final Person person;
     private final Optional<String> key;
+    private final String id;
 
     Post(Db db, Person person, Optional<String> key) {
         if (key.isPresent() && !KEY.matcher(key.get()).matches()) {
@@ -32,6 +34,25 @@ public final class Post {
         this.db = db;
         this.person = person;
         this.key = key;
+        this.id = person.id() + "/" + key.orElseGet(() -> UUID.randomUUID().toString());
+    }
+
+    /** Is the same for each repeat of a request, and for no other request. */
+    public String id() {
+        return id;
+    }
+
+    /**
+     * For what no transaction can hold, such as writes of blobs. The steps must tolerate a repeat,
+     which leaves them out only after
+     * the change that follows them is stored.
+     */
+    public ResponseEntity<?> onceAfter(Runnable steps, Supplier<String> change) {
+        if (key.isEmpty() || !db.sql("select exists (select from posts where person_id = ? and key = ?)", person.id(), key.get())
+                .query(Boolean.class).single()) {
+            steps.run();
+        }
+        return once(change);
     }
 
     /** Runs the change in one transaction. It returns the path of the page that comes next. */
