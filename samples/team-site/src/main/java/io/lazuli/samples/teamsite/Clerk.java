@@ -5,9 +5,13 @@ import io.lazuli.role.WorkerRole;
 import io.lazuli.samples.teamsite.base.Backend;
 import io.lazuli.samples.teamsite.base.Chore;
 import io.lazuli.samples.teamsite.customers.Reminders;
+import io.lazuli.samples.teamsite.documents.KeepVersions;
+import io.lazuli.samples.teamsite.documents.Sweep;
 import io.lazuli.samples.teamsite.inbox.Mailer;
 import io.lazuli.samples.teamsite.lists.Reindexing;
 import io.lazuli.samples.teamsite.people.DirectoryCopy;
+import io.lazuli.samples.teamsite.previews.Bell;
+import io.lazuli.samples.teamsite.previews.ThumbnailSweep;
 import io.lazuli.samples.teamsite.rules.Dispatcher;
 import io.lazuli.samples.teamsite.sites.Libraries;
 import io.lazuli.samples.teamsite.sites.StrayGrants;
@@ -25,6 +29,10 @@ public final class Clerk implements WorkerRole {
             Libraries.class,
             StrayGrants.class,
             Reindexing.class,
+            KeepVersions.class,
+            Sweep.class,
+            Bell.class,
+            ThumbnailSweep.class,
             Mailer.class,
             Reminders.class,
             Retention.class);

@@ -39,4 +39,10 @@ class TeamSiteIT {
 
     @Nested
     class Customers extends CustomerTests {}
+
+    @Nested
+    class Documents extends DocumentTests {}
+
+    @Nested
+    class Shares extends ShareTests {}
 }

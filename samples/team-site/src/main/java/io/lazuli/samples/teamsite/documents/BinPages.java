@@ -1,0 +1,62 @@
+package io.lazuli.samples.teamsite.documents;
+
+import io.lazuli.samples.teamsite.sites.Activity;
+import io.lazuli.samples.teamsite.sites.Membership;
+import io.lazuli.samples.teamsite.sites.Site;
+import io.lazuli.samples.teamsite.web.Post;
+import org.springframework.http.ResponseEntity;
+import org.springframework.stereotype.Controller;
+import org.springframework.ui.Model;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+
+/** What was deleted in a library, wherever that was done. */
+@Controller
+@RequestMapping("/sites/{site}/documents")
+public final class BinPages {
+
+    private final Documents documents;
+    private final Versions versions;
+    private final Filing filing;
+    private final Activity activity;
+
+    BinPages(Documents documents, Versions versions, Filing filing, Activity activity) {
+        this.documents = documents;
+        this.versions = versions;
+        this.filing = filing;
+        this.activity = activity;
+    }
+
+    @GetMapping("/bin")
+    public String show(Membership member, Model model, @RequestParam(defaultValue = "1") int page) {
+        Documents.Listing listing = documents.bin(member.site(), page);
+        model.addAttribute("listing", listing).addAttribute("days", Library.KEPT.toDays())
+                .addAttribute("folders",
+                        listing.documents().stream().map(Document::deletedWith).filter(folder -> !folder.isEmpty())
+                        .distinct().map(BlobPaths.Crumb::new).toList());
+        return "documents/bin";
+    }
+
+    @PostMapping("/{id}/restore")
+    public ResponseEntity<?> restore(Membership member, Post post, @PathVariable long id) {
+        Document document = documents.require(member.site(), id);
+        return post.onceAfter(() -> versions.undelete(Request.of(member, post), document, false),
+                () -> document.url(member.site()));
+    }
+
+    /** Brings back what was deleted with a folder. A document whose name is taken by now stays in the bin. */
+    @PostMapping("/folders/restore")
+    public ResponseEntity<?> restoreFolder(Membership member, Post post, @RequestParam String folder) {
+        Site site = member.site();
+        FolderPages.requireFolderPath(folder);
+        return post.onceAfter(() -> filing.inTime(documents.deletedWith(site, folder, Filing.MAX_FOLDER_BLOBS),
+                document -> versions.undelete(Request.of(member, post), document, true)), () -> {
+                    String url = BlobPaths.folderUrl(site, folder);
+                    activity.record(site.id(), member.actor(), "restored the folder", BlobPaths.folderLabel(folder), url);
+                    return url;
+                });
+    }
+}

@@ -1,0 +1,35 @@
+package io.lazuli.samples.teamsite.documents;
+
+import io.lazuli.samples.teamsite.base.Db;
+import java.util.Optional;
+import java.util.UUID;
+import org.springframework.stereotype.Service;
+
+/** Stores each {@link Intent} until no repeat of its request can come. */
+@Service
+final class Intents {
+
+    private final Db db;
+
+    Intents(Db db) {
+        this.db = db;
+    }
+
+    void announce(UUID pathKey, Intent intent) {
+        db.sql("""
+                insert into intents (token, path_key, deed, actor_id, actor_name, document_id, source_etag, quiet)
+                values (?, ?, ?, ?, ?, ?, ?, ?) on conflict (token) do update set source_etag = excluded.source_etag""",
+                intent.token(), pathKey, intent.deed(), intent.actorId(), intent.actorName(), intent.documentId(),
+                intent.sourceEtag(), intent.quiet()).update();
+    }
+
+    /** An intent counts once and only at its path, since other programs keep and copy a blob's metadata. */
+    Optional<Intent> take(UUID pathKey, UUID token) {
+        return db.sql("update intents set done = true where token = ? and path_key = ? and not done returning *", token, pathKey)
+                .query(Intent.class).optional();
+    }
+
+    boolean isDone(UUID token) {
+        return db.sql("select exists (select from intents where token = ? and done)", token).query(Boolean.class).single();
+    }
+}

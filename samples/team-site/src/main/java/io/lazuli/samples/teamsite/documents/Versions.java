@@ -1,0 +1,95 @@
+package io.lazuli.samples.teamsite.documents;
+
+import com.azure.storage.blob.BlobClient;
+import io.lazuli.samples.teamsite.base.Db;
+import io.lazuli.samples.teamsite.base.Refusal;
+import io.lazuli.samples.teamsite.cloud.Storage;
+import io.lazuli.samples.teamsite.sites.Site;
+import java.time.Clock;
+import java.time.OffsetDateTime;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.springframework.stereotype.Service;
+
+/** The former contents of documents, and how they come back. */
+@Service
+final class Versions {
+
+    private static final int MAX_FORMER_PATHS = 10;
+
+    record FormerPath(String path, String etag, OffsetDateTime leftAt) {}
+
+    private final Db db;
+    private final Storage storage;
+    private final Writes writes;
+    private final Clock clock;
+
+    Versions(Db db, Storage storage, Writes writes, Clock clock) {
+        this.db = db;
+        this.storage = storage;
+        this.writes = writes;
+        this.clock = clock;
+    }
+
+    /** The newest first. Those from before a move are under the former path, and the blob that was moved is none of them. */
+    List<Library.Version> of(Site site, Document document) {
+        Library library = Library.of(storage, site);
+        List<FormerPath> former = db.sql("select * from former_paths where document_id = ? order by left_at desc limit ?",
+                document.id(), MAX_FORMER_PATHS).query(FormerPath.class).list();
+        Set<String> moved = former.stream().map(FormerPath::etag).collect(Collectors.toSet());
+        return Stream.concat(before(library, document.path(), document.deletedAt()),
+                        former.stream().flatMap(left -> before(library, left.path(), left.leftAt())))
+                .filter(version -> !moved.contains(version.etag())).distinct()
+                .sorted(Comparator.comparing(Library.Version::writtenAt).reversed()).toList();
+    }
+
+    /** What was written to a path after a document has left it belongs to another. @param end null if it is still there */
+    private static Stream<Library.Version> before(Library library, String path, OffsetDateTime end) {
+        return library.versions(path).stream().filter(version -> end == null || version.writtenAt().isBefore(end.toInstant()));
+    }
+
+    BlobClient blob(Site site, Document document, String id) {
+        return Library.of(storage, site).blob(
+                of(site, document).stream().filter(version -> version.id().equals(id)).findFirst().orElseThrow(Versions::gone));
+    }
+
+    /** The present content becomes a version itself. */
+    void restore(Request request, Document document, String id) {
+        Library library = writes.open(request.site());
+        BlobClient version = blob(request.site(), document, id);
+        Blob content = Library.find(version).orElseThrow(Versions::gone);
+        String path = document.path();
+        writes.once(request.site(), path, request.intent(path, Intent.Deed.RESTORE_VERSION, 0, "", false), (found, signed) ->
+                library.copy(version, content.etag(), path, found,
+                        signed.apply(Blob.forNewContent(content.metadata(), clock.instant()))));
+    }
+
+    void undelete(Request request, Document document, boolean quiet) {
+        if (!document.deleted()) {
+            return;
+        }
+        String path = document.path();
+        writes.requireRoom(request.site(), path);
+        Library library = writes.open(request.site());
+        List<Library.Version> kept = library.versions(path);
+        Optional<Library.Version> known = kept.stream().filter(version -> version.etag().equals(document.etag())).findFirst();
+        BlobClient version = library.blob(known.or(() -> before(library, path, document.deletedAt()).findFirst())
+                .orElseThrow(Versions::gone));
+        Blob content = Library.find(version).orElseThrow(Versions::gone);
+        // Another content than the one that the catalog knows is judged as any write.
+        Intent intent = request.intent(path, Intent.Deed.UNDELETE, known.isPresent() ? document.id() : 0, "", quiet);
+        writes.once(request.site(), path, intent, (found, signed) -> {
+            Writes.requireFree(found, path);
+            library.copy(version, content.etag(), path, found, signed.apply(content.metadata()));
+        });
+    }
+
+    private static Refusal gone() {
+        return Refusal.of(404, "The storage no longer has this content. It keeps what was replaced or deleted for "
+                + Library.KEPT.toDays() + " days.");
+    }
+}
