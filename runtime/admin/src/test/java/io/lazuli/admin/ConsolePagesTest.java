@@ -27,6 +27,7 @@ class ConsolePagesTest extends AdminTest {
         api = start(settings(Optional.of("a-long-enough-token"), 30_000));
         assertEquals("text/html; charset=utf-8", header(page("/"), "Content-Type"));
         assertEquals("text/javascript; charset=utf-8", header(page("/console/api.js"), "Content-Type"));
+        assertEquals("image/png", header(page("/console/manual/runtime/docs/console.png"), "Content-Type"));
         assertEquals("text/css; charset=utf-8", header(page("/console/lib/uplot/uPlot.min.css"), "Content-Type"));
     }
 

@@ -134,7 +134,8 @@ class LauncherTest {
                   *'-pl samples/team-site '*) touch samples/team-site/target/team-site.jar ;;
                 esac
                 """).toFile().setExecutable(true));
-        Map<String, String> environment = Map.of("LAZULI_JAVA_HOME", jdk.toString(), "PATH", jdk.resolve("bin") + ":/usr/bin:/bin");
+        Map<String, String> environment =
+                Map.of("LAZULI_JAVA_HOME", jdk.toString(), "PATH", jdk.resolve("bin") + ":/usr/bin:/bin");
         Path sample = checkout.resolve("runtime/node/target/lazuli/samples/team-site.jar");
         String[] beforeDeploy = {"build", "team-site", "--if-missing"};
 
@@ -178,9 +179,11 @@ class LauncherTest {
         Path jdk = jdk("asked", "25");
         Files.writeString(jdk.resolve("bin/java"), "#!/bin/sh\necho \"[$(locale charmap 2>&1)]\"\n");
         for (Map<String, String> locale : List.of(
-                Map.of("LANG", ""), Map.of("LANG", "C"), Map.of("LC_ALL", "POSIX", "LANG", "C.UTF-8"), Map.of("LANG", "xx_XX.UTF-8"),
+                Map.of("LANG", ""), Map.of("LANG", "C"), Map.of("LC_ALL", "POSIX", "LANG", "C.UTF-8"),
+                Map.of("LANG", "xx_XX.UTF-8"),
                 Map.of("LANG", "C.UTF-8", "LC_TIME", "xx_XX.UTF-8"))) {
-            Map<String, String> environment = new HashMap<>(Map.of("LAZULI_JAVA_HOME", jdk.toString(), "LC_ALL", "", "LC_CTYPE", ""));
+            Map<String, String> environment =
+                    new HashMap<>(Map.of("LAZULI_JAVA_HOME", jdk.toString(), "LC_ALL", "", "LC_CTYPE", ""));
             environment.putAll(locale);
             for (String command : List.of("ps", "node")) {
                 String output = run(launcher, environment, command).output();

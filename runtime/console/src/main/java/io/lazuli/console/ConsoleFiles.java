@@ -70,11 +70,13 @@ public final class ConsoleFiles implements Handler<RoutingContext> {
     }
 
     private static Optional<StaticFile> read(String path, String type) throws IOException {
-        if (path.startsWith(Manual.PATH)) {
+        boolean ofManual = path.startsWith(Manual.PATH);
+        if (ofManual && !path.endsWith(Manual.PICTURE)) {
             Optional<byte[]> rendered = Manual.shipped().file(path);
             return rendered.isEmpty() ? Optional.empty() : Optional.of(StaticFile.of(type, rendered.get()));
         }
-        String resource = path.startsWith(UPLOT_PATH) ? UPLOT + path.substring(UPLOT_PATH.length()) : OWN + path;
+        String resource = ofManual ? Manual.RESOURCES + path.substring(Manual.PATH.length())
+                : path.startsWith(UPLOT_PATH) ? UPLOT + path.substring(UPLOT_PATH.length()) : OWN + path;
         try (InputStream in = ConsoleFiles.class.getResourceAsStream(resource)) {
             return in == null ? Optional.empty() : Optional.of(StaticFile.of(type, in.readAllBytes()));
         }

@@ -22,11 +22,13 @@ import java.util.regex.Pattern;
 /**
  * The manual as files of JSON: {@code contents.json}, {@code pages/NAME.json}, and {@code text.json}, in which the browser
  * searches. Its pages are the README, those of the README's table in that order, and what they link, as far as it is shipped.
+ * Pictures are served under their path in the repository.
  */
 final class Manual {
 
     static final String PATH = "manual/";
-    private static final String RESOURCES = "/io/lazuli/console/manual/";
+    static final String PICTURE = ".png";
+    static final String RESOURCES = "/io/lazuli/console/manual/";
     private static final String README = "README.md";
     /** A row of the README's table: a link to a page, and the questions that it answers. */
     private static final Pattern ROW = Pattern.compile("(?m)^\\| \\[[^]]+]\\(([^)#]+\\.md)\\) \\| (.*) \\|\\s*$");
@@ -102,6 +104,9 @@ final class Manual {
         if (target.isAbsolute()) {
             return Optional.of(destination);
         }
+        if (target.getPath().endsWith(PICTURE)) {
+            return Optional.of("/console/" + PATH + target.getPath());
+        }
         String section = target.getRawFragment() == null ? "" : "?section=" + target.getRawFragment();
         // A sample's folder stands for its README.
         String path = target.getPath().endsWith(".md") ? target.getPath() : target.getPath().replaceFirst("/?$", "/" + README);
@@ -110,7 +115,8 @@ final class Manual {
 
     private static String name(String path) {
         return path.equals(README) ? "introduction"
-                : path.replaceFirst("^samples/(.+)/README", "sample-$1").replaceFirst("^.*/", "").replaceFirst("\\.md$", "");
+                : path.replaceFirst("^samples/(.+)/README", "sample-$1").replaceFirst("^samples/(.+)/docs/", "sample-$1-")
+                        .replaceFirst("^.*/", "").replaceFirst("\\.md$", "");
     }
 
     private static Optional<String> resource(String path) {

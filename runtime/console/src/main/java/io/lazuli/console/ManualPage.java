@@ -17,6 +17,7 @@ import org.commonmark.node.FencedCodeBlock;
 import org.commonmark.node.Heading;
 import org.commonmark.node.HtmlBlock;
 import org.commonmark.node.HtmlInline;
+import org.commonmark.node.Image;
 import org.commonmark.node.IndentedCodeBlock;
 import org.commonmark.node.Link;
 import org.commonmark.node.Node;
@@ -104,6 +105,11 @@ record ManualPage(String title, String html, List<Section> sections) {
                 }
                 link.unlink();
             });
+        }
+
+        @Override
+        public void visit(Image image) {
+            links.apply(image.getDestination()).ifPresentOrElse(image::setDestination, image::unlink);
         }
 
         @Override

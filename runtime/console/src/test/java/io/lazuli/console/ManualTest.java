@@ -80,6 +80,19 @@ class ManualTest {
         }
     }
 
+    @Test
+    void thePicturesOfShippedPagesAreShipped() {
+        Manual shipped = Manual.shipped();
+        List<String> pictures = list(shipped, "contents", "pages").stream().map(page -> html(shipped, page.getString("name")))
+                .flatMap(html -> Pattern.compile("<img src=\"([^\"]*)").matcher(html).results()).map(found -> found.group(1))
+                .toList();
+
+        assertTrue(pictures.contains("/console/manual/runtime/docs/console.png"), pictures.toString());
+        assertEquals(List.of(), pictures.stream()
+                .filter(path -> Manual.class.getResource(path.replace("/console/" + Manual.PATH, Manual.RESOURCES)) == null)
+                .toList());
+    }
+
     private static String html(Manual from, String name) {
         return json(from, "pages/" + name).getString("html");
     }

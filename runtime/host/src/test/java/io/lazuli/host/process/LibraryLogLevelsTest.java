@@ -25,7 +25,8 @@ class LibraryLogLevelsTest {
         ByteArrayOutputStream problems = new ByteArrayOutputStream();
         LibraryLogLevels levels = new LibraryLogLevels(new PrintStream(problems, true, UTF_8));
 
-        levels.apply(jar("first", LibraryLogLevels.PATH, "org.example.loud = off\norg.example.shy = DEBUG \norg.example.odd = much"));
+        levels.apply(jar("first", LibraryLogLevels.PATH,
+                "org.example.loud = off\norg.example.shy = DEBUG \norg.example.odd = much"));
         assertFalse(LoggerFactory.getLogger("org.example.loud.Client").isErrorEnabled());
         assertTrue(LoggerFactory.getLogger("org.example.shy.Client").isDebugEnabled());
         assertTrue(problems.toString(UTF_8).contains("not 'much'"), problems.toString(UTF_8));
