@@ -2,7 +2,6 @@ package io.lazuli.samples.teamsite.sites;
 
 import io.lazuli.samples.teamsite.people.People;
 import io.lazuli.samples.teamsite.people.Person;
-import io.lazuli.samples.teamsite.web.Needs;
 import io.lazuli.samples.teamsite.web.Post;
 import java.util.List;
 import org.springframework.http.ResponseEntity;

@@ -2,7 +2,6 @@ package io.lazuli.samples.teamsite.sites;
 
 import io.lazuli.samples.teamsite.base.Refusal;
 import io.lazuli.samples.teamsite.base.Typed;
-import io.lazuli.samples.teamsite.web.Needs;
 import io.lazuli.samples.teamsite.web.Post;
 import java.util.List;
 import org.springframework.http.ResponseEntity;

@@ -27,7 +27,7 @@ public final class Post {
     private final Optional<String> key;
     private final String id;
 
-    Post(Db db, Person person, Optional<String> key) {
+    public Post(Db db, Person person, Optional<String> key) {
         if (key.isPresent() && !KEY.matcher(key.get()).matches()) {
             throw Refusal.invalid("An " + KEY_HEADER + " has 16 to 64 letters, digits and hyphens.");
         }

@@ -32,7 +32,7 @@ import org.springframework.stereotype.Component;
  * gateway, so only the gateway's signed assertion counts, and none of its plain headers.
  */
 @Component
-final class SignIn {
+public final class SignIn {
 
     private static final Logger LOG = LoggerFactory.getLogger(SignIn.class);
     private static final int ISSUER_TIMEOUT_MILLIS = 10_000;
@@ -50,7 +50,7 @@ final class SignIn {
         this.management = management;
     }
 
-    Person personOf(HttpServletRequest request) {
+    public Person personOf(HttpServletRequest request) {
         String assertion = request.getHeader("X-Lazuli-Assertion");
         if (assertion == null) {
             throw Refusal.of(401, "Please sign in.");

@@ -1,8 +1,10 @@
-package io.lazuli.samples.teamsite.web;
+package io.lazuli.samples.teamsite;
 
 import io.lazuli.samples.teamsite.base.Db;
 import io.lazuli.samples.teamsite.people.Person;
+import io.lazuli.samples.teamsite.sites.Gate;
 import io.lazuli.samples.teamsite.sites.Membership;
+import io.lazuli.samples.teamsite.web.Post;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.lazuli.samples.teamsite.web;
+package io.lazuli.samples.teamsite.sites;
 
 import io.lazuli.samples.teamsite.sites.Right;
 import java.lang.annotation.ElementType;

@@ -1,4 +1,4 @@
-package io.lazuli.samples.teamsite.web;
+package io.lazuli.samples.teamsite.sites;
 
 import io.lazuli.samples.teamsite.base.Refusal;
 import io.lazuli.samples.teamsite.people.People;
@@ -6,6 +6,8 @@ import io.lazuli.samples.teamsite.people.Person;
 import io.lazuli.samples.teamsite.sites.Membership;
 import io.lazuli.samples.teamsite.sites.Right;
 import io.lazuli.samples.teamsite.sites.Sites;
+import io.lazuli.samples.teamsite.web.Anonymous;
+import io.lazuli.samples.teamsite.web.SignIn;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
 import java.util.Map;
