@@ -45,9 +45,16 @@ final class Starter {
         this.clock = clock;
     }
 
-    /** A change leaves the outbox in the transaction that makes its runs. Two clerks take turns, so changes keep their order. */
+    /**
+     * A change leaves the outbox in the transaction that makes its runs. The changes of one list keep their order. The lists take
+     * turns, so a large upload holds up no other.
+     */
     void startRuns() {
-        for (Change change : db.sql("select * from item_events order by id limit ?", BATCH_SIZE).query(Change::read).list()) {
+        List<Change> changes = db.sql("""
+                select * from item_events where id in (
+                    select id from item_events order by row_number() over (partition by site_id, list_id order by id), id limit ?)
+                order by id""", BATCH_SIZE).query(Change::read).list();
+        for (Change change : changes) {
             db.transaction(() -> {
                 if (db.sql("delete from item_events where id = ?", change.id()).update() == 1) {
                     subjects.find(change.event().itemId()).ifPresent(subject -> rules.of(subject.site()).stream()

@@ -104,6 +104,40 @@ abstract class RuleTests extends OfficeTests {
     }
 
     @Test
+    void aDocumentThatIsMovedIntoAFolderIsApprovedOnceAndAsItsPageShowsIt() {
+        Page designer = ada.open(rules + "/new?list=0");
+        designer.fill("[name=name]", "Contracts");
+        designer.selectOption("[name=on]", "EITHER");
+        designer.fill("[name=folder]", "contracts");
+        designer.fill("[name=extensions]", "txt");
+        button(designer, "Ask for approval").click();
+        designer.selectOption("[name=who]", "member:" + personId(bob));
+        look(designer, "rule-for-documents");
+        button(designer, "Save the rule").click();
+        assertThat(designer.locator("main")).containsText("When a document of the type txt is added or changed in the folder");
+
+        TestLibrary library = new TestLibrary(office, site);
+        library.upload("Contracts/notes.csv", "a,b");
+        String document = library.upload("lease.txt", "The rent is 500.");
+        ada.submit(document + "/move", "to", "Contracts/");
+        awaitApproval(bob, document);
+        Page page = bob.open(document);
+        String shown = versionOf(document);
+        library.put("Contracts/lease.txt", "The rent is 5,000.");
+        Await.until("the site has the new content", () -> !versionOf(document).equals(shown));
+        button(page, "Approve").click();
+        assertThat(page.getByRole(AriaRole.ALERT)).containsText("has changed since this page was loaded");
+
+        // Changes start their rules in order, so the run of this one shows that the new content has started none.
+        awaitApproval(bob, library.upload("Contracts/other.txt", "Another one."));
+        page.reload();
+        assertThat(page.locator("#approvals .notice")).containsText("It has changed since the approval was asked for.");
+        look(page, "approval-of-document");
+        button(page, "Approve").click();
+        Await.until("the run has ended", () -> outcomes().equals(List.of("Waiting", "Approved")));
+    }
+
+    @Test
     void aWebhookIsSignedAndRepeatedAlikeAndMembersSeeNoneOfItsSecrets() throws Exception {
         try (WebhookReceiver receiver = new WebhookReceiver("127.0.0.1", 503);
                 WebhookReceiver unlisted = new WebhookReceiver("127.0.0.2")) {
