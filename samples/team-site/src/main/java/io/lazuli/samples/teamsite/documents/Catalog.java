@@ -138,6 +138,8 @@ final class Catalog {
                     intent.sourceEtag())
                     .update();
             folders.prune(site, document.folder());
+            events.record(site.id(), ItemEvents.LIBRARY, intent.actor(),
+                    List.of(ItemEvents.Event.moved(document.id(), document.folder() + document.title())));
         } else {
             sign(document.id(), intent.actor());
         }
