@@ -73,8 +73,8 @@ public final class Items {
     public void setTitle(long id, String title, String place) {
         db.sql("""
                 update items set title = ?, folded_title = ?, sort_key = ?, title_words = ?::tsvector, place = ?,
-                changed_at = now() where id =
-                ?""", title, Words.fold(title), Words.sortKey(title), Words.vector(title), place, id).update();
+                changed_at = now() where id = ?""",
+                title, Words.fold(title), Words.sortKey(title), Words.vector(title), place, id).update();
     }
 
     public void setText(long id, String text) {

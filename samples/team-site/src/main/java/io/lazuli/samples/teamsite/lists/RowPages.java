@@ -69,8 +69,8 @@ public final class RowPages {
     }
 
     @PostMapping("/lists/{listId}/rows")
-    public ResponseEntity<?> add(Membership member, Post post, @PathVariable long listId, @RequestParam Map<String,
-            String> form) {
+    public ResponseEntity<?> add(
+            Membership member, Post post, @PathVariable long listId, @RequestParam Map<String, String> form) {
         return post.once(() -> {
             TeamList list = lists.require(member.site(), listId);
             Map<Long, String> values = list.columns().stream().collect(Collectors.toMap(
