@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The office's day while a node is killed, and its evening in a new cloud. It ends the office's cloud, so it comes last. */
+/** The office's day while a node is killed, and its evening in a new cloud. It ends the office's nodes, so it comes last. */
 abstract class FaultyDayTests extends OfficeDayTests {
 
     private static final Duration TICK = Duration.ofMillis(250);
@@ -57,7 +57,7 @@ abstract class FaultyDayTests extends OfficeDayTests {
         String backups = home.resolve("backups").toString();
         cloud.command("backup", backups, "--passphrase-file", passphrase);
         office.closePages();
-        cloud.close();
+        cloud.nodeIds().stream().skip(1).forEach(cloud::kill);
 
         try (Cloud fresh = Clouds.start(1)) {
             fresh.command("restore", backups, "--passphrase-file", passphrase);

@@ -8,13 +8,18 @@ import com.microsoft.playwright.Page;
 import io.lazuli.storage.conformance.web.Chromium;
 import io.lazuli.testing.Cloud;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 /**
  * A cloud that runs the team site, and its people. Ada makes sites. Bob and Eve are ordinary users, and Bob is in the group
- * {@link #staff()}. All have signed in once, in the browser.
+ * {@link #staff()}. Each signs in once, in the browser.
  */
 final class Office {
 
@@ -25,12 +30,20 @@ final class Office {
     private final String deployment;
     private final String project;
     private final Map<String, Visitor> people = new ConcurrentHashMap<>();
+    private final Map<String, String> devicePasswords = new ConcurrentHashMap<>();
 
     Office(Cloud cloud, Chromium chromium, String deployment, String project) {
         this.cloud = cloud;
         this.chromium = chromium;
         this.deployment = deployment;
         this.project = project;
+    }
+
+    /** The same office in the cloud that it was restored into. Its people sign in anew, and their devices go on. */
+    Office on(Cloud restored) {
+        Office moved = new Office(restored, chromium, deployment, project);
+        moved.devicePasswords.putAll(devicePasswords);
+        return moved;
     }
 
     Cloud cloud() {
@@ -107,6 +120,19 @@ final class Office {
             }
             return new Visitor(url(), login, browser);
         });
+    }
+
+    /** A request of a person's laptop by WebDAV. @param path begins with the container */
+    HttpResponse<byte[]> drive(Visitor person, String method, String path, String content) {
+        String password = devicePasswords.computeIfAbsent(person.login(), login -> cloud.command(
+                "device", "add", "laptop-" + System.nanoTime(), "--user", login, "--json").json().path("password").asText());
+        URI file = URI.create(cloud.webDavEndpoint(cloud.nodeIds().getLast()) + "/" + account() + "/" + path.replace(" ", "%20"));
+        try (HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            return http.sendAsync(HttpRequest.newBuilder(file).method(method, HttpRequest.BodyPublishers.ofString(content))
+                    .header("Authorization", "Basic " + Base64.getEncoder()
+                            .encodeToString((person.login() + ":" + password).getBytes(StandardCharsets.UTF_8))).build(),
+                    HttpResponse.BodyHandlers.ofByteArray()).join();
+        }
     }
 
     /** Open pages would go on asking the site. */
