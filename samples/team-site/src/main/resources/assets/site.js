@@ -313,7 +313,8 @@ function reconnect() {
 
 showTimes(document);
 showWhen(document);
-document.querySelector('.side [aria-current]')?.scrollIntoView({ block: 'nearest', inline: 'center' });
+const current = document.querySelector('.side [aria-current]');
+if (current) current.parentElement.scrollLeft = current.offsetLeft - (innerWidth - current.offsetWidth) / 2;
 if (sessionStorage.getItem('done')) toast(sessionStorage.getItem('done'));
 document.getElementById(sessionStorage.getItem('focus'))?.focus();
 ['done', 'focus'].forEach(key => sessionStorage.removeItem(key));

@@ -87,8 +87,8 @@ abstract class OfficeDayTests extends OfficeTests {
         go(adas, "Members", "Members");
         field(adas, "User or group").fill("group/" + office.staff());
         button(adas, "Add").click();
-        assertThat(adas.locator("#library-rights")).containsText("Members have the same rights");
         assertThat(adas.locator("#members li")).hasCount(2);
+        assertThat(adas.locator("#library-rights")).containsText("Members have the same rights");
         look(adas, "members");
     }
 
