@@ -28,8 +28,6 @@ public final class Customers {
     static final String STAGE = "stage";
     static final String DUE = "due";
     static final String PERSON = "person";
-    static final String STATUS = "status";
-    static final String DONE = "Done";
 
     private final Lists lists;
     private final Views views;
@@ -76,9 +74,9 @@ public final class Customers {
         TeamList tasks = create(site, "Tasks", TASKS, List.of(Column.draft("Task", ColumnType.TEXT),
                 Column.draft("Due", ColumnType.DATE).withPurpose(DUE),
                 Column.draft("Person", ColumnType.PERSON).withPurpose(PERSON),
-                Column.draft("Status", ColumnType.CHOICE).withPurpose(STATUS).withChoices(List.of("Open", DONE)),
+                Column.draft("Status", ColumnType.CHOICE).withPurpose(Column.STATUS).withChoices(List.of("Open", Column.DONE)),
                 company, contact, deal, Field.NOTES.column()));
-        ViewSpec open = ViewSpec.ALL.and(tasks.columnFor(STATUS).orElseThrow(), Operator.IS_NOT, DONE)
+        ViewSpec open = ViewSpec.ALL.and(tasks.columnFor(Column.STATUS).orElseThrow(), Operator.IS_NOT, Column.DONE)
                 .sortedBy(tasks.columnFor(DUE).orElseThrow());
         views.save(tasks, "My open tasks", open.and(tasks.columnFor(PERSON).orElseThrow(), Operator.IS, "me"));
         views.save(tasks, "Due now", open.and(tasks.columnFor(DUE).orElseThrow(), Operator.AT_MOST, "today"));

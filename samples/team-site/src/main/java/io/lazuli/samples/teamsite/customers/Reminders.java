@@ -14,7 +14,6 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
 /** Tells the person of an open task when it is due, once for each date and person. */
 public final class Reminders implements Chore {
@@ -46,18 +45,18 @@ public final class Reminders implements Chore {
 
     @Override
     public void run() {
-        LocalDate today = LocalDate.now(clock);
+        List<LocalDate> days = days(clock);
         List<Long> siteIds =
                 db.sql("select site_id from lists where purpose = ? and row_count > 0", Customers.TASKS).query(Long.class).list();
         for (long siteId : siteIds) {
-            sites.byId(siteId).flatMap(site -> customers.find(site, Customers.TASKS)).ifPresent(tasks -> remind(tasks, today));
+            sites.byId(siteId).flatMap(site -> customers.find(site, Customers.TASKS)).ifPresent(tasks -> remind(tasks, days));
         }
     }
 
-    private void remind(TeamList tasks, LocalDate today) {
+    private void remind(TeamList tasks, List<LocalDate> days) {
         long due = tasks.columnFor(Customers.DUE).orElseThrow().id();
         String person = Long.toString(tasks.columnFor(Customers.PERSON).orElseThrow().id());
-        Column status = tasks.columnFor(Customers.STATUS).orElseThrow();
+        Column status = tasks.columnFor(Column.STATUS).orElseThrow();
         // The index of the cells finds the tasks of these days. The fence keeps the planner from reading the whole list.
         List<Due> found = db.sql("""
                 with task as materialized (
@@ -69,19 +68,16 @@ public final class Reminders implements Chore {
                 and not exists (select from notifications n where n.cause = cause.cause and n.person_id = task.person_id)
                 limit ?""",
                 Long.toString(tasks.title().id()), Long.toString(due), person, Long.toString(status.id()),
-                days(today).map(day -> Json.write(Map.of(due, day.toString()))).toArray(String[]::new),
-                tasks.id(), done(status), MAX_PER_ROUND).query(Due.class).list();
+                days.stream().map(day -> Json.write(Map.of(due, day.toString()))).toArray(String[]::new),
+                tasks.id(), Column.DONE, MAX_PER_ROUND).query(Due.class).list();
         db.transaction(() -> found.forEach(task -> inbox.tell(tasks.site().id(), task.personId(), task.cause(),
-                "The task “" + task.title() + "” " + (task.day().equals(today) ? "is" : "was") + " due on "
+                "The task “" + task.title() + "” " + (task.day().equals(days.getLast()) ? "is" : "was") + " due on "
                         + Formats.day(task.day()) + ".", Item.Kind.ROW.url(tasks.site(), task.id()))));
     }
 
-    private static Stream<LocalDate> days(LocalDate today) {
-        return today.minusDays(MAX_DAYS_LATE).datesUntil(today.plusDays(1));
-    }
-
-    /** If the choices have other names now, the last one ends a task. */
-    private static String done(Column status) {
-        return status.choices().contains(Customers.DONE) ? Customers.DONE : status.choices().getLast();
+    /** The days whose tasks get a reminder now. The last is today. */
+    static List<LocalDate> days(Clock clock) {
+        LocalDate today = LocalDate.now(clock);
+        return today.minusDays(MAX_DAYS_LATE).datesUntil(today.plusDays(1)).toList();
     }
 }

@@ -12,6 +12,10 @@ import java.util.List;
 public record Column(long id, String name, ColumnType type, boolean required, List<String> choices, String currency,
         long targetListId, String purpose) {
 
+    /** The purpose of a column that tells whether a row is finished. It always keeps the choice {@link #DONE}. */
+    public static final String STATUS = "status";
+    public static final String DONE = "Done";
+
     /** A column that is not stored yet. */
     public static Column draft(String name, ColumnType type) {
         return new Column(0, name, type, false, List.of(), "", 0, "");

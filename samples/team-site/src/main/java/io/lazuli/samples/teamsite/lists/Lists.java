@@ -130,6 +130,9 @@ public final class Lists {
 
     /** Rows keep a value that is no longer a choice. */
     public void changeColumn(TeamList list, Column column, String typedName, boolean required, List<String> choices) {
+        if (column.purpose().equals(Column.STATUS) && !List.of(choices(column.type(), choices)).contains(Column.DONE)) {
+            throw Refusal.conflict("The list needs the choice “" + Column.DONE + "” for its reminders and views.").at("choices");
+        }
         db.sql("update list_columns set name = ?, required = ?, choices = ? where id = ?",
                 freeName(locked(list), column.id(), typedName), required || column.equals(list.title()),
                 choices(column.type(), choices), column.id()).update();
