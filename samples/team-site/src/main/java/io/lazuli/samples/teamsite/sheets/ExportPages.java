@@ -15,12 +15,17 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
 import java.util.List;
 import org.springframework.stereotype.Controller;
 import org.springframework.util.MultiValueMap;
@@ -37,6 +42,9 @@ import org.springframework.web.bind.annotation.RequestParam;
 public final class ExportPages {
     private static final int MAX_WRITTEN_AT_ONCE = 2;
     private static final int MAX_SENT_AT_ONCE = 8;
+    private static final int MAX_SENT_PER_PERSON = 2;
+    private static final Duration MAX_SENDING_TIME = Duration.ofMinutes(30);
+    private static final int CHUNK_BYTES = 16 << 10;
     private static final long MAX_BYTES = 256L << 20;
 
     private final Turns writing = new Turns(MAX_WRITTEN_AT_ONCE, "export");
@@ -45,28 +53,42 @@ public final class ExportPages {
     private final Rows rows;
     private final Views views;
     private final Exports exports;
+    private final Clock clock;
 
-    public ExportPages(Lists lists, Rows rows, Views views, Exports exports) {
+    public ExportPages(Lists lists, Rows rows, Views views, Exports exports, Clock clock) {
         this.lists = lists;
         this.rows = rows;
         this.views = views;
         this.exports = exports;
+        this.clock = clock;
     }
 
     @GetMapping("/lists/{listId}/export")
     public void view(Membership member, @PathVariable long listId, @RequestParam Exports.Format format,
             @RequestParam MultiValueMap<String, String> spec, HttpServletResponse response) {
         RowQuery query = views.resolve(lists.require(member.site(), listId), ViewSpec.of(spec), member.person());
-        sending.take(() -> {
+        sending.take(member.person().id(), MAX_SENT_PER_PERSON, () -> {
             // On Linux the file loses its name at once, so a killed process leaves nothing behind.
             try (FileChannel file = FileChannel.open(Files.createTempFile("export", null),
                     StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.DELETE_ON_CLOSE)) {
                 long size = writing.take(() -> spool(query, format, file));
                 Downloads.begin(response, format.fileName(query.list().name()), format.contentType());
                 response.setContentLengthLong(size);
-                return Channels.newInputStream(file.position(0)).transferTo(response.getOutputStream());
+                send(Channels.newInputStream(file.position(0)), response.getOutputStream(), clock);
+                return size;
             }
         });
+    }
+
+    /** The server itself ends a write that makes no progress. */
+    static void send(InputStream file, OutputStream out, InstantSource clock) throws IOException {
+        Instant deadline = clock.instant().plus(MAX_SENDING_TIME);
+        for (byte[] chunk = file.readNBytes(CHUNK_BYTES); chunk.length > 0; chunk = file.readNBytes(CHUNK_BYTES)) {
+            if (clock.instant().isAfter(deadline)) {
+                throw new IOException("A download can take " + MAX_SENDING_TIME.toMinutes() + " minutes.");
+            }
+            out.write(chunk);
+        }
     }
 
     /** Returns the size. */

@@ -5,6 +5,8 @@ import io.lazuli.samples.teamsite.base.Refusal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 
@@ -18,10 +20,23 @@ final class Turns {
 
     private final Semaphore free;
     private final String busy;
+    private final Map<String, Integer> byPerson = new ConcurrentHashMap<>();
 
     Turns(int count, String noun) {
         free = new Semaphore(count, true);
         busy = "The site works on " + Formats.count(count, noun) + " at a time. Please try again in a moment.";
+    }
+
+    /** One person cannot have, or wait for, more than a share of the turns. */
+    <T> T take(String personId, int share, Work<T> work) {
+        try {
+            if (byPerson.merge(personId, 1, Integer::sum) > share) {
+                throw Refusal.busy("You can have " + share + " of these at a time. Please try again when one has ended.");
+            }
+            return take(work);
+        } finally {
+            byPerson.computeIfPresent(personId, (id, count) -> count == 1 ? null : count - 1);
+        }
     }
 
     <T> T take(Work<T> work) {
