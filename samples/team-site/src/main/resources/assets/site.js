@@ -6,6 +6,7 @@
 //     data-stay            loads this page again instead; with "live" it only renews the live parts
 //     data-done="…"        is shown afterwards
 //     data-confirm="…"     is asked first; also on a button
+//     data-slow            may take minutes, and is repeated for that long
 //     data-guard           warns before typed text is left
 //   data-live              an element with an id that is renewed when the inbox changes; with "poll" also every few seconds
 //   data-open="ID"         a button that opens this dialog; data-close closes the one that it is in
@@ -16,6 +17,7 @@
 //   <time datetime>        shows that time in the browser's zone
 
 const RETRY_LIMIT_MILLIS = 90_000;
+const SLOW_RETRY_LIMIT_MILLIS = 600_000;
 const RETRY_DELAY_MILLIS = 1_500;
 const POLL_MILLIS = 3_000;
 const TOAST_MILLIS = 7_000;
@@ -40,8 +42,8 @@ export function newKey() {
 }
 
 /** Returns the answer's JSON, or throws an Error with its message and details. */
-export async function post(url, body, key = newKey()) {
-  const deadline = Date.now() + RETRY_LIMIT_MILLIS;
+export async function post(url, body, key = newKey(), limitMillis = RETRY_LIMIT_MILLIS) {
+  const deadline = Date.now() + limitMillis;
   let message = 'The site cannot be reached.';
   do {
     const response = await fetch(url, { method: 'POST', body, headers: { 'Idempotency-Key': key, Accept: 'application/json' } })
@@ -96,7 +98,8 @@ async function submit(form, button) {
   form.setAttribute('aria-busy', 'true');
   try {
     const multipart = form.getAttribute('enctype') === 'multipart/form-data';
-    const { location: next } = await post(url, multipart ? data : new URLSearchParams(data), key);
+    const { location: next } = await post(url, multipart ? data : new URLSearchParams(data), key,
+      'slow' in form.dataset ? SLOW_RETRY_LIMIT_MILLIS : RETRY_LIMIT_MILLIS);
     delete form.dataset.changed;
     if (form.dataset.stay !== 'live') {
       if (button?.id) sessionStorage.setItem('focus', button.id);
