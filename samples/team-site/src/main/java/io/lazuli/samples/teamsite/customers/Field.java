@@ -24,6 +24,7 @@ public enum Field {
     NOTES("Notes", ColumnType.LONG_TEXT, "note, comment, comments, notizen, bemerkung");
 
     private static final Pattern NO_LETTER = Pattern.compile("[^\\p{L}\\p{N}]+");
+    private static final Pattern BIRTH = Pattern.compile("birth|geburt|^born$");
 
     private final String label;
     private final ColumnType type;
@@ -61,6 +62,10 @@ public enum Field {
         boolean person = list.purpose().equals(Customers.CONTACTS) && column.equals(list.title());
         return Stream.of(headings.split(",")).map(Field::plain).filter(heading -> !heading.isEmpty())
                 .filter(heading -> !person || !heading.matches("(company|firm).*")).toList();
+    }
+
+    public static boolean isBirthday(Column column) {
+        return column.purpose().equals(BIRTHDAY.purpose()) || BIRTH.matcher(plain(column.name())).find();
     }
 
     /** Only the folded letters and digits, so that "E-Mail" is "email". */

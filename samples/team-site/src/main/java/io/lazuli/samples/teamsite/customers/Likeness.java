@@ -42,7 +42,7 @@ public final class Likeness {
 
     public static String description(TeamList list) {
         return switch (list.purpose()) {
-            case Customers.CONTACTS -> "the same mail address, phone number, or name and company";
+            case Customers.CONTACTS -> "the same mail address, name and phone number, or name and company";
             case Customers.COMPANIES -> "the same name without its legal form, or the same web domain";
             default -> "the same “" + list.title().name() + "”";
         };
@@ -56,9 +56,11 @@ public final class Likeness {
                     MAIL_ADDRESS.matcher(Field.MAIL.of(list, cells)).results().map(MatchResult::group)
                             .filter(word -> word.contains("@"))
                             .map(mail -> new Key("mail address", mail.toLowerCase(Locale.ROOT))),
-                    Stream.of(new Key("phone number", phone(Field.MOBILE.of(list, cells))),
-                            new Key("phone number", phone(Field.PHONE.of(list, cells))),
-                            new Key("name and company", person(title, Field.COMPANY.of(list, cells)))));
+                    // Colleagues share a switchboard, so a number alone is no key.
+                    Stream.concat(Stream.of(Field.MOBILE, Field.PHONE).map(field -> phone(field.of(list, cells)))
+                                    .filter(number -> !number.isEmpty())
+                                    .map(number -> new Key("name and phone number", person(title, number))),
+                            Stream.of(new Key("name and company", person(title, Field.COMPANY.of(list, cells))))));
             case Customers.COMPANIES -> Stream.of(new Key("name", company(title)), new Key("web domain",
                     domain(list.columnFor(Customers.WEBSITE).map(column -> cells.get(column.id())).orElse(""))));
             default -> Stream.of(new Key("“" + list.title().name() + "”", Words.fold(title)));
@@ -67,9 +69,9 @@ public final class Likeness {
     }
 
     /** "Lovelace, Ada" is "Ada Lovelace". */
-    private static String person(String name, String company) {
+    private static String person(String name, String detail) {
         List<String> words = words(name);
-        return words.isEmpty() ? "" : words.stream().sorted().collect(Collectors.joining(" ")) + "@" + company;
+        return words.isEmpty() ? "" : words.stream().sorted().collect(Collectors.joining(" ")) + "@" + detail;
     }
 
     /** "Müller GmbH &amp; Co. KG" is "Mueller". */

@@ -55,7 +55,7 @@ public final class Cells {
                 case DATE -> Values.date(column, text);
                 case CHOICE -> Values.choice(column, text);
                 case PERSON -> only(column, text, "member of this site", people.named(site.id(), text)).id();
-                case FILE, REFERENCE -> onlyItem(column, text, itemsNamed(site, column, List.of(text)).get(text));
+                case FILE, REFERENCE -> onlyItem(column, text, itemsNamed(site, column, List.of(text), true).get(text));
             };
         } catch (Refusal e) {
             throw e.at(column.field());
@@ -74,8 +74,12 @@ public final class Cells {
         return only(column, text, column.type() == ColumnType.FILE ? "file in the library" : "row of its list", found).toString();
     }
 
-    /** For each of some different texts of one line, up to two of the files or rows that it can mean. */
-    public Map<String, List<Long>> itemsNamed(Site site, Column column, List<String> texts) {
+    /**
+     * For each of some different texts of one line, up to two of the files or rows that it can mean.
+     *
+     * @param trustIds whether an id counts also beside another title. In a file it may be an id of another installation.
+     */
+    public Map<String, List<Long>> itemsNamed(Site site, Column column, List<String> texts, boolean trustIds) {
         List<Name> names = texts.stream().map(text -> Name.of(column, text)).toList();
         // The search must begin at the item. Without statistics of a new list, a join would read all its rows for each text.
         String fitting = "select i.id, i.title from items i where i.site_id = ? and not i.deleted and "
@@ -90,8 +94,12 @@ public final class Cells {
                 names.stream().map(Name::place).toArray(String[]::new), names.stream().map(Name::title).toArray(String[]::new),
                 site.id(), site.id()).query((row, number) -> new Match(row.getInt(1), row.getLong(2), row.getString(3))).list()
                 .stream().collect(Collectors.groupingBy(Match::number));
-        return IntStream.range(0, texts.size()).boxed().collect(
-                Collectors.toMap(texts::get, index -> names.get(index).best(matches.getOrDefault(index + 1, List.of()))));
+        return IntStream.range(0, texts.size()).boxed().collect(Collectors.toMap(texts::get,
+                index -> names.get(index).best(matches.getOrDefault(index + 1, List.of()), trustIds)));
+    }
+
+    public static boolean hasId(String text) {
+        return WITH_ID.matcher(text).matches();
     }
 
     private record Match(int number, long id, String title) {}
@@ -105,8 +113,10 @@ public final class Cells {
                     start == 0 ? null : text.substring(0, start).replaceFirst("^/", ""), text.substring(start));
         }
 
-        List<Long> best(List<Match> matches) {
-            return Stream.<Predicate<Match>>of(match -> match.id() == id, match -> match.title().equals(title),
+        List<Long> best(List<Match> matches, boolean trustId) {
+            Predicate<Match> byId = match -> match.id() == id
+                    && (trustId || Words.fold(Typed.oneLine(match.title()) + " (#" + id + ")").equals(Words.fold(title)));
+            return Stream.<Predicate<Match>>of(byId, match -> match.title().equals(title),
                             match -> Words.fold(match.title()).equals(Words.fold(title)))
                     .map(fits -> matches.stream().filter(fits).map(Match::id).distinct().toList())
                     .filter(ids -> !ids.isEmpty()).findFirst().orElse(List.of());

@@ -27,6 +27,11 @@ record Cell(Kind kind, String text, String sign) {
         return new Cell(Kind.FAULT, cause, "");
     }
 
+    /** The text from which a CSV file gives the same value. */
+    String written() {
+        return kind == Kind.FAULT ? "" : sign.isEmpty() ? text : text + " " + sign;
+    }
+
     boolean isEmpty() {
         return text.isEmpty();
     }

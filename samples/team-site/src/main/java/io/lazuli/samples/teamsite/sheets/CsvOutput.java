@@ -13,10 +13,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** Writes CSV for Excel: in UTF-8 with a byte order mark, and with an apostrophe before text that Excel would run or cut. */
+/** Writes CSV for Excel: in UTF-8 with a byte order mark, and with an apostrophe before text that Excel would run. */
 final class CsvOutput implements Output {
-    /** A formula, or digits that lose their zeros or their end as a number. With more apostrophes, the guard can be undone. */
-    private static final Pattern RISKY = Pattern.compile("(?s)'*+([-=+@＝＋－＠].*|0\\d+|\\d{12,})");
+    /** A formula. With more apostrophes, the guard can be undone. */
+    private static final Pattern RISKY = Pattern.compile("(?s)'*+[-=+@＝＋－＠].*");
     /** How other programs keep the zeros of a postcode. */
     private static final Pattern TEXT_FORMULA = Pattern.compile("=\"([^\"]*)\"");
     /** Another separator within a cell would mislead a reader that has to guess. */

@@ -31,6 +31,11 @@ record Dates(int thisYear) {
     /** @param hasTime whether a time of the day follows, other than midnight */
     record Day(LocalDate date, boolean hasTime) {}
 
+    /** Reads no year of two digits as one after this. */
+    Dates past() {
+        return new Dates(thisYear - YEARS_AHEAD);
+    }
+
     Optional<Day> read(Cell cell, Notation notation) {
         String text = cell.text().length() > MAX_LENGTH ? "" : Words.fold(cell.text());
         return FORMS.stream().map(form -> form.matcher(text)).filter(Matcher::matches).findFirst().flatMap(found -> {

@@ -88,8 +88,8 @@ public final class Exports {
                 texts.forEach(row -> row.computeIfPresent(column.id(), (id, value) -> labels.typed(column, value)));
             } else if (column.type().isItem()) {
                 Map<String, String> names = names(column, rows, labels);
-                Map<String, List<Long>> meant =
-                        exact ? cells.itemsNamed(list.site(), column, names.values().stream().distinct().toList()) : Map.of();
+                Map<String, List<Long>> meant = !exact ? Map.of()
+                        : cells.itemsNamed(list.site(), column, names.values().stream().distinct().toList(), false);
                 texts.forEach(row -> row.computeIfPresent(column.id(), (id, value) -> {
                     List<Long> found = names.containsKey(value) ? meant.getOrDefault(names.get(value), List.of()) : List.of();
                     return found.isEmpty() || found.equals(List.of(Long.valueOf(value))) ? names.get(value)

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /** Guesses the type of a new column from all its values. What a type would change stays text. */
 final class Guess {
@@ -16,7 +17,8 @@ final class Guess {
     /** So often a choice occurs on average, at least. */
     private static final int MIN_REPEATS = 3;
     private static final int MAX_DIGITS = 15;
-    private static final Pattern CODE = Pattern.compile("[+]\\d.*|0\\d.*");
+    private static final Pattern CODE = Pattern.compile("[+]\\d.*|0\\d.*|\\d+[eE]\\d+");
+    private static final Pattern TENTH_POSITION = Pattern.compile("\\d+\\.\\d*[1-9]0");
     private static final Pattern CODE_HEADING =
             Pattern.compile(".*(phone|telefon|mobil|postcode|postalcode|zipcode|postleitzahl).*|tel|fax|zip|plz|iban|ean|isbn");
 
@@ -30,7 +32,8 @@ final class Guess {
                 .allMatch(cell -> dates.read(cell, way).filter(day -> !day.hasTime()).isPresent()))) {
             return ColumnType.DATE;
         }
-        if (CODE_HEADING.matcher(Field.plain(heading)).matches() || values.stream().anyMatch(Guess::isCode)) {
+        if (CODE_HEADING.matcher(Field.plain(heading)).matches() || values.stream().anyMatch(Guess::isCode)
+                || arePositions(values)) {
             return isLong(values) ? ColumnType.LONG_TEXT : ColumnType.TEXT;
         }
         if (Notation.of(ColumnType.NUMBER).stream().anyMatch(way -> values.stream().allMatch(cell -> Numbers.read(cell, way)
@@ -50,6 +53,13 @@ final class Guess {
 
     private static boolean isCode(Cell cell) {
         return CODE.matcher(cell.text()).matches();
+    }
+
+    /** Such as 1.1 and 1.10, which would become the same number. */
+    private static boolean arePositions(List<Cell> values) {
+        Set<String> texts = values.stream().map(Cell::text).collect(Collectors.toSet());
+        return texts.stream()
+                .anyMatch(text -> TENTH_POSITION.matcher(text).matches() && texts.contains(text.substring(0, text.length() - 1)));
     }
 
     private static boolean isLong(List<Cell> values) {

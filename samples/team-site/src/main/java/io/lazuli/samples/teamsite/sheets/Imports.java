@@ -20,6 +20,7 @@ import java.time.Clock;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -85,13 +86,17 @@ public final class Imports {
         Set<Likeness.Key> wanted = entries.stream().flatMap(entry -> keys.apply(entry.values()).stream())
                 .collect(Collectors.toSet());
         Map<Likeness.Key, Plan.Existing> existing = new HashMap<>();
+        Set<Likeness.Key> ofSeveral = new HashSet<>();
         if (!wanted.isEmpty()) {
             // The oldest row comes last, and so counts as the original.
             views.forEachBatch(RowQuery.all(list), batch -> batch.forEach(row -> keys.apply(row.cells()).stream()
-                    .filter(wanted::contains)
-                    .forEach(key -> existing.put(key, new Plan.Existing(row.id(), row.value(list.title()))))));
+                    .filter(wanted::contains).distinct().forEach(key -> {
+                        if (existing.put(key, new Plan.Existing(row.id(), row.value(list.title()))) != null) {
+                            ofSeveral.add(key);
+                        }
+                    })));
         }
-        return new Prepared(Plan.of(list, entries, keys, existing, handling), names, reader.notes());
+        return new Prepared(Plan.of(list, entries, keys, existing, ofSeveral, handling), names, reader.notes());
     }
 
     /** Call it in a transaction. It leaves out no more rows with faults than the person has agreed to. */
@@ -103,6 +108,7 @@ public final class Imports {
         Table table = table(member.site(), upload, options);
         Mapping mapping = mapping(member.site(), upload, table, options);
         mapping.check(table);
+        mapping.requireNotations(table, options);
         if (upload.listId() == 0) {
             mapping = mapping.madeAs(lists.create(member.site(), mapping.list().name(), "", mapping.list().columns()));
         }
@@ -128,7 +134,7 @@ public final class Imports {
         csv.writeTexts(Stream.concat(IntStream.range(0, table.headings().size()).mapToObj(table::name),
                 Stream.of("Line", "Cause")));
         remarks.forEach(remark -> csv.writeTexts(Stream.concat(
-                IntStream.range(0, table.headings().size()).mapToObj(index -> remark.line().cell(index).text()),
+                IntStream.range(0, table.headings().size()).mapToObj(index -> remark.line().cell(index).written()),
                 Stream.of(Integer.toString(remark.line().number()), remark.cause()))));
         csv.finish();
         return bytes.toByteArray();

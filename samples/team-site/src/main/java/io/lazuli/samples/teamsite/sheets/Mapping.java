@@ -190,6 +190,16 @@ record Mapping(TeamList list, List<Feed> feeds) {
                 .toList());
     }
 
+    /** @throws Refusal if a column can be read in two ways, and the person has chosen none */
+    void requireNotations(Table table, Options options) {
+        for (Feed feed : feeds) {
+            if (feed.ambiguous() && !options.choice("read" + feed.index(), Notation.class).equals(feed.notation())) {
+                throw Refusal.conflict("Nothing was imported, because “" + table.name(feed.index())
+                        + "” can be read in two ways. Update the preview, and choose one there.");
+            }
+        }
+    }
+
     /** @throws Refusal if no row could be imported in this way */
     void check(Table table) {
         if (table.rows().isEmpty()) {

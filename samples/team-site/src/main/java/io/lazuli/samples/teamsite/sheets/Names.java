@@ -81,9 +81,10 @@ final class Names {
         List<String> unknown = new ArrayList<>();
         for (int start = 0; start < texts.size(); start += BATCH_SIZE) {
             List<String> batch = texts.subList(start, Math.min(texts.size(), start + BATCH_SIZE));
-            Map<String, List<Long>> ids = cells.itemsNamed(site, column, batch);
+            Map<String, List<Long>> ids = cells.itemsNamed(site, column, batch, false);
             batch.forEach(text -> results.put(text, Found.of(() -> Cells.onlyItem(column, text, ids.get(text)))));
-            batch.stream().filter(text -> ids.get(text).isEmpty() && !text.isEmpty()).forEach(unknown::add);
+            batch.stream().filter(text -> ids.get(text).isEmpty() && !text.isEmpty() && !Cells.hasId(text))
+                    .forEach(unknown::add);
         }
         if (!unknown.isEmpty() && isCompany(column)) {
             Map<String, List<Long>> alike = companiesLike(unknown);

@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -31,9 +32,12 @@ record Plan(Duplicates handling, List<Map<Long, String>> additions, Map<Long, Ma
     /** @param values those that go to the row; for a row of the list they are at first empty */
     private record Original(long rowId, String name, Map<Long, String> values) {}
 
-    /** @param keys of a row's values; none if duplicates are of no interest */
+    /**
+     * @param keys of a row's values; none if duplicates are of no interest
+     * @param ofSeveral the keys that more than one row of the list has
+     */
     static Plan of(TeamList list, List<RowReader.Entry> entries, Function<Map<Long, String>, List<Likeness.Key>> keys,
-            Map<Likeness.Key, Existing> existing, Duplicates handling) {
+            Map<Likeness.Key, Existing> existing, Set<Likeness.Key> ofSeveral, Duplicates handling) {
         Plan plan = new Plan(handling, new ArrayList<>(), new TreeMap<>(), new ArrayList<>(), new ArrayList<>());
         Map<Likeness.Key, Original> originals = new HashMap<>();
         Map<Existing, Original> ofList = new HashMap<>();
@@ -42,7 +46,7 @@ record Plan(Duplicates handling, List<Map<Long, String>> additions, Map<Long, Ma
                         any -> new Original(row.id(), "“" + row.title() + "” in the list", new HashMap<>()))));
         for (RowReader.Entry entry : entries) {
             if (entry.fault().isEmpty()) {
-                plan.place(list, entry, keys.apply(entry.values()), originals);
+                plan.place(list, entry, keys.apply(entry.values()), originals, ofSeveral);
             } else {
                 plan.faults.add(new Remark(entry.line(), entry.fault(), 0));
             }
@@ -50,8 +54,15 @@ record Plan(Duplicates handling, List<Map<Long, String>> additions, Map<Long, Ma
         return plan;
     }
 
-    private void place(TeamList list, RowReader.Entry entry, List<Likeness.Key> keys, Map<Likeness.Key, Original> originals) {
-        Optional<Likeness.Key> shared = keys.stream().filter(originals::containsKey).findFirst();
+    private void place(TeamList list, RowReader.Entry entry, List<Likeness.Key> keys, Map<Likeness.Key, Original> originals,
+            Set<Likeness.Key> ofSeveral) {
+        Optional<Likeness.Key> shared = keys.stream().filter(originals::containsKey)
+                .sorted(Comparator.comparing(ofSeveral::contains)).findFirst();
+        if (shared.filter(ofSeveral::contains).isPresent() && (handling == Duplicates.FILL || handling == Duplicates.UPDATE)) {
+            faults.add(new Remark(entry.line(), "Several rows of the list have the same " + shared.get().what()
+                    + ", so it is not clear which one to change.", 0));
+            return;
+        }
         Original original;
         if (shared.isEmpty() || handling == Duplicates.ADD) {
             try {

@@ -2,6 +2,7 @@ package io.lazuli.samples.teamsite.sheets;
 
 import io.lazuli.samples.teamsite.base.Refusal;
 import io.lazuli.samples.teamsite.base.Typed;
+import io.lazuli.samples.teamsite.customers.Field;
 import io.lazuli.samples.teamsite.lists.Cells;
 import io.lazuli.samples.teamsite.lists.Column;
 import io.lazuli.samples.teamsite.lists.ColumnType;
@@ -104,7 +105,7 @@ final class RowReader {
         if (NO_DATE.contains(cell.text())) {
             return "";
         }
-        Dates.Day day = dates.read(cell, notation)
+        Dates.Day day = (Field.isBirthday(column) ? dates.past() : dates).read(cell, notation)
                 .orElseThrow(() -> wrong(column, cell, "is no date such as " + notation.label()));
         if (day.hasTime()) {
             notes.add("“" + column.name() + "” keeps its dates without the time of the day.");

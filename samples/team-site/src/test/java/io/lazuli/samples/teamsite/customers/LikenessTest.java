@@ -1,6 +1,8 @@
 package io.lazuli.samples.teamsite.customers;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.samples.teamsite.lists.Column;
@@ -15,12 +17,20 @@ import org.junit.jupiter.api.Test;
 class LikenessTest {
     /** Whether two rows with these values in one column are duplicates. Their names differ, unless that is the column. */
     private static boolean alike(String listPurpose, String columnPurpose, String one, String other) {
-        TeamList list = new TeamList(1, null, "List", listPurpose, List.of(
-                new Column(1, "Name", ColumnType.TEXT, true, List.of(), "", 0, "name"),
-                new Column(2, "Other", ColumnType.TEXT, false, List.of(), "", 0, columnPurpose)));
+        TeamList list = list(listPurpose, columnPurpose);
         BiFunction<String, String, List<Likeness.Key>> keys = (name, value) ->
                 Likeness.keys(list, columnPurpose.equals("name") ? Map.of(1L, value) : Map.of(1L, name, 2L, value));
         return !Collections.disjoint(keys.apply("One", one), keys.apply("Other", other));
+    }
+
+    private static TeamList list(String listPurpose, String columnPurpose) {
+        return new TeamList(1, null, "List", listPurpose, List.of(
+                new Column(1, "Name", ColumnType.TEXT, true, List.of(), "", 0, "name"),
+                new Column(2, "Other", ColumnType.TEXT, false, List.of(), "", 0, columnPurpose)));
+    }
+
+    private static List<Likeness.Key> keysWith(String columnPurpose, String number) {
+        return Likeness.keys(list("contacts", columnPurpose), Map.of(1L, "Ada", 2L, number));
     }
 
     @Test
@@ -38,10 +48,11 @@ class LikenessTest {
     void aContactIsKnownByMailPhoneOrName() {
         assertTrue(alike("contacts", "mail", "Ada <ADA@example.org>", "x@example.org; ada@example.org"));
         assertFalse(alike("contacts", "mail", "unknown", "unknown"));
-        assertTrue(alike("contacts", "phone", "+49 (0)30 123456", "030 / 12 34 56"));
-        assertTrue(alike("contacts", "mobile", "001 555 010 0123", "(555) 010-0123"));
-        assertFalse(alike("contacts", "mobile", "0171 1234567", "0151 1234567"));
-        assertFalse(alike("contacts", "phone", "0000000000", "0000000000"));
+        assertFalse(alike("contacts", "phone", "030 123456", "030 123456"));
+        assertEquals(keysWith("phone", "+49 (0)30 123456"), keysWith("phone", "030 / 12 34 56"));
+        assertEquals(keysWith("mobile", "001 555 010 0123"), keysWith("phone", "(555) 010-0123"));
+        assertNotEquals(keysWith("mobile", "0171 1234567"), keysWith("mobile", "0151 1234567"));
+        assertEquals(keysWith("phone", ""), keysWith("phone", "0000000000"));
         assertTrue(alike("contacts", "name", "Lovelace, Ada", "ada lovelace"));
         assertFalse(alike("contacts", "company", "7", "7"));
     }

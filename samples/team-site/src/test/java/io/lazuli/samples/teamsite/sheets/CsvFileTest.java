@@ -76,6 +76,9 @@ class CsvFileTest {
                 : List.of("01067", "+4930123456", "1234567890123456", "19%", "2030-02-30", "2030-01-31T10:30", "1-2", "n/a")) {
             assertColumn("TEXT", text, text);
         }
+        assertColumn("TEXT", "1.1 1.10", "1.1", "1.10");
+        assertColumn("NUMBER", "1.2 1.1", "1.2", "1.10");
+        assertColumn("TEXT", "1203 12E3", "1203", "12E3");
         assertColumn("TEXT", "$1 €1", "$1", "€1");
         assertColumn("TEXT", "01067 10115", "=\"01067\"", "10115");
         assertEquals("T TEXT|PLZ TEXT", Reading.of("T,PLZ\na,10115").columns());
@@ -93,6 +96,24 @@ class CsvFileTest {
         assertEquals(List.of("t|2030-01-02|1234"), Reading.of("T;D;N\nt;2/1/2030;1.234").rows());
         assertEquals(List.of("t|2030-02-01|1.234"),
                 Reading.of("T;D;N\nt;2/1/2030;1.234", "read1", "MONTH_FIRST", "read2", "POINT").rows());
+    }
+
+    @Test
+    void aBirthdayIsInThePast() {
+        assertEquals(List.of("t|1940-03-13|2040-03-13"), Reading.of("T;Date of birth;Due\nt;13.03.40;13.03.40").rows());
+    }
+
+    @Test
+    void aCellThatIsLeftOutKeepsItsCurrencyAndAnErrorBecomesNoText() {
+        assertEquals(List.of("t|-100.5"), Reading.of("T,V\nt," + new Cell(Cell.Kind.NUMBER, "-100.5", "USD").written()).rows());
+        assertColumn("MONEYUSD", "100", new Cell(Cell.Kind.NUMBER, "100", "$").written());
+        assertEquals("", Cell.fault("The cell has the error #N/A.").written());
+    }
+
+    @Test
+    void onlyAFormulaGetsAnApostrophe() {
+        assertEquals(List.of("01067", "004930123456", "'+49 30", "'=1"),
+                Stream.of("01067", "004930123456", "+49 30", "=1").map(CsvOutput::guarded).toList());
     }
 
     @Test

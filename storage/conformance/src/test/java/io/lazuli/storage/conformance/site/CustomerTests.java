@@ -60,7 +60,7 @@ abstract class CustomerTests extends ImportingTests {
         String file = """
                 Last Name,First Name,Company,Job Title,E-mail Address,Business Phone
                 Lovelace,Ada,Mueller,,ADA@example.org,
-                Meier,Robert,Unused Ltd,Chef,,030 / 12 34 56
+                Meier,Bob,Unused Ltd,Chef,,030 / 12 34 56
                 Hopper,Grace,Navy Inc.,,,
                 Hopper,Grace,NAVY,Admiral,,
                 """;
@@ -68,7 +68,7 @@ abstract class CustomerTests extends ImportingTests {
         Page page = ada.open(preview);
         assertThat(page.locator("#duplicates a"))
                 .hasText(new String[] {"It has the same mail address as “Ada Byron” in the list.",
-            "It has the same phone number as “Bob Meier” in the list.",
+            "It has the same name and phone number as “Bob Meier” in the list.",
             "It has the same name and company as “Grace Hopper” earlier in the file."});
         look(page, "duplicates");
         assertEquals("Added 1 row. Found 3 duplicates. Left out 3 rows. Added 1 row to “Companies”.", run(preview));
@@ -78,7 +78,7 @@ abstract class CustomerTests extends ImportingTests {
         assertEquals(List.of("Grace Hopper,Navy Inc.,Admiral,,,,,,", "Bob Meier,Unused Ltd,Cook,,'+49 (0)30 123456,,,,",
                 "Ada Byron,Müller GmbH & Co. KG,,ada@example.org,,,,,"), exported(contacts).subList(1, 4));
         run(upload(contacts, file), "duplicates", "UPDATE");
-        assertEquals("Robert Meier,Unused Ltd,Chef,,030 / 12 34 56,,,,", exported(contacts).get(2));
+        assertEquals("Bob Meier,Unused Ltd,Chef,,030 / 12 34 56,,,,", exported(contacts).get(2));
         assertEquals("Added 4 rows. Found 4 duplicates.", run(upload(contacts, file), "duplicates", "ADD"));
         assertEquals("Added 1 row. Found 2 duplicates. Left out 2 rows.",
                 run(upload(companies, "Firma;Homepage\nNavy Corp;\nMill;mueller.example\nNew;new.example")));
@@ -118,6 +118,8 @@ abstract class CustomerTests extends ImportingTests {
     void anOpenTaskRemindsItsPersonOnceForEachDate() {
         addMember(site, eve, "READ");
         String tasks = listNamed(site, "Tasks");
+        assertEquals(409, ada.post(tasks + "/columns/" + fieldsOf(tasks).get(3).substring(1), "name", "Status",
+                "choices", "Offen\nErledigt").status());
         String mark = "T" + UUID.randomUUID();
         LocalDate past = LocalDate.now(ZoneOffset.UTC).minusDays(2);
         add(tasks, mark + " done", past.toString(), "eve", "Done");

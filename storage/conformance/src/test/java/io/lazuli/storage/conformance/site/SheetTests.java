@@ -11,7 +11,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -51,7 +54,7 @@ abstract class SheetTests extends ImportingTests {
         look(page, "report");
 
         assertEquals(List.of("Name,PLZ,Betrag,Termin", "<script>alert(1)</script>,10115,-7,2030-03-04",
-                "Müller,'01067,1234.5,2030-01-02"), exported(listNamed(site, "Aufträge")));
+                "Müller,01067,1234.5,2030-01-02"), exported(listNamed(site, "Aufträge")));
     }
 
     @Test
@@ -80,7 +83,7 @@ abstract class SheetTests extends ImportingTests {
                     .flatMap(index -> Stream.of(fields.get(index), row.get(index))).toArray(String[]::new));
         }
         List<String> original = exported(list);
-        assertEquals(List.of("'007", "''=x", "'=1+1"), original.stream().skip(1).map(line -> line.split(",")[0]).toList());
+        assertEquals(List.of("007", "''=x", "'=1+1"), original.stream().skip(1).map(line -> line.split(",")[0]).toList());
         assertTrue(original.getLast().endsWith(twin) && original.get(2).endsWith(",Single"), original::toString);
 
         for (String format : List.of("XLSX", "CSV", "CSV_SEMICOLONS")) {
@@ -107,6 +110,35 @@ abstract class SheetTests extends ImportingTests {
         assertEquals("Added 1 row. Left out 3 rows.", run(preview, "leaveOut", "3"));
         assertEquals(List.of("Good"), titlesIn(ada, list));
         assertEquals(List.of("Word", "Dollars", "Moved"), ada.get(preview + "/left-out").all("\n(\\w+),"));
+    }
+
+    @Test
+    void anImportGuessesNoRowAndNoNotation() {
+        String list = newList(site, "Trips");
+        addColumn(list, "Day", "DATE");
+        addColumn(list, "After", "REFERENCE", "target", list.replaceAll(".*/", ""));
+        run(upload(list, "Title\nFlight\nFlight\nTrain"));
+        String id = " (#" + ada.get(list).all("/rows/(\\d+)\">Flight").getFirst() + ")";
+        String preview = upload(list, "Title,Day,After\nFlight,,\nTrain,01/02/2030,Flight" + id + "\nBus,,Ship" + id);
+        assertTrue(ada.post(preview, "leaveOut", "2").message().contains("“Day” can be read in two ways"));
+        assertEquals("Added 0 rows. Changed 1 row. Found 1 duplicate. Left out 2 rows.",
+                run(preview, "leaveOut", "2", "duplicates", "UPDATE", "read1", "DAY_FIRST"));
+        String leftOut = ada.read(preview + "/left-out");
+        assertTrue(leftOut.contains("Several rows of the list") && leftOut.contains("is no row of its list"), leftOut);
+        assertEquals("Train,2030-02-01,Flight" + id, exported(list).get(1));
+    }
+
+    @Test
+    void aRepeatBesideTheFirstTryEndsWithTheReportAndAddsNothing() {
+        String list = newList(site, "Orders");
+        String preview = upload(list, "Title\n" + "Row\n".repeat(500));
+        String key = UUID.randomUUID().toString();
+        Supplier<String> attempt = () ->
+                ada.send("POST", preview, new byte[0], "Idempotency-Key", key).succeeded().json().path("location").asText();
+        CompletableFuture<String> other = CompletableFuture.supplyAsync(attempt);
+        assertEquals(List.of(preview, preview), List.of(attempt.get(), other.join()));
+        assertTrue(ada.read(preview).contains("Added 500 rows."));
+        assertEquals(501, exported(list).size());
     }
 
     @Test
