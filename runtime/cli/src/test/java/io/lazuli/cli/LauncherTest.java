@@ -142,8 +142,11 @@ class LauncherTest {
         assertEquals(0, run(script, environment, "build").status());
         assertFalse(Files.exists(sample));
         Path ofRunningCloud = Files.createFile(sample.resolveSibling("cart.jar"));
+        Path lockOfKilledBuild = Files.createDirectories(checkout.resolve("samples/team-site/target")).resolve("build.lock");
+        Files.createSymbolicLink(lockOfKilledBuild, Path.of(String.valueOf(Integer.MAX_VALUE)));
         assertTrue(run(script, environment, beforeDeploy).output().contains("building the sample team-site"));
         assertTrue(Files.exists(sample) && Files.exists(ofRunningCloud));
+        assertFalse(Files.isSymbolicLink(lockOfKilledBuild));
         assertEquals(new Run(0, ""), run(script, environment, beforeDeploy));
 
         Files.setLastModifiedTime(sources, FileTime.fromMillis(Files.getLastModifiedTime(sample).toMillis() + 60_000));

@@ -117,6 +117,45 @@ class SetupTest {
     }
 
     @Test
+    void rightsWaitUntilThePackageRunsThatHasAskedForThem() {
+        cloud.command("deploy", stranger, "--name", "turn", "--project", "team");
+
+        refused("has failed", "deploy", SAMPLE, "--name", "turn", "--setup", "--owner", "tom", "--set", "STATUS=1");
+        assertEquals(List.of(), grants("turn"));
+
+        cloud.command("deploy", SAMPLE, "--name", "turn", "--setup", "--owner", "tom", "--set", "STATUS=0");
+        assertEquals(List.of("data-granter project/team", "directory-reader cloud"), grants("turn"));
+    }
+
+    @Test
+    void anUnfinishedSetupThatIsDeclinedStaysUndone() {
+        refused("is not finished", "deploy", SAMPLE, "--name", "off", "--project", "team", "--owner", "oz", "--set", "STATUS=1");
+
+        cloud.command("deploy", SAMPLE, "--name", "off", "--no-setup", "--set", "STATUS=0");
+        cloud.command("deploy", SAMPLE, "--name", "off", "--owner", "oz");
+
+        assertEquals(List.of(), owners("off"));
+    }
+
+    @Test
+    void theOwnersOfARemovedProjectDoNotOwnWhatTakesItsName() {
+        cloud.command("project", "create", "again", "--no-sandbox");
+        cloud.command("deploy", stranger, "--name", "heir", "--project", "again", "--setup");
+        cloud.command("rm", "heir", "--purge");
+        cloud.command("project", "rm", "again");
+        Await.until("the name is free", () -> cloud.run("project", "create", "again", "--no-sandbox").status() == 0);
+
+        refused("was not made for this deployment", "deploy", stranger, "--name", "heir", "--project", "again", "--setup");
+    }
+
+    @Test
+    void aFolderIsNotMistakenForASampleThatGetsRights() throws IOException {
+        write(home.resolve("samples/src.jar"), ROLES);
+
+        refused("both a folder and a sample", "deploy", "src");
+    }
+
+    @Test
     void aRefusedDeployLeavesNoGroups() {
         refused("nobody", "deploy", SAMPLE, "--name", "odd", "--project", "team", "--owner", "odd", "--count", "nobody=1");
 

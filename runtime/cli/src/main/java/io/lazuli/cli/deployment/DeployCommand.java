@@ -86,7 +86,7 @@ public final class DeployCommand extends UpdateCommand {
         if (guessed) {
             refuseToReplace(admin, deployment, local);
         }
-        setup = asked.map(conf -> new Setup(this, options(), setupOptions, conf, deployment, local.isSample()));
+        setup = asked.map(conf -> new Setup(this, options(), setupOptions, conf, deployment, digest.get(), local.isSample()));
         setup.ifPresent(Setup::begin);
         AdminClient inProject = asked.isPresent() ? admin() : admin;
         return await(inProject, deployment, submit(inProject, given, deployment, !guessed, digest.get()));

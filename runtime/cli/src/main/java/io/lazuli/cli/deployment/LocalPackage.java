@@ -52,8 +52,12 @@ record LocalPackage(Path source, Packed packed, boolean isSample) implements Aut
         if (Files.isRegularFile(path)) {
             return Optional.empty();
         }
-        Optional<Path> sample = SampleFiles.find(named);
         boolean folder = !named.isEmpty() && Files.isDirectory(path);
+        if (folder && SampleFiles.hasSetup(named)) {
+            throw new CliException("'" + named + "' is both a folder and a sample; write ./" + named
+                    + " for the folder, or go to another directory for the sample");
+        }
+        Optional<Path> sample = SampleFiles.find(named);
         if (sample.isPresent() && folder) {
             console.note("'" + named + "' is the sample; write ./" + named + " for the folder.");
         } else if (sample.isEmpty() && !folder) {

@@ -37,12 +37,13 @@ record OwnersGroup(String name, String description, String defaultOwner, Optiona
     }
 
     /**
-     * @param projectExists if not, a group that looks right was made for an earlier project of that name
+     * @param projectCreatedAtMillis an older group was made for an earlier project of that name
      * @throws CliException if somebody would become an owner only because of a name
      */
-    void refuseAccidents(AdminClient cloud, boolean projectExists) {
+    void refuseAccidents(AdminClient cloud, long projectCreatedAtMillis) {
         boolean adopted = named.isPresent() && newcomer().isEmpty();
-        if (!adopted && found.filter(group -> !projectExists || !group.group().description().equals(description)).isPresent()) {
+        if (!adopted && found.map(UserApi.Members::group).filter(group -> group.createdAtMillis() < projectCreatedAtMillis
+                || !group.description().equals(description)).isPresent()) {
             throw new CliException("the group " + name + " was not made for this deployment, and its members would own it; "
                     + "choose another --name, remove the group, or name one of its members with --owner to use it");
         }

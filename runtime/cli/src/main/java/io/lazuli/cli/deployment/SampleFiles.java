@@ -19,9 +19,22 @@ final class SampleFiles {
     private SampleFiles() {}
 
     static Optional<Path> find(String name) {
-        if (name.equals(BUILT_LATE) && isInCheckout()) {
+        if (isBuiltLate(name)) {
             build();
         }
+        return built(name);
+    }
+
+    /** Whether there is such a sample, and it gets rights without a question. Builds nothing. */
+    static boolean hasSetup(String name) {
+        return isBuiltLate(name) || built(name).flatMap(SetupConf::of).isPresent();
+    }
+
+    private static boolean isBuiltLate(String name) {
+        return name.equals(BUILT_LATE) && isInCheckout();
+    }
+
+    private static Optional<Path> built(String name) {
         return ENDINGS.stream().filter(any -> name.matches("[a-z0-9-]+")).map(ending -> folder().resolve(name + ending))
                 .filter(Files::isRegularFile).findFirst();
     }

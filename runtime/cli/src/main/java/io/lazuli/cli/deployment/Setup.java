@@ -9,6 +9,7 @@ import io.lazuli.api.access.AccessApi;
 import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.OfDeployment;
+import io.lazuli.api.fabric.UpdateApi;
 import io.lazuli.api.identity.UserApi;
 import io.lazuli.api.project.ProjectApi;
 import io.lazuli.cli.admin.AdminClient;
@@ -31,28 +32,34 @@ import java.util.stream.Stream;
  */
 final class Setup {
 
-    private static final String MARK_DESCRIPTION = "Marks a setup that is not finished. The next 'lazuli deploy' removes it.";
+    private static final String MARK_PREFIX = "Marks a setup that the next deploy finishes, in project/";
 
     private final AdminClient cloud;
     private final Console console;
     private final String deployment;
+    private final String digest;
     private final String project;
     private final AccessApi.Identity caller;
     private final boolean exists;
     private final boolean sample;
+    private final boolean declined;
     /** Whether this command gives what is asked. Otherwise it only tells. */
     private final boolean due;
     private final List<AccessApi.NewGrant> grants;
     private final Optional<OwnersGroup> owners;
     private final List<String> madeGroups = new ArrayList<>();
     private boolean madeProject;
+    private boolean granted;
 
     /** Reads what the cloud has, and changes nothing. */
-    Setup(CloudCommand command, GlobalOptions global, SetupOptions options, SetupConf asked, String deployment, boolean sample) {
+    Setup(CloudCommand command, GlobalOptions global, SetupOptions options, SetupConf asked, String deployment, String digest,
+            boolean sample) {
         this.cloud = command.adminOfCloud();
         this.console = command.console();
         this.deployment = deployment;
+        this.digest = digest;
         this.sample = sample;
+        this.declined = options.declines();
         this.caller = patiently(() -> cloud.call(AccessApi.WHOAMI));
         Optional<String> home = Lookup.find(cloud, DeploymentApi.SHOW, new OfDeployment(deployment))
                 .filter(found -> !found.removing()).map(Deployment::projectOrDefault);
@@ -72,11 +79,16 @@ final class Setup {
     /** Comes before the deploy. What it refuses, it refuses before its first change. */
     void begin() {
         if (!due) {
+            if (ownsCloud() && (declined || !exists)) {
+                removeMark();
+            }
             tellWhatIsMissing();
             return;
         }
         List<ProjectApi.Project> projects = patiently(() -> cloud.call(ProjectApi.LIST)).projects();
-        boolean projectExists = projects.stream().anyMatch(found -> found.name().equals(project));
+        Optional<Long> projectCreatedAtMillis = projects.stream().filter(found -> found.name().equals(project)).findFirst()
+                .map(ProjectApi.Project::createdAtMillis);
+        boolean projectExists = projectCreatedAtMillis.isPresent();
         if (!ownsCloud()) {
             throw new CliException("only an owner of the cloud can set up " + deployment + ", and " + caller.principal()
                     + " is none. Nothing was changed. Let an owner run this command."
@@ -89,12 +101,13 @@ final class Setup {
                     throw new CliException("project '" + other.name() + "' keeps the name '" + deployment
                             + "'; choose another --name, or free it with 'lazuli rm " + deployment + " --purge'");
                 });
-        owners.ifPresent(group -> group.refuseAccidents(cloud, projectExists));
+        owners.ifPresent(group -> group.refuseAccidents(cloud, projectCreatedAtMillis.orElse(Long.MAX_VALUE)));
         if (!projectExists) {
             createProject();
         }
-        if (sample && !exists && !isMarked()) {
-            createGroup(mark(), MARK_DESCRIPTION);
+        if (sample && !exists) {
+            removeMark();
+            createGroup(mark(), MARK_PREFIX + project);
         }
         owners.filter(group -> group.found().isEmpty()).ifPresent(group -> createGroup(group.name(), group.description()));
     }
@@ -104,14 +117,25 @@ final class Setup {
         madeGroups.forEach(group -> Lookup.find(cloud, UserApi.REMOVE_GROUP, new UserApi.OfName(group)));
     }
 
-    /** Comes as soon as the deployment has its identity, while its first instances start. */
-    void grant() {
-        if (due) {
+    /**
+     * Comes as soon as the deployment has its identity, while its first instances start. The rights are meant for this package,
+     * so they wait while another one runs. Returns whether they are given.
+     */
+    boolean grant() {
+        if (due && !runsOtherPackage()) {
             for (AccessApi.NewGrant grant : missingGrants()) {
                 warn(patiently(() -> cloud.call(AccessApi.ADD_GRANT, new AccessApi.AddGrant(grant))).warnings());
                 console.note("Gave " + deployment + " " + SetupConf.meaning(grant) + ".");
             }
+            granted = true;
         }
+        return granted;
+    }
+
+    private boolean runsOtherPackage() {
+        UpdateApi.History history = patiently(() -> cloud.call(UpdateApi.HISTORY, new OfDeployment(deployment)));
+        return history.versions().stream()
+                .anyMatch(version -> version.version() == history.current() && !version.packageDigest().equals(digest));
     }
 
     /** The deployment has not started. */
@@ -123,23 +147,28 @@ final class Setup {
 
     /** Comes last, so that a failed start cannot hide the invitation. Returns the outcome for {@code --json}. */
     ObjectNode finish(Console told) {
-        ObjectNode outcome = JsonNodeFactory.instance.objectNode().put("done", due).put("projectCreated", madeProject);
+        boolean done = granted || grant();
+        if (due && !done) {
+            console.note(deployment + " still runs another package, and gets nothing yet. When this one runs, give this command "
+                    + "again with --setup.");
+        }
+        ObjectNode outcome = JsonNodeFactory.instance.objectNode().put("done", done).put("projectCreated", madeProject);
         owners.ifPresent(group -> {
             outcome.put("group", group.name());
-            Optional<String> newcomer = group.newcomer().filter(any -> due);
+            Optional<String> newcomer = group.newcomer().filter(any -> done);
             if (newcomer.isPresent()) {
                 admit(group, newcomer.get(), told, outcome.put("owner", newcomer.get()));
                 return;
             }
-            if (due) {
+            if (done) {
                 told.print(Console.plain("The members of " + group.name() + " own it: " + String.join(", ", group.members())
                         + "."));
             }
             group.stillInvited(cloud).ifPresent(this::offerNewLink);
         });
         try {
-            if (due && isMarked()) {
-                Lookup.find(cloud, UserApi.REMOVE_GROUP, new UserApi.OfName(mark()));
+            if (done) {
+                removeMark();
             }
         } catch (AdminException | CliException e) {
             // The invitation must be printed in any case.
@@ -227,8 +256,18 @@ final class Setup {
     }
 
     private boolean isMarked() {
-        return Lookup.find(cloud, UserApi.GROUP, new UserApi.OfName(mark()))
-                .filter(found -> found.group().description().equals(MARK_DESCRIPTION)).isPresent();
+        return markDescription().equals(MARK_PREFIX + project);
+    }
+
+    /** Also one that an earlier deployment of this name has left. */
+    private void removeMark() {
+        if (markDescription().startsWith(MARK_PREFIX)) {
+            Lookup.find(cloud, UserApi.REMOVE_GROUP, new UserApi.OfName(mark()));
+        }
+    }
+
+    private String markDescription() {
+        return Lookup.find(cloud, UserApi.GROUP, new UserApi.OfName(mark())).map(found -> found.group().description()).orElse("");
     }
 
     private boolean ownsCloud() {
