@@ -79,7 +79,8 @@ abstract class AccountCall extends CloudCommand {
             return project == null && !cloud().mayBeInOtherProject() ? cloud()
                     : cloud().inProject(Optional.of(Objects.requireNonNullElse(project, Resource.DEFAULT_PROJECT)));
         } catch (AdminException e) {
-            if (e.status() != HttpURLConnection.HTTP_NOT_FOUND) {
+            // Rights on the account are enough for its hubs.
+            if (e.status() != HttpURLConnection.HTTP_NOT_FOUND && e.status() != HttpURLConnection.HTTP_FORBIDDEN) {
                 throw e;
             }
             return cloud();
