@@ -23,7 +23,11 @@ create table item_events (
     actor_name text not null,
     before jsonb not null,
     after jsonb not null,
-    happened_at timestamptz not null default now()
+    -- A document's folder and name after the change.
+    path text not null,
+    happened_at timestamptz not null default now(),
+    -- Set if the runs of this item could not be made.
+    retry_at timestamptz
 );
 create index on item_events (item_id);
 
@@ -46,6 +50,8 @@ create table rule_runs (
     position int not null default 0,
     verdict text not null default 'NONE',
     outcome text not null default 'RUNNING',
+    -- Whether a deletion has stopped it, so that it goes on if its item is restored.
+    orphaned boolean not null default false,
     notes text[] not null default '{}',
     -- Of the webhook that is being called.
     webhook_body text not null default '',
@@ -58,6 +64,7 @@ create index on rule_runs (site_id, id);
 create index on rule_runs (item_id);
 create index on rule_runs (rule_id);
 create index on rule_runs (site_id) where outcome = 'RUNNING';
+create index on rule_runs (item_id) where orphaned and rule_id is not null;
 create index on rule_runs (wake_at) where wake_at is not null;
 
 create table approvals (
@@ -65,7 +72,7 @@ create table approvals (
     run_id bigint not null references rule_runs on delete cascade,
     position int not null,
     approver_id text not null,
-    -- The item when the approver was asked, and later as it was at the answer.
+    -- The item when the approver was asked, and later as it was at the answer, with the values that its run has set.
     content jsonb not null,
     asked_at timestamptz not null,
     remind_at timestamptz not null,

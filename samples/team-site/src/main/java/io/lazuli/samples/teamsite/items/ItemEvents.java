@@ -38,12 +38,15 @@ public final class ItemEvents {
         this.db = db;
     }
 
-    /** Stores nothing if no rule watches the list, or if a rule has made the change. So rules cannot start each other. */
+    /**
+     * Call it when the item has its new title and place. It stores nothing if no rule watches the list, or if a rule has made the
+     * change. So rules cannot start each other.
+     */
     public void record(long siteId, long listId, Actor actor, List<Event> events) {
         if (!actor.isRule()) {
             db.sql("""
-                    insert into item_events (site_id, list_id, actor_id, actor_name, item_id, kind, before, after)
-                    select ?, ?, ?, ?, "itemId", kind, before, after
+                    insert into item_events (site_id, list_id, actor_id, actor_name, item_id, kind, before, after, path)
+                    select ?, ?, ?, ?, "itemId", kind, before, after, (select place || title from items where id = "itemId")
                     from jsonb_to_recordset(?::jsonb) as event ("itemId" bigint, kind text, before jsonb, after jsonb)
                     where exists (select from rules where site_id = ? and coalesce(list_id, 0) = ? and enabled)""",
                     siteId, listId, actor.id(), actor.name(), Json.write(events), siteId, listId).update();

@@ -26,10 +26,12 @@ public final class DesignPages {
 
     private final Lists lists;
     private final Activity activity;
+    private final DesignGuard guard;
 
-    public DesignPages(Lists lists, Activity activity) {
+    public DesignPages(Lists lists, Activity activity, DesignGuard guard) {
         this.lists = lists;
         this.activity = activity;
+        this.guard = guard;
     }
 
     @GetMapping("/new")
@@ -112,6 +114,9 @@ public final class DesignPages {
         return post.once(() -> {
             TeamList list = lists.require(member.site(), listId);
             change.accept(list);
+            if (!member.owns()) {
+                guard.checkEditorsChange(list, lists.require(member.site(), listId));
+            }
             return list.url() + "/design";
         });
     }

@@ -12,7 +12,6 @@ import io.lazuli.samples.teamsite.sites.Site;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import org.springframework.stereotype.Service;
@@ -25,10 +24,10 @@ public final class ApprovalCards {
 
     public record Waiting(String siteName, String title, String url, String ruleName, OffsetDateTime deadline) {}
 
-    /** The content and the design are JSON. */
+    /** The content is JSON. */
     public record Stored(long id, String ruleName, String authorName, String approverId, String approverName,
             boolean approverLeft, Verdict verdict, String comment, OffsetDateTime deadline, OffsetDateTime closedAt,
-            String content, String design) {}
+            String content) {}
 
     public record Difference(String column, String before, String after) {}
 
@@ -66,7 +65,7 @@ public final class ApprovalCards {
     /** The newest first. A deleted item shows none. */
     public OfItem of(Item item) {
         List<Stored> all = db.sql("""
-                select a.*, r.design, r.design ->> 'name' as rule_name, r.author_name, p.name as approver_name,
+                select a.*, r.design ->> 'name' as rule_name, r.author_name, p.name as approver_name,
                     not (p.active and exists (select from members m
                         where m.site_id = r.site_id and m.member_key = any (p.member_keys))) as approver_left
                 from approvals a join rule_runs r on r.id = a.run_id join people p on p.id = a.approver_id
@@ -85,11 +84,11 @@ public final class ApprovalCards {
         }
         TeamList list = subject.list().get();
         Map<Long, String> now = subject.content().cells();
-        Design design = Json.read(approval.design(), Design.class);
         List<Column> changed = list.columns().stream()
-                .filter(column -> !Objects.equals(then.cells().get(column.id()), now.get(column.id()))).toList();
+                .filter(column -> !then.cells().getOrDefault(column.id(), "").equals(now.getOrDefault(column.id(), "")))
+                .toList();
         if (approval.verdict() != Verdict.NONE) {
-            return new Card(approval, changed.stream().anyMatch(column -> !design.sets(column, now)), List.of());
+            return new Card(approval, !changed.isEmpty(), List.of());
         }
         Labels labels = cells.labels(list, List.of(then.cells(), now));
         return new Card(approval, !changed.isEmpty(), changed.stream().map(column -> new Difference(column.name(),

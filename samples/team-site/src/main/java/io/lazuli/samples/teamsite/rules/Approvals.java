@@ -144,6 +144,9 @@ final class Approvals {
         if (approval.due(clock.instant()) == Approval.Due.DEADLINE) {
             throw Refusal.conflict("The deadline of this approval has passed.");
         }
+        if (runs.isReplaced(run)) {
+            throw Refusal.conflict("This approval has ended. " + Runs.REPLACED);
+        }
         return new Open(run, approval, subjects.hold(run.itemId()).filter(subject -> run.ruleId() != 0)
                 .orElseThrow(() -> Refusal.conflict("This approval has ended, because its item or its rule was deleted.")));
     }

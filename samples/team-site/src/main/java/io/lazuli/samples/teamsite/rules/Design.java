@@ -1,6 +1,7 @@
 package io.lazuli.samples.teamsite.rules;
 
-import io.lazuli.samples.teamsite.lists.Column;
+import io.lazuli.samples.teamsite.lists.ColumnType;
+import io.lazuli.samples.teamsite.lists.TeamList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -24,15 +25,19 @@ public record Design(String name, Trigger trigger, List<Action> actions) {
                 all(Action.SetValue.class).map(set -> Map.of(set.columnId(), set.value()))).toList();
     }
 
-    /** Whether one of its own actions explains what the cells have in this column. */
-    boolean sets(Column column, Map<Long, String> cells) {
-        return all(Action.SetValue.class).anyMatch(set -> set.columnId() == column.id()
-                && (set.isToday(column) || set.value().equals(cells.getOrDefault(column.id(), ""))));
+    /** The values that it compares or sets, and that their columns no longer offer. */
+    List<Map.Entry<Long, String>> lostChoices(TeamList list) {
+        return values().stream().flatMap(value -> value.entrySet().stream())
+                .filter(value -> !value.getValue().isEmpty() && list.column(value.getKey())
+                        .filter(column -> column.type() == ColumnType.CHOICE
+                                && column.choices().stream().noneMatch(value.getValue()::equalsIgnoreCase)).isPresent())
+                .distinct().toList();
     }
 
-    List<Long> columnIds() {
+    List<Long> lostColumns(TeamList list) {
         return Stream.of(values().stream().flatMap(value -> value.keySet().stream()),
                 addressed(Who.Kind.COLUMN).stream().map(Long::valueOf),
-                Stream.of(trigger.watchedColumnId()).filter(id -> id != 0)).flatMap(ids -> ids).toList();
+                Stream.of(trigger.watchedColumnId()).filter(id -> id != 0)).flatMap(ids -> ids)
+                .filter(id -> list.column(id).isEmpty()).toList();
     }
 }

@@ -40,6 +40,7 @@ public final class Dispatcher implements Chore {
     public void run() {
         starter.startRuns();
         starter.stopOrphans();
+        starter.resumeRestored();
         for (int count = 0; count < BATCH_SIZE; count++) {
             Optional<Due> due = claim();
             if (due.isEmpty()) {

@@ -3,15 +3,18 @@ package io.lazuli.samples.teamsite.rules;
 import io.lazuli.samples.teamsite.base.Db;
 import io.lazuli.samples.teamsite.base.Json;
 import io.lazuli.samples.teamsite.base.Refusal;
+import io.lazuli.samples.teamsite.lists.DesignGuard;
+import io.lazuli.samples.teamsite.lists.TeamList;
 import io.lazuli.samples.teamsite.sites.Site;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import org.springframework.stereotype.Service;
 
 /** The rules of the sites. Call changes in a transaction. */
 @Service
-final class Rules {
+final class Rules implements DesignGuard {
 
     private static final int MAX_RULES = 100;
 
@@ -34,6 +37,23 @@ final class Rules {
     /** Empty if the rule was deleted. */
     Optional<String> secret(long id) {
         return db.sql("select secret from rules where id = ?", id).query(String.class).optional();
+    }
+
+    /** Empty if the rule was deleted, or no longer has this webhook. */
+    Optional<String> secretFor(long id, Action.Webhook webhook) {
+        return db.sql("select secret from rules where id = ? and design -> 'actions' @> ?::jsonb",
+                id, Json.write(List.of(Map.of("address", webhook.address())))).query(String.class).optional();
+    }
+
+    @Override
+    public void checkEditorsChange(TeamList before, TeamList after) {
+        for (Rule rule : of(before.site())) {
+            Design design = rule.design();
+            if (rule.listId() == before.id() && !(design.lostColumns(before).containsAll(design.lostColumns(after))
+                    && design.lostChoices(before).containsAll(design.lostChoices(after)))) {
+                throw Refusal.forbidden("The rule “" + design.name() + "” needs this column or choice. Ask an owner.");
+            }
+        }
     }
 
     long create(Site site, long listId, Design design) {

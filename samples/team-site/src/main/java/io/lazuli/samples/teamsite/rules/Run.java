@@ -4,16 +4,18 @@ import io.lazuli.samples.teamsite.base.Db;
 import io.lazuli.samples.teamsite.base.Json;
 import io.lazuli.samples.teamsite.items.ItemEvents;
 import io.lazuli.samples.teamsite.people.Actor;
+import java.nio.charset.StandardCharsets;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 
 /**
  * What one rule does about one change.
  *
- * @param key random; it names the run to the receivers of webhooks
+ * @param key random; the ids of its webhooks are made from it
  * @param ruleId 0 if the rule was deleted
  * @param content the item as the change has left it, or as it was at the end of the last approval, with the values set since
  * @param position the index of the next action
@@ -43,6 +45,11 @@ record Run(long id, String key, long siteId, long ruleId, long itemId, Design de
     /** Empty after the last one. */
     Optional<Action> action() {
         return design.actions().stream().skip(position).findFirst();
+    }
+
+    /** It depends on the body, since a run that is restored from a backup can come to another end. */
+    String webhookId() {
+        return UUID.nameUUIDFromBytes((key + "-" + position + "-" + webhookBody).getBytes(StandardCharsets.UTF_8)).toString();
     }
 
     String quotedName() {

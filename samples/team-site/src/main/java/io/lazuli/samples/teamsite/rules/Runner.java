@@ -22,8 +22,6 @@ import java.util.Optional;
 /** Carries out the actions of runs. An action and the run's move to the next one are one transaction, so it happens once. */
 final class Runner implements RunSteps {
 
-    static final String DELETED = "Its row, document or rule was deleted.";
-
     private final Db db;
     private final Rules rules;
     private final Runs runs;
@@ -67,7 +65,7 @@ final class Runner implements RunSteps {
         if (action.isEmpty()) {
             runs.finish(run);
         } else if (subject.isEmpty() || run.ruleId() == 0) {
-            runs.stop(run, DELETED);
+            runs.stopOrphan(run);
         } else if (!action.get().when().holds(run.verdict())) {
             runs.moveOn(run);
         } else {
@@ -97,7 +95,7 @@ final class Runner implements RunSteps {
 
     private Optional<Next> ask(Run run, Action.Ask ask, Subject subject) {
         if (runs.isReplaced(run)) {
-            runs.stop(run, "A later change has started the rule again.");
+            runs.stop(run, Runs.REPLACED);
             return Optional.empty();
         }
         Optional<Duration> wait = approvals.pursue(run, ask, subject);
@@ -106,12 +104,15 @@ final class Runner implements RunSteps {
     }
 
     private String setValue(Run run, Action.SetValue set, Subject subject) {
-        TeamList list = subject.list().orElseThrow(() -> Refusal.conflict(DELETED));
+        if (runs.isReplaced(run)) {
+            return "Left a value to the later run of this rule.";
+        }
+        TeamList list = subject.list().orElseThrow(() -> Refusal.conflict(Runs.DELETED));
         Column column = list.column(set.columnId()).orElseThrow(() -> Refusal.conflict("The column to set was removed."));
         String value = set.isToday(column) ? LocalDate.now(clock).toString()
                 : column.type() == ColumnType.CHOICE ? cells.parse(list.site(), column, set.value()) : set.value();
         rows.change(list, rows.lock(list, run.itemId()), Map.of(column.id(), value), Actor.rule(run.design().name()));
-        runs.setState(run, run.verdict(), run.content().with(column.id(), value));
+        runs.setCell(run, column.id(), value);
         return value.isEmpty() ? "Emptied " + column.name() + "." : "Set " + column.name() + " to "
                 + Wording.quoted(cells.labels(list, List.of(Map.of(column.id(), value))).text(column, value)) + ".";
     }
@@ -139,12 +140,14 @@ final class Runner implements RunSteps {
     @Override
     public void call(String workflowId, Call call) throws InterruptedException {
         Run run = db.inTransaction(() -> standingAt(workflowId, call)).orElse(null);
-        Optional<String> secret = run == null || run.webhookBody().isEmpty() ? Optional.empty() : rules.secret(run.ruleId());
-        if (secret.isEmpty() || !(run.action().orElseThrow() instanceof Action.Webhook webhook)) {
+        if (run == null || run.ruleId() == 0 || run.webhookBody().isEmpty()
+                || !(run.action().orElseThrow() instanceof Action.Webhook webhook)) {
             return;
         }
-        Webhooks.Result result =
-                webhooks.post(webhook.address(), run.key() + "-" + run.position(), run.webhookBody(), secret.get());
+        Optional<String> secret = rules.secretFor(run.ruleId(), webhook);
+        Webhooks.Result result = secret.isEmpty()
+                ? new Webhooks.Result(Webhooks.Kind.REFUSED, "The rule no longer has the address of this webhook.")
+                : webhooks.post(webhook.address(), run.webhookId(), run.webhookBody(), secret.get());
         db.transaction(() -> standingAt(workflowId, call).ifPresent(locked -> {
             switch (result.kind()) {
                 case DELIVERED -> done(locked, result.text());

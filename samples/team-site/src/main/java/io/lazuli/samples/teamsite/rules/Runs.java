@@ -17,6 +17,8 @@ import org.springframework.stereotype.Service;
 final class Runs {
 
     static final int MAX_SHOWN = 100;
+    static final String DELETED = "Its row, document or rule was deleted.";
+    static final String REPLACED = "A later change has started the rule again.";
     /** A workflow that is so late is woken by the {@link Dispatcher}. */
     private static final Duration GRACE = Duration.ofSeconds(30);
 
@@ -84,6 +86,13 @@ final class Runs {
                 .update();
     }
 
+    /** Notes a value that the run has set. Its approvals get it too, so that it counts as no change since them. */
+    void setCell(Run run, long columnId, String value) {
+        setState(run, run.verdict(), run.content().with(columnId, value));
+        db.sql("update approvals set content = jsonb_set(content, array['cells', ?::text], to_jsonb(?::text)) where run_id = ?",
+                columnId, value, run.id()).update();
+    }
+
     void setWebhook(Run run, String body, String problem) {
         db.sql("update rule_runs set webhook_body = ?, webhook_problem = ? where id = ?", body, problem, run.id()).update();
     }
@@ -109,6 +118,20 @@ final class Runs {
         end(run, Run.Outcome.STOPPED);
         db.sql("update approvals set verdict = 'WITHDRAWN', closed_at = now() where run_id = ? and verdict = 'NONE' returning id",
                 run.id()).query(Long.class).list().forEach(id -> inbox.withdraw(Approval.cause(id)));
+        wake(run);
+    }
+
+    void stopOrphan(Run run) {
+        stop(run, DELETED);
+        db.sql("update rule_runs set orphaned = true where id = ?", run.id()).update();
+    }
+
+    /** The run goes on with a new workflow. An approval that was withdrawn is asked for anew. */
+    void resume(Run run) {
+        note(run, "Its row or document was restored.");
+        db.sql("delete from approvals where run_id = ? and verdict = 'WITHDRAWN'", run.id()).update();
+        db.sql("update rule_runs set outcome = 'RUNNING', orphaned = false, workflow_id = default where id = ?", run.id())
+                .update();
         wake(run);
     }
 

@@ -1,7 +1,6 @@
 package io.lazuli.samples.teamsite.rules;
 
 import io.lazuli.samples.teamsite.base.Words;
-import io.lazuli.samples.teamsite.items.Item;
 import io.lazuli.samples.teamsite.items.ItemEvents;
 import io.lazuli.samples.teamsite.lists.Filter;
 import io.lazuli.samples.teamsite.lists.Operator;
@@ -60,9 +59,9 @@ public record Trigger(On on, List<Condition> conditions, long watchedColumnId, D
         }
     }
 
-    /** A move counts only if it makes the conditions true. */
-    boolean firesForDocument(ItemEvents.Event event, Item document) {
-        return on.includes(event.kind()) && documents.include(document.place() + document.title())
+    /** A move counts only if it makes the conditions true. @param path as the event has left it */
+    boolean firesForDocument(ItemEvents.Event event, String path) {
+        return on.includes(event.kind()) && documents.include(path)
                 && event.formerPath().filter(documents::include).isEmpty();
     }
 

@@ -70,10 +70,14 @@ record Wording(Optional<TeamList> list, Labels labels) {
 
     /** What keeps the rule from working as it reads. */
     List<String> faults(Design design, Set<String> memberIds) {
-        boolean lacksColumn = design.columnIds().stream().anyMatch(id -> list.flatMap(own -> own.column(id)).isEmpty());
-        return Stream.concat(lacksColumn ? Stream.of("A column that this rule needs was removed.") : Stream.empty(),
+        return Stream.of(
+                list.stream().filter(own -> !design.lostColumns(own).isEmpty())
+                        .map(own -> "A column that this rule needs was removed."),
+                list.stream().flatMap(own -> design.lostChoices(own).stream())
+                        .map(lost -> quoted(lost.getValue()) + " is no longer a choice of " + column(lost.getKey()) + "."),
                 design.addressed(Who.Kind.MEMBER).stream().distinct().filter(id -> !memberIds.contains(id))
-                        .map(id -> who(new Who(Who.Kind.MEMBER, id)) + " is no longer a member.")).toList();
+                        .map(id -> who(new Who(Who.Kind.MEMBER, id)) + " is no longer a member."))
+                .flatMap(faults -> faults).toList();
     }
 
     /** A value as the designer's field takes it. */

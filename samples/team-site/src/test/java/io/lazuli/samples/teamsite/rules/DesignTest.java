@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.samples.teamsite.base.Json;
 import io.lazuli.samples.teamsite.base.Refusal;
-import io.lazuli.samples.teamsite.items.Item;
 import io.lazuli.samples.teamsite.items.ItemEvents;
 import io.lazuli.samples.teamsite.lists.Column;
 import io.lazuli.samples.teamsite.lists.ColumnType;
@@ -95,18 +94,27 @@ class DesignTest {
     }
 
     @Test
+    void aWebhookHasAnotherIdForAnotherRunActionOrBody() {
+        assertEquals(webhookId("a", 1, "approved"), webhookId("a", 1, "approved"));
+        assertEquals(4, Stream.of(webhookId("a", 1, "approved"), webhookId("b", 1, "approved"), webhookId("a", 2, "approved"),
+                webhookId("a", 1, "rejected")).distinct().count());
+    }
+
+    private static String webhookId(String key, int position, String body) {
+        return new Run(1, key, 1, 1, 1, null, null, null, null, null, position, null, null, List.of(), body, "").webhookId();
+    }
+
+    @Test
     void documentsAreChosenByNameFolderAndType() {
         Design design = read(Optional.empty(), "on=ADDED&folder=/Verträge\\2030&namePart=offer&extensions=*.PDF, .docx" + NOTIFY);
         assertEquals("When a document of the type pdf or docx with “offer” in its name is added in the folder “Verträge/2030/”, "
                 + "notify Bob Baker.", new Wording(Optional.empty(), LABELS).sentence(design));
-        Map.of("VERTRÄGE/2030/old/|Offer 7.Pdf", true, "Verträge/2030/|offer.pdf.txt", false, "Verträge/20301/|offer.pdf", false,
-                "Verträge/2030/|bill.docx", false, "|offer.pdf", false).forEach((path, fires) -> {
-                    String[] parts = path.split("\\|", 2);
-                    Item document = new Item(1, 1, Item.Kind.DOCUMENT, parts[1], parts[0], false);
+        Map.of("VERTRÄGE/2030/old/Offer 7.Pdf", true, "Verträge/2030/offer.pdf.txt", false, "Verträge/20301/offer.pdf", false,
+                "Verträge/2030/bill.docx", false, "offer.pdf", false).forEach((path, fires) -> {
                     Trigger trigger = design.trigger();
-                    assertEquals(fires, trigger.firesForDocument(ADDED, document), path);
-                    assertEquals(fires, trigger.firesForDocument(ItemEvents.Event.moved(1, "Drafts/offer.pdf"), document), path);
-                    assertFalse(trigger.firesForDocument(ItemEvents.Event.moved(1, "Verträge/2030/offer.pdf"), document), path);
+                    assertEquals(fires, trigger.firesForDocument(ADDED, path), path);
+                    assertEquals(fires, trigger.firesForDocument(ItemEvents.Event.moved(1, "Drafts/offer.pdf"), path), path);
+                    assertFalse(trigger.firesForDocument(ItemEvents.Event.moved(1, "Verträge/2030/offer.pdf"), path), path);
                 });
     }
 

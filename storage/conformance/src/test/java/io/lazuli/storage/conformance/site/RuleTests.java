@@ -204,6 +204,13 @@ abstract class RuleTests extends OfficeTests {
         awaitText(ada, runs, "Set Status to “Declined”.");
         eve.submit(list + "/rows", title, "Nobody", sum, "250");
         awaitText(ada, runs, "The column of the approver is empty.");
+
+        String column = list + "/columns/" + columnId(status);
+        assertEquals(403, eve.post(list + "/columns/" + columnId(sum) + "/delete").status());
+        assertEquals(403, eve.post(column, "name", "Status", "choices", "Open\nRefused").status());
+        eve.submit(column, "name", "State", "choices", "Open\nDeclined");
+        ada.submit(column, "name", "State", "choices", "Open\nRefused");
+        assertTrue(eve.read(rules).contains("“Declined” is no longer a choice of State."));
     }
 
     @Test
@@ -238,7 +245,32 @@ abstract class RuleTests extends OfficeTests {
     }
 
     @Test
-    void anEditAsksAgainOnlyInTheWatchedColumnAndDeletingEndsTheRun() {
+    void aValueOfABranchThatDidNotRunMarksTheApproval() {
+        newRule(ask("ALWAYS"), set("APPROVED", "Accepted"), set("REJECTED", "Declined"));
+        String row = addRow("Yacht");
+        answer(bob, awaitApproval(bob, row), row, "APPROVE").succeeded();
+        awaitText(bob, runs, "Set Status to “Accepted”.");
+        assertFalse(bob.read(row).contains("It has changed"));
+        change(row, status, "Accepted", "Declined");
+        assertTrue(bob.read(row).contains("It has changed"));
+    }
+
+    @Test
+    void aRunCallsNoAddressThatItsRuleHasLost() throws IOException {
+        try (WebhookReceiver receiver = new WebhookReceiver("127.0.0.1")) {
+            String rule = newRule(ask("ALWAYS"), webhook("ALWAYS", receiver));
+            String row = addRow("Leak");
+            String approval = awaitApproval(bob, row);
+            ada.submit(rule, form(ask("ALWAYS"), List.of("action", "webhook", "when", "ALWAYS", "address",
+                    receiver.address() + "-new")));
+            answer(bob, approval, row, "APPROVE").succeeded();
+            awaitText(bob, runs, "The rule no longer has the address of this webhook.");
+            assertEquals(List.of(), receiver.calls());
+        }
+    }
+
+    @Test
+    void anEditAsksAgainOnlyInTheWatchedColumnAndDeletingEndsTheRunUntilARestore() {
         ada.submit(rules, form(List.of("watched", columnId(sum)), ask("ALWAYS")));
         String rule = lastRule();
         String row = addRow("Desk");
@@ -254,6 +286,16 @@ abstract class RuleTests extends OfficeTests {
         assertEquals(409, answer(bob, second, row, "APPROVE").status());
         awaitText(bob, runs, "Its row, document or rule was deleted.");
         assertFalse(bob.read("/inbox").contains("Large desk"));
+        eve.submit(row + "/restore");
+        awaitApproval(bob, row);
+        ada.submit(ada.get(runs).all("action=\"([^\"]*/stop)\"").getFirst());
+
+        // A change whose sum is no number cannot be judged. It must hold up no other.
+        sql("""
+                insert into item_events (site_id, list_id, item_id, kind, actor_id, actor_name, before, after, path)
+                select site_id, LIST, id, 'ADDED', '', '', '{}', '{"SUM": "x"}', '' from items where id = ITEM"""
+                .replace("LIST", idOf(list)).replace("SUM", columnId(sum)).replace("ITEM", idOf(row)));
+        awaitApproval(bob, addRow("Stool"));
 
         ada.submit(rule + "/enabled", "enabled", "false");
         addRow("Unnoticed");
@@ -262,7 +304,7 @@ abstract class RuleTests extends OfficeTests {
         ada.submit(ada.get(runs).all("action=\"([^\"]*/stop)\"").getFirst());
         awaitApproval(bob, addRow("Lamp"));
         ada.submit(rule + "/delete");
-        Await.until("all runs have stopped", () -> outcomes().equals(Collections.nCopies(4, "Stopped")));
+        Await.until("all runs have stopped", () -> outcomes().equals(Collections.nCopies(5, "Stopped")));
 
         newRule(ask("ALWAYS"));
         awaitApproval(bob, addRow("Shelf"));
@@ -282,16 +324,24 @@ abstract class RuleTests extends OfficeTests {
             String second = awaitApproval(bob, behind);
             String missing = addRow("Missing");
             String lost = awaitApproval(bob, missing);
+            String replaced = addRow("Replaced");
+            answer(bob, awaitApproval(bob, replaced), replaced, "APPROVE").succeeded();
+            String last = awaitApproval(bob, replaced);
 
             office.cloud().command("restore", backups.toString(), "--hub", "deployment-" + office.deployment(), "--replace");
             try {
                 answer(bob, second, behind, "APPROVE").succeeded();
                 answer(bob, lost, missing, "REJECT").succeeded();
+                answer(bob, last, replaced, "APPROVE").succeeded();
+                change(replaced, sum, "250", "1");
+                change(replaced, sum, "1", "300");
+                Await.until("the change has started a run", () -> outcomes().size() == 4);
             } finally {
                 office.cloud().command("workflow", "hub", "resume", "--deployment", office.deployment());
             }
-            Await.until("both runs have ended", () -> outcomes().equals(List.of("Rejected", "Approved")));
-            assertEquals(1, receiver.calls().size());
+            Await.until("the earlier runs have ended",
+                    () -> outcomes().subList(1, 4).equals(List.of("Approved", "Rejected", "Approved")));
+            assertEquals(2, receiver.calls().size());
             assertEquals(List.of("Accepted"), bob.get(runs).all("Set Status to “(\\w+)”"));
         }
     }
