@@ -57,6 +57,7 @@ create table former_paths (
     left_at timestamptz not null default now()
 );
 create index on former_paths (document_id);
+create index on former_paths (etag);
 
 -- What the web role is about to write, and for whom. The blob has the token in its metadata.
 create table intents (

@@ -86,6 +86,7 @@ final class Catalog {
         if (intent.isPresent() && arrive(site, path, file.orElseThrow(), intent.get())) {
             return;
         }
+        file.ifPresent(blob -> undoMove(site, path, blob));
         Optional<Document> known = documents.lastAt(site, path);
         Change change = Change.between(known, file, () -> Library.of(storage, site).versions(path).stream()
                 .anyMatch(version -> !version.writtenAt().isBefore(known.orElseThrow().writtenAt().toInstant())));
@@ -150,6 +151,20 @@ final class Catalog {
                 ? "renamed “" + document.title() + "” to" : "moved";
         tell(site, document.id(), path, new Credit(intent.actor(), intent.quiet() ? "" : verb));
         return true;
+    }
+
+    /** A restore brings back the very blob that was moved since its backup. That is no new document. */
+    private void undoMove(Site site, String path, Blob blob) {
+        documents.movedFrom(site, path, blob.etag()).filter(any -> documents.at(site, path).isEmpty()).ifPresent(moved -> {
+            lock(site, moved.path());
+            if (documents.require(site, moved.id()).path().equals(moved.path())
+                    && (moved.deleted() || Library.of(storage, site).find(moved.path()).isEmpty())) {
+                folders.lock(site, true);
+                place(site, moved.id(), path);
+                folders.prune(site, moved.folder());
+                db.sql("delete from former_paths where document_id = ? and etag = ?", moved.id(), blob.etag()).update();
+            }
+        });
     }
 
     /** If the source was changed or locked since it was copied, both stay. */

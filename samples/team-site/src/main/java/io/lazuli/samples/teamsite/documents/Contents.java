@@ -15,7 +15,6 @@ import jakarta.servlet.http.HttpServletResponse;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 import java.util.Optional;
 import org.springframework.http.ContentDisposition;
@@ -56,8 +55,7 @@ public final class Contents {
             return;
         }
         response.setContentType(FileKind.contentType(document.path()));
-        response.setHeader(HttpHeaders.CONTENT_DISPOSITION, ContentDisposition.inline()
-                .filename(document.title().replace('\\', '-'), StandardCharsets.UTF_8).build().toString());
+        response.setHeader(HttpHeaders.CONTENT_DISPOSITION, Downloads.named(ContentDisposition.inline(), document.title()));
         // The viewers of browsers are plugins with styles of their own, and none runs in a sandbox.
         response.setHeader("Content-Security-Policy",
                 "default-src 'none'; img-src 'self'; object-src 'self'; style-src 'unsafe-inline'; frame-ancestors 'self'");

@@ -73,6 +73,13 @@ public final class Documents {
                 BlobPaths.key(site, path)).query(Document.class).optional());
     }
 
+    Optional<Document> movedFrom(Site site, String path, String etag) {
+        return db.sql("""
+                select d.* from former_paths f join documents d on d.id = f.document_id
+                where f.etag = ? and f.path = ? and d.site_id = ? limit 1""", etag, path, site.id())
+                .query(Document.class).optional();
+    }
+
     /** The document whose name differs at most in letter case or Unicode form. Many computers cannot hold both. */
     Optional<Document> alike(Site site, String path) {
         String name = Normalizer.normalize(BlobPaths.nameOf(path), Normalizer.Form.NFC);

@@ -158,7 +158,8 @@ record Library(BlobContainerClient container) {
             case "LeaseIdMissing" -> locked(path);
             case "ConditionNotMet", "SourceConditionNotMet", "TargetConditionNotMet", "BlobAlreadyExists", "InvalidBlockList",
                     "InvalidBlobOrBlock",
-                    "PendingCopyOperation" -> Refusal.busy("Somebody else is changing " + name + " just now.");
+                    "PendingCopyOperation", "CannotVerifyCopySource" ->
+                    Refusal.busy("Somebody else is changing " + name + " just now.");
             case "SnapshotsPresent", "BlobImmutableDueToPolicy", "BlobImmutableDueToLegalHold", "BlobArchived",
                     "InvalidBlobType" ->
                 Refusal.conflict("The storage does not allow this for " + name + ": " + failure.getErrorCode() + ".");

@@ -17,7 +17,6 @@ import io.lazuli.samples.teamsite.sites.Site;
 import io.lazuli.samples.teamsite.sites.Sites;
 import java.io.IOException;
 import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -28,6 +27,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.springframework.dao.NonTransientDataAccessException;
 
 /** Gets the text and the thumbnail of the documents in the {@link Backlog}, whenever the {@link Bell} has rung. */
 public final class PreviewRole implements QueueRole {
@@ -65,8 +65,11 @@ public final class PreviewRole implements QueueRole {
                 // As when the blob has changed, and the catalog does not know yet.
                 LOG.info("Document {} is read later: {} {}", next.get().id(), e.getStatusCode(), e.getErrorCode());
                 backlog.giveBack(next.get());
-            } catch (IOException | UncheckedIOException | InterruptedException e) {
-                backlog.giveBack(next.get());
+            } catch (IOException | InterruptedException | RuntimeException e) {
+                // A text that the database refuses is the file's fault.
+                if (!(e instanceof NonTransientDataAccessException)) {
+                    backlog.giveBack(next.get());
+                }
                 throw e;
             } finally {
                 Files.deleteIfExists(file);

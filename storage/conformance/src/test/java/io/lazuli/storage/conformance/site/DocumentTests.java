@@ -11,12 +11,14 @@ import com.azure.core.util.BinaryData;
 import com.azure.storage.blob.models.BlobProperties;
 import com.azure.storage.blob.specialized.BlobLeaseClient;
 import com.azure.storage.blob.specialized.BlobLeaseClientBuilder;
+import com.google.gson.Gson;
 import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Page;
 import io.lazuli.testing.Await;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -244,13 +246,14 @@ abstract class DocumentTests extends OfficeTests {
     void theSweepHealsTheCatalogAndTellsOfNoContentTwice() throws IOException {
         String lost = library.upload("lost.txt", "lost");
         String phantom = library.upload("phantom.txt", "phantom");
+        String moved = library.upload("moved.txt", "moved after the backup");
         String expired = library.upload("expired.txt", "expired");
         String photo = library.upload("photo.png", TestLibrary.png(0));
         library.blob("blocks.bin").getBlockBlobClient().stageBlock("AAAA", BinaryData.fromString("no digest"));
         library.blob("blocks.bin").getBlockBlobClient().commitBlockList(List.of("AAAA"));
         ada.submit(expired + "/delete");
         ada.submit(phantom + "/delete");
-        library.awaitNames("", "blocks.bin", "lost.txt", "photo.png");
+        library.awaitNames("", "blocks.bin", "lost.txt", "moved.txt", "photo.png");
         Await.until("the thumbnail is made", () -> ada.read(library.at("", "") + "&gallery=true").contains("/thumbnail"));
         List<String> before = deeds();
         Stream.of("blocks.bin", "photo.png")
@@ -258,12 +261,15 @@ abstract class DocumentTests extends OfficeTests {
         office.cloud().command("database", "query", office.deployment(), "delete from items where id = " + idOf(lost)
                 + "; update documents set deleted_at = null where id = " + idOf(phantom)
                 + "; update documents set deleted_at = now() - interval '31 days' where id = " + idOf(expired)
+                + "; insert into former_paths select id, path, etag from documents where id = " + idOf(moved)
+                + "; update documents set path = 'later.txt', path_key = gen_random_uuid() where id = " + idOf(moved)
                 + "; update documents set revision = revision + 1 where id = " + idOf(photo));
 
         office.cloud().command("restart", office.deployment() + "/clerk");
 
         Await.until("the bin is purged", () -> ada.get(expired).status() == 404);
-        assertEquals(List.of("blocks.bin", "lost.txt", "photo.png"), library.names(""));
+        assertEquals(List.of("blocks.bin", "lost.txt", "moved.txt", "photo.png"), library.names(""));
+        assertEquals("moved after the backup", ada.read(moved + "/download"));
         assertEquals(2, ada.get(library.at("", "")).all("(2001-02-03)").size());
         assertEquals(Set.of("A synced device added", "A synced device deleted"), Set.copyOf(deeds().subList(0, 2)));
         assertEquals(before, deeds().stream().skip(2).toList());
@@ -282,10 +288,13 @@ abstract class DocumentTests extends OfficeTests {
                 "update documents set read_at = now(), read_attempts = 3, text_note = '' where id = " + idOf(fatal));
         String pdf = library.upload("Rechnung März.pdf", TestLibrary.pdf("Zwölf Äpfel für die Kantine"));
         String photo = library.upload("photo.png", TestLibrary.png(0.5f));
+        String letter = library.upload("letter.docx", TestLibrary.docx("Die Kündigung ist eingegangen"));
         String search = "/search?in=" + site.replace("/sites/", "") + "&q=";
 
         Await.until("the text is found", () -> ada.read(search + encoded("ÄPFEL zwolf")).contains(pdf));
         assertTrue(ada.read(search + "marz").contains(pdf));
+        Await.until("the letter is read", () -> !ada.read(letter).contains("being read"));
+        assertTrue(ada.read(search + encoded("KÜNDIGUNG")).contains(letter));
         Await.until("the damage is told", () -> ada.read(broken).contains("not searchable, because it is damaged"));
         Await.until("the reader gives up", () -> ada.read(fatal).contains("has broken down on it 3 times"));
         Await.until("the thumbnail is made", () -> ada.get(photo + "/thumbnail").status() == 200);
@@ -340,6 +349,12 @@ abstract class DocumentTests extends OfficeTests {
         }
         Page page = ada.open(site + "/documents");
         look(page, "documents-empty");
+        try (RandomAccessFile sparse = new RandomAccessFile(home.resolve("film.mp4").toFile(), "rw")) {
+            sparse.setLength((1L << 30) + 1);
+        }
+        drop(page, home.resolve("film.mp4"));
+        assertThat(page.locator("#upload-problems")).containsText("film.mp4: An upload can have 1 GB.");
+        look(page, "documents-refused");
         page.route("**/upload?*", route -> route.abort(), new Page.RouteOptions().setTimes(1));
 
         drop(page, dropped);
@@ -382,7 +397,7 @@ abstract class DocumentTests extends OfficeTests {
     private static void drop(Page page, Path file) {
         CDPSession session = page.context().newCDPSession(page);
         for (String type : List.of("dragEnter", "dragOver", "drop")) {
-            session.send("Input.dispatchDragEvent", new com.google.gson.Gson().toJsonTree(Map.of("type", type, "x", 600, "y", 300,
+            session.send("Input.dispatchDragEvent", new Gson().toJsonTree(Map.of("type", type, "x", 600, "y", 300,
                     "data", Map.of("items", List.of(), "files", List.of(file.toString()), "dragOperationsMask", 1)))
                     .getAsJsonObject());
         }
@@ -405,6 +420,6 @@ abstract class DocumentTests extends OfficeTests {
     private List<String> deeds() {
         return ada.get(site).all("(?s)(<b>[^<]*</b>\\s*<span>[^<]*)</span>").stream()
                 .map(deed -> deed.replaceAll("<[^>]*>| Lovelace", "").replaceAll("\\s+", " "))
-                .filter(deed -> !deed.endsWith("made the site")).toList();
+                .filter(deed -> !deed.matches(".* (made the site|made the rule|added the member)")).toList();
     }
 }

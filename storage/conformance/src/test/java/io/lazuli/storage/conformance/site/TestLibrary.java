@@ -15,7 +15,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.UUID;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipOutputStream;
 import javax.imageio.ImageIO;
 
 /** The library of one site: as Ada uses it, and as a container that other programs write. */
@@ -103,6 +106,30 @@ final class TestLibrary {
         }
         return (file.toString() + index + "trailer\n<</Size 6/Root 1 0 R>>\nstartxref\n" + file.length() + "\n%%EOF\n")
                 .getBytes(StandardCharsets.ISO_8859_1);
+    }
+
+    /** The least that a Word file has. */
+    static byte[] docx(String text) throws IOException {
+        String schemas = "http://schemas.openxmlformats.org/";
+        Map<String, String> parts = Map.of("[Content_Types].xml", """
+                <Types xmlns="%spackage/2006/content-types">
+                <Default Extension="rels" ContentType="application/vnd.openxmlformats-package.relationships+xml"/>
+                <Default Extension="xml"
+                    ContentType="application/vnd.openxmlformats-officedocument.wordprocessingml.document.main+xml"/>
+                </Types>""".formatted(schemas), "_rels/.rels", """
+                <Relationships xmlns="%1$spackage/2006/relationships">
+                <Relationship Id="main" Type="%1$sofficeDocument/2006/relationships/officeDocument" Target="word/document.xml"/>
+                </Relationships>""".formatted(schemas), "word/document.xml", """
+                <document xmlns="%swordprocessingml/2006/main"><body><p><r><t>%s</t></r></p></body></document>
+                """.formatted(schemas, text));
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (ZipOutputStream zip = new ZipOutputStream(bytes)) {
+            for (Map.Entry<String, String> part : parts.entrySet()) {
+                zip.putNextEntry(new ZipEntry(part.getKey()));
+                zip.write(part.getValue().getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        return bytes.toByteArray();
     }
 
     static byte[] png(float hue) throws IOException {
