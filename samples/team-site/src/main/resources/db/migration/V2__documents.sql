@@ -45,6 +45,7 @@ create index on documents (folder_key, sort_key, id) where deleted_at is null;
 create index on documents (folder_key, modified_at, id) where deleted_at is null;
 create index on documents (folder_key, size, id) where deleted_at is null;
 create index on documents (site_id, id);
+create index on documents (site_id, size, md5);
 create index on documents (site_id, deleted_at, id) where deleted_at is not null;
 create index on documents (read_at) where read_at is not null and deleted_at is null;
 

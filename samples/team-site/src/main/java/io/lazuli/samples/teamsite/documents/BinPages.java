@@ -1,9 +1,14 @@
 package io.lazuli.samples.teamsite.documents;
 
+import io.lazuli.samples.teamsite.base.Formats;
+import io.lazuli.samples.teamsite.base.Refusal;
 import io.lazuli.samples.teamsite.sites.Activity;
 import io.lazuli.samples.teamsite.sites.Membership;
 import io.lazuli.samples.teamsite.sites.Site;
 import io.lazuli.samples.teamsite.web.Post;
+import java.util.ArrayList;
+import java.util.List;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.stereotype.Controller;
 import org.springframework.ui.Model;
@@ -52,11 +57,27 @@ public final class BinPages {
     public ResponseEntity<?> restoreFolder(Membership member, Post post, @RequestParam String folder) {
         Site site = member.site();
         FolderPages.requireFolderPath(folder);
-        return post.onceAfter(() -> filing.inTime(documents.deletedWith(site, folder, Filing.MAX_FOLDER_BLOBS),
-                document -> versions.undelete(Request.of(member, post), document, true)), () -> {
-                    String url = BlobPaths.folderUrl(site, folder);
-                    activity.record(site.id(), member.actor(), "restored the folder", BlobPaths.folderLabel(folder), url);
-                    return url;
-                });
+        return post.onceAfter(() -> restoreAll(Request.of(member, post), folder), () -> {
+            String url = BlobPaths.folderUrl(site, folder);
+            activity.record(site.id(), member.actor(), "restored the folder", BlobPaths.folderLabel(folder), url);
+            return url;
+        });
+    }
+
+    private void restoreAll(Request request, String folder) {
+        List<String> causes = new ArrayList<>();
+        filing.inTime(documents.deletedWith(request.site(), folder, Filing.MAX_FOLDER_BLOBS), document -> {
+            try {
+                versions.undelete(request, document, true);
+            } catch (Refusal e) {
+                if (e.status() == HttpStatus.SERVICE_UNAVAILABLE.value()) {
+                    throw e;
+                }
+                causes.add("“" + document.title() + "”: " + e.getMessage());
+            }
+        });
+        if (!causes.isEmpty()) {
+            throw Refusal.conflict("All is restored but " + Formats.count(causes.size(), "document") + ". " + causes.getFirst());
+        }
     }
 }

@@ -25,7 +25,8 @@ import org.slf4j.LoggerFactory;
  * @param md5 empty if there is none that its content must have
  * @param metadata by keys in lower case
  */
-record Blob(String etag, long size, String md5, Instant writtenAt, Map<String, String> metadata, State state, boolean locked) {
+record Blob(String etag, long size, String md5, Instant writtenAt, Map<String, String> metadata, State state, boolean locked,
+        boolean copied) {
 
     /** The metadata of synced folders and drives. */
     static final String MODIFIED = "mtime";
@@ -48,7 +49,7 @@ record Blob(String etag, long size, String md5, Instant writtenAt, Map<String, S
         return new Blob(blob.getETag(), blob.getBlobSize(), digest ? HexFormat.of().formatHex(blob.getContentMd5()) : "",
                 blob.getLastModified().toInstant(), metadata, copy == null || copy == CopyStatusType.SUCCESS ? State.WHOLE
                         : copy == CopyStatusType.PENDING ? State.COPYING : State.COPY_FAILED,
-                blob.getLeaseStatus() == LeaseStatusType.LOCKED);
+                blob.getLeaseStatus() == LeaseStatusType.LOCKED, copy != null);
     }
 
     boolean isWhole() {

@@ -2,18 +2,11 @@ package io.lazuli.samples.teamsite.documents;
 
 import com.azure.storage.blob.models.BlobStorageException;
 import io.lazuli.samples.teamsite.base.Db;
-import io.lazuli.samples.teamsite.base.Words;
 import io.lazuli.samples.teamsite.cloud.Storage;
-import io.lazuli.samples.teamsite.items.Item;
-import io.lazuli.samples.teamsite.items.ItemEvents;
-import io.lazuli.samples.teamsite.items.Items;
 import io.lazuli.samples.teamsite.people.Actor;
-import io.lazuli.samples.teamsite.sites.Activity;
 import io.lazuli.samples.teamsite.sites.Site;
-import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.UUID;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Service;
@@ -27,35 +20,29 @@ final class Catalog {
 
     private static final Logger LOG = LoggerFactory.getLogger(Catalog.class);
 
-    /** @param verb for the activity; empty for no entry */
-    private record Credit(Actor actor, String verb) {}
-
     private final Db db;
     private final Storage storage;
     private final Documents documents;
     private final Folders folders;
     private final Intents intents;
-    private final Items items;
-    private final ItemEvents events;
-    private final Activity activity;
+    private final Entries entries;
+    private final Twins twins;
 
-    Catalog(Db db, Storage storage, Documents documents, Folders folders, Intents intents, Items items, ItemEvents events,
-            Activity activity) {
+    Catalog(Db db, Storage storage, Documents documents, Folders folders, Intents intents, Entries entries, Twins twins) {
         this.db = db;
         this.storage = storage;
         this.documents = documents;
         this.folders = folders;
         this.intents = intents;
-        this.items = items;
-        this.events = events;
-        this.activity = activity;
+        this.entries = entries;
+        this.twins = twins;
     }
 
     void reconcile(Site site, String path) {
         if (BlobPaths.isListed(path)) {
             db.transaction(() -> {
                 lock(site, path);
-                follow(site, path, Library.of(storage, site).find(path), Actor.ELSEWHERE, "");
+                follow(site, path, Library.of(storage, site).find(path));
             });
         }
     }
@@ -70,7 +57,10 @@ final class Catalog {
             lock(site, path);
             Library.of(storage, site).delete(path, etag);
             if (BlobPaths.isListed(path)) {
-                follow(site, path, Optional.empty(), actor, folder);
+                documents.at(site, path).ifPresent(document -> entries.discard(site, document, actor, folder));
+                if (path.endsWith("/")) {
+                    folders.setMarked(site, path, false);
+                }
             }
         });
     }
@@ -79,92 +69,54 @@ final class Catalog {
         db.sql("select pg_advisory_xact_lock(?)", BlobPaths.key(site, path).getMostSignificantBits()).query().singleRow();
     }
 
-    private void follow(Site site, String path, Optional<Blob> found, Actor deleter, String deletedWith) {
+    /** The document as it is under the lock of its path. Empty if it has moved meanwhile. */
+    private Optional<Document> locked(Site site, Document seen) {
+        lock(site, seen.path());
+        return documents.byId(site, seen.id()).filter(same -> same.path().equals(seen.path()));
+    }
+
+    private void follow(Site site, String path, Optional<Blob> found) {
         Optional<Blob> file = found.filter(blob -> !blob.isFolder(path));
         Optional<Intent> intent = file.filter(Blob::isWhole).flatMap(Blob::intent)
                 .flatMap(token -> intents.take(BlobPaths.key(site, path), token));
-        if (intent.isPresent() && arrive(site, path, file.orElseThrow(), intent.get())) {
-            return;
+        if (file.filter(Blob::isWhole).isPresent() && documents.at(site, path).isEmpty()) {
+            if (intent.isPresent() ? arrive(site, path, file.get(), intent.get()) : recognise(site, path, file.get())) {
+                return;
+            }
         }
-        file.ifPresent(blob -> undoMove(site, path, blob));
         Optional<Document> known = documents.lastAt(site, path);
-        Change change = Change.between(known, file, () -> Library.of(storage, site).versions(path).stream()
-                .anyMatch(version -> !version.writtenAt().isBefore(known.orElseThrow().writtenAt().toInstant())));
-        folders.lock(site, file.isEmpty() && (found.isEmpty() || change == Change.DELETED));
         Actor actor = intent.map(Intent::actor).orElse(Actor.ELSEWHERE);
-        switch (change) {
+        switch (Change.between(known, file, () -> Library.of(storage, site).versions(path).stream()
+                .anyMatch(version -> !version.writtenAt().isBefore(known.orElseThrow().writtenAt().toInstant())))) {
             case NONE -> { }
-            case TOUCHED -> note(known.orElseThrow().id(), file.orElseThrow());
-            case ADDED -> {
-                long id = known.map(Document::id).orElseGet(() -> insert(site, path));
-                place(site, id, path);
-                renew(site, id, path, file.orElseThrow(), ItemEvents.Kind.ADDED, new Credit(actor, "added"));
-            }
-            case REWRITTEN -> renew(site, known.orElseThrow().id(), path, file.orElseThrow(), ItemEvents.Kind.CHANGED,
-                    new Credit(actor, intent.filter(own -> own.deed() == Intent.Deed.RESTORE_VERSION).isPresent()
-                            ? "restored a version of" : "changed"));
-            case RETURNED -> {
-                long id = known.orElseThrow().id();
-                place(site, id, path);
-                note(id, file.orElseThrow());
-                sign(id, actor);
-                tell(site, id, path, new Credit(actor, "restored"));
-            }
-            case DELETED -> discard(site, known.orElseThrow(), deleter, deletedWith);
+            case TOUCHED -> entries.note(known.orElseThrow().id(), file.orElseThrow());
+            case ADDED -> entries.add(site, path, file.orElseThrow(), actor);
+            case REWRITTEN -> entries.rewrite(site, known.orElseThrow(), file.orElseThrow(), new Entries.Credit(actor,
+                    intent.filter(own -> own.deed() == Intent.Deed.RESTORE_VERSION).isPresent() ? "restored a version of"
+                            : "changed"));
+            case RETURNED -> entries.restore(site, known.orElseThrow(), file.orElseThrow(), actor, false);
+            case DELETED -> leave(site, known.orElseThrow());
         }
         if (path.endsWith("/") && file.isEmpty()) {
             folders.setMarked(site, path, found.isPresent());
         }
     }
 
-    /** Gives the blob to the document that has come from the bin or from another path. False if it is a document of its own. */
+    /** Gives the blob to the document that the web role has brought from the bin or from another path. False if there is none. */
     private boolean arrive(Site site, String path, Blob blob, Intent intent) {
-        Optional<Document> before = documents.byId(site, intent.documentId());
-        if (before.isEmpty() || documents.at(site, path).isPresent()) {
+        Optional<Document> found = documents.byId(site, intent.documentId()).flatMap(seen -> locked(site, seen));
+        if (found.isEmpty()) {
             return false;
         }
-        String source = before.get().path();
-        lock(site, source);
-        Optional<Document> locked = documents.byId(site, intent.documentId()).filter(same -> same.path().equals(source));
-        boolean moved = intent.deed() == Intent.Deed.MOVE;
-        if (locked.isEmpty() || (moved ? !deleteSource(site, locked.get(), intent) : !source.equals(path))) {
+        if (found.get().path().equals(path)) {
+            entries.restore(site, found.get(), blob, intent.actor(), intent.quiet());
+            return true;
+        }
+        if (intent.deed() != Intent.Deed.MOVE || !deleteSource(site, found.get(), intent)) {
             return false;
         }
-        Document document = locked.get();
-        folders.lock(site, moved);
-        place(site, document.id(), path);
-        note(document.id(), blob);
-        if (moved) {
-            db.sql("insert into former_paths (document_id, path, etag) values (?, ?, ?)", document.id(), source,
-                    intent.sourceEtag())
-                    .update();
-            folders.prune(site, document.folder());
-            events.record(site.id(), ItemEvents.LIBRARY, intent.actor(),
-                    List.of(ItemEvents.Event.moved(document.id(), document.folder() + document.title())));
-        } else {
-            sign(document.id(), intent.actor());
-        }
-        if (FileKind.of(path) != document.kind()) {
-            reread(document.id(), path);
-        }
-        String verb = !moved ? "restored" : document.folder().equals(BlobPaths.folderOf(path))
-                ? "renamed “" + document.title() + "” to" : "moved";
-        tell(site, document.id(), path, new Credit(intent.actor(), intent.quiet() ? "" : verb));
+        entries.move(site, found.get(), intent.sourceEtag(), path, blob, intent.actor(), intent.quiet());
         return true;
-    }
-
-    /** A restore brings back the very blob that was moved since its backup. That is no new document. */
-    private void undoMove(Site site, String path, Blob blob) {
-        documents.movedFrom(site, path, blob.etag()).filter(any -> documents.at(site, path).isEmpty()).ifPresent(moved -> {
-            lock(site, moved.path());
-            if (documents.require(site, moved.id()).path().equals(moved.path())
-                    && (moved.deleted() || Library.of(storage, site).find(moved.path()).isEmpty())) {
-                folders.lock(site, true);
-                place(site, moved.id(), path);
-                folders.prune(site, moved.folder());
-                db.sql("delete from former_paths where document_id = ? and etag = ?", moved.id(), blob.etag()).update();
-            }
-        });
     }
 
     /** If the source was changed or locked since it was copied, both stay. */
@@ -183,68 +135,49 @@ final class Catalog {
         }
     }
 
-    /** The row is still to be placed. */
-    private long insert(Site site, String path) {
-        long id = items.addAll(site.id(), Item.Kind.DOCUMENT, List.of(new Items.Draft("", "", "")))[0];
-        UUID key = BlobPaths.key(site, path);
-        db.sql("""
-                insert into documents (id, site_id, path, path_key, folder_key, sort_key, picture) values (?, ?, ?, ?, ?, '',
-                        false)""",
-                id, site.id(), path, key, key).update();
-        return id;
+    /** Finds the document that another program or a restore has brought to a free path. True if nothing is left to note. */
+    private boolean recognise(Site site, String path, Blob blob) {
+        Optional<Document> saved = documents.lastAt(site, path).filter(twins::isBeingSaved);
+        if (saved.isPresent()) {
+            entries.pardon(site, saved.get());
+            return false;
+        }
+        // A restore brings back the very blob that was moved since its backup.
+        Optional<Document> restored = documents.movedFrom(site, path, blob.etag()).flatMap(seen -> withoutBlob(site, seen));
+        if (restored.isPresent()) {
+            entries.moveBack(site, restored.get(), path, blob);
+            return false;
+        }
+        Optional<Document> source = twins.sourcesOf(site, path, blob).stream()
+                .filter(twin -> !twin.path().equals(path)).flatMap(twin -> withoutBlob(site, twin).stream()).findFirst();
+        source.ifPresent(moved -> {
+            folders.lock(site, true);
+            if (moved.deleted()) {
+                entries.pardon(site, moved);
+            }
+            entries.move(site, moved, moved.etag(), path, blob, Actor.ELSEWHERE, false);
+        });
+        return source.isPresent();
     }
 
-    private void place(Site site, long id, String path) {
-        String folder = BlobPaths.folderOf(path);
-        String title = BlobPaths.label(BlobPaths.nameOf(path));
-        folders.add(site, folder);
-        db.sql("""
-                update documents set path = ?, path_key = ?, folder_key = ?, sort_key = ?, picture = ?, deleted_at = null,
-                    deleted_with = '' where id = ?""", path, BlobPaths.key(site, path), BlobPaths.key(site, folder),
-                Words.sortKey(title), FileKind.of(path).isPicture(), id).update();
-        items.setTitle(id, title, folder);
-        items.setDeleted(id, false);
+    /** It looks before it locks, so that two copies do not wait for each other. */
+    private Optional<Document> withoutBlob(Site site, Document seen) {
+        Predicate<Document> gone = document -> Library.of(storage, site).find(document.path()).isEmpty();
+        return Optional.of(seen).filter(gone).flatMap(any -> locked(site, seen)).filter(gone);
     }
 
-    private void note(long id, Blob blob) {
-        db.sql("update documents set etag = ?, size = ?, md5 = ?, written_at = ?, modified_at = ? where id = ?",
-                blob.etag(), blob.size(), blob.md5(), blob.writtenAt(), blob.modifiedAt(), id).update();
-    }
-
-    private void sign(long id, Actor actor) {
-        db.sql("update documents set changed_by = ? where id = ?", actor.name(), id).update();
-    }
-
-    private void renew(Site site, long id, String path, Blob blob, ItemEvents.Kind kind, Credit credit) {
-        note(id, blob);
-        sign(id, credit.actor());
-        reread(id, path);
-        items.setTitle(id, BlobPaths.label(BlobPaths.nameOf(path)), BlobPaths.folderOf(path));
-        events.record(site.id(), ItemEvents.LIBRARY, credit.actor(), List.of(new ItemEvents.Event(id, kind, Map.of(), Map.of())));
-        tell(site, id, path, credit);
-    }
-
-    private void reread(long id, String path) {
-        db.sql("""
-                update documents set revision = revision + 1, read_at = case when ? then now() end, read_attempts = 0,
-                    text_note = '', thumbnail = false where id = ?""", FileKind.of(path).isRead(), id).update();
-        items.setText(id, "");
-    }
-
-    private void discard(Site site, Document document, Actor actor, String deletedWith) {
-        db.sql("""
-                update documents set deleted_at = now(), deleted_with = ?, deletions = deletions + 1, changed_by = ?
-                where id = ?""",
-                deletedWith, actor.name(), document.id()).update();
-        items.setDeleted(document.id(), true);
-        folders.prune(site, document.folder());
-        tell(site, document.id(), document.path(), new Credit(actor, deletedWith.isEmpty() ? "deleted" : ""));
-    }
-
-    private void tell(Site site, long id, String path, Credit credit) {
-        if (!credit.verb().isEmpty()) {
-            activity.record(site.id(), credit.actor(), credit.verb(), BlobPaths.label(BlobPaths.nameOf(path)),
-                    Item.Kind.DOCUMENT.url(site, id));
+    /** Another program has deleted the blob, perhaps after it has copied it. */
+    private void leave(Site site, Document gone) {
+        Optional<Document> successor = twins.successorOf(gone)
+                .flatMap(seen -> locked(site, seen).filter(same -> !same.deleted()));
+        Optional<Blob> copy = successor.flatMap(twin -> Library.of(storage, site).find(twin.path())
+                .filter(blob -> blob.etag().equals(twin.etag())));
+        if (copy.isPresent()) {
+            folders.lock(site, true);
+            entries.erase(site, successor.get());
+            entries.move(site, gone, gone.etag(), successor.get().path(), copy.get(), Actor.ELSEWHERE, false);
+        } else {
+            entries.discard(site, gone, Actor.ELSEWHERE, "");
         }
     }
 }

@@ -7,33 +7,56 @@ import io.lazuli.role.QueueRole;
 import io.lazuli.role.RoleContext;
 import io.lazuli.role.RoleMessage;
 import io.lazuli.samples.teamsite.base.Backend;
+import io.lazuli.samples.teamsite.cloud.Storage;
+import io.lazuli.samples.teamsite.sites.Site;
 import io.lazuli.samples.teamsite.sites.Sites;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.Optional;
 
 /** Brings into the catalog what sync, drives and programs do in the libraries. */
 public final class CatalogRole implements QueueRole {
 
+    private static final Duration RENAME_WAIT = Duration.ofSeconds(2);
+
     private Backend backend;
+    private Storage storage;
+    private Clock clock;
     private Sites sites;
     private Catalog catalog;
 
     @Override
     public void onStart(RoleContext context) {
         backend = new Backend(context);
+        storage = backend.get(Storage.class);
+        clock = backend.get(Clock.class);
         sites = backend.get(Sites.class);
         catalog = backend.get(Catalog.class);
     }
 
     @Override
-    public void onMessage(RoleMessage message, RoleContext context) {
+    public void onMessage(RoleMessage message, RoleContext context) throws InterruptedException {
         BlobChange change = message.blob();
         try {
-            sites.ofContainer(change.container()).ifPresent(site -> catalog.reconcile(site, change.name()));
+            Optional<Site> site = sites.ofContainer(change.container());
+            if (site.isPresent()) {
+                if (change.kind() == BlobChange.Kind.WRITTEN && isFreshCopy(site.get(), change.name())) {
+                    context.pause(RENAME_WAIT);
+                }
+                catalog.reconcile(site.get(), change.name());
+            }
         } catch (BlobStorageException e) {
             if (!BlobErrorCode.CONTAINER_NOT_FOUND.equals(e.getErrorCode())) {
                 throw e;
             }
             context.logger().log(System.Logger.Level.INFO, "The container " + change.container() + " has gone");
         }
+    }
+
+    /** If it is half of a rename, its source is about to go. Then no rule should take it for a new document. */
+    private boolean isFreshCopy(Site site, String path) {
+        return BlobPaths.isListed(path) && Library.of(storage, site).find(path)
+                .filter(blob -> blob.copied() && blob.writtenAt().plus(RENAME_WAIT).isAfter(clock.instant())).isPresent();
     }
 
     @Override

@@ -64,6 +64,10 @@ public final class Contents {
 
     public void thumbnail(Site site, Document document, HttpServletRequest request,
             HttpServletResponse response) throws IOException {
+        // After a restore of the database, a blob of that name may be the thumbnail of another document.
+        if (!document.thumbnail()) {
+            throw Refusal.notFound();
+        }
         response.setContentType(MediaType.IMAGE_JPEG_VALUE);
         send(storage.container(site.previewContainer()).getBlobClient(document.thumbnailBlob()), request, response);
     }

@@ -78,6 +78,11 @@ final class Filing {
         if (source.locked()) {
             throw Library.locked(from);
         }
+        if (quiet && source.state() == Blob.State.COPY_FAILED) {
+            // It has no content, and must not hold up its folder.
+            deleteBlob(request, from, source.etag(), "");
+            return;
+        }
         if (!source.isWhole()) {
             throw Refusal.conflict("“" + BlobPaths.label(from) + "” is a copy that is not finished.");
         }
@@ -100,8 +105,12 @@ final class Filing {
         }
     }
 
-    /** If the target exists, the two are merged. No document is replaced. */
-    void moveFolder(Request request, String from, String to) {
+    /**
+     * No document is replaced.
+     *
+     * @param merge the key of the target, if the person has agreed that the two become one
+     */
+    void moveFolder(Request request, String from, String to, String merge) {
         if (to.startsWith(from)) {
             throw Refusal.invalid("A folder cannot be moved into itself.");
         }
@@ -115,6 +124,7 @@ final class Filing {
                 throw Writes.taken(target.apply(blob.getName()));
             }
         }
+        writes.claimFolder(request, to, merge);
         keep(site, library, BlobPaths.parentOf(from));
         inTime(blobs, blob -> moveBlob(request, library, blob.getName(), target.apply(blob.getName()), true));
     }

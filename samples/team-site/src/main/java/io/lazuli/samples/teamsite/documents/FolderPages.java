@@ -136,7 +136,7 @@ public final class FolderPages {
     /** Renames a folder, or moves it into another. */
     @PostMapping("/folders/move")
     public ResponseEntity<?> move(Membership member, Post post, @RequestParam String folder, @RequestParam Optional<String> to,
-            @RequestParam Optional<String> name) {
+            @RequestParam Optional<String> name, @RequestParam(defaultValue = "") String merge) {
         Site site = member.site();
         requireFolderPath(folder);
         String parent = to.orElse(BlobPaths.parentOf(folder));
@@ -145,8 +145,8 @@ public final class FolderPages {
             folders.require(site, parent);
             // A repeat may find the work done.
             folders.require(site, folders.exists(site, target) ? target : folder);
-            if (!target.equals(folder)) {
-                filing.moveFolder(Request.of(member, post), folder, target);
+            if (!target.equals(folder) && folders.exists(site, folder)) {
+                filing.moveFolder(Request.of(member, post), folder, target, merge);
             }
         }, () -> {
             String url = BlobPaths.folderUrl(site, target);

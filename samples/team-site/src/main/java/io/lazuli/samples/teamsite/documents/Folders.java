@@ -38,6 +38,7 @@ public final class Folders {
     }
 
     void add(Site site, String folder) {
+        lock(site, false);
         if (!exists(site, folder)) {
             for (BlobPaths.Crumb crumb : BlobPaths.crumbs(folder)) {
                 db.sql("""
@@ -52,6 +53,8 @@ public final class Folders {
     void setMarked(Site site, String folder, boolean marked) {
         if (marked) {
             add(site, folder);
+        } else {
+            lock(site, true);
         }
         db.sql("update folders set marked = ? where key = ? and marked <> ?", marked, BlobPaths.key(site, folder), marked)
                 .update();

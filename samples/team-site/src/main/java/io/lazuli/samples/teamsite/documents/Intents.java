@@ -29,6 +29,10 @@ final class Intents {
                 .query(Intent.class).optional();
     }
 
+    boolean isAnnounced(UUID token) {
+        return db.sql("select exists (select from intents where token = ?)", token).query(Boolean.class).single();
+    }
+
     boolean isDone(UUID token) {
         return db.sql("select exists (select from intents where token = ? and done)", token).query(Boolean.class).single();
     }

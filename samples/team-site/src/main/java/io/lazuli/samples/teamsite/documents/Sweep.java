@@ -1,6 +1,7 @@
 package io.lazuli.samples.teamsite.documents;
 
 import com.azure.storage.blob.models.BlobItem;
+import com.azure.storage.blob.models.BlobStorageException;
 import io.lazuli.samples.teamsite.base.Db;
 import io.lazuli.samples.teamsite.cloud.Storage;
 import io.lazuli.samples.teamsite.sites.Site;
@@ -14,6 +15,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Compares each library with its catalog. No message tells of what a restore has taken away, of new metadata, or of what the
@@ -21,9 +24,12 @@ import java.util.stream.LongStream;
  */
 public final class Sweep extends SiteChore {
 
+    private static final Logger LOG = LoggerFactory.getLogger(Sweep.class);
     private static final Duration PAUSE = Duration.ofMinutes(10);
     /** Longer than a copy in the cloud can take. */
     private static final Duration INTENTS = Duration.ofDays(2);
+    /** In one visit. */
+    private static final int MAX_PURGED = 2_000;
 
     private final Db db;
     private final Clock clock;
@@ -59,7 +65,7 @@ public final class Sweep extends SiteChore {
         long[] present = listed.build().sorted().toArray();
         Consumer<String> check = path -> {
             if (Arrays.binarySearch(present, BlobPaths.key(site, path).getMostSignificantBits()) < 0) {
-                catalog.reconcile(site, path);
+                reconcile(site, path);
             }
         };
         documents.forEach(site, document -> check.accept(document.path()));
@@ -73,15 +79,41 @@ public final class Sweep extends SiteChore {
                 (Object) page.stream().map(blob -> BlobPaths.key(site, blob.getName()).toString()).toArray(String[]::new))
                 .query((row, number) -> List.of(row.getString("path"), row.getString("etag"))).list());
         page.stream().filter(blob -> !known.contains(List.of(blob.getName(), blob.getProperties().getETag())))
-                .forEach(blob -> catalog.reconcile(site, blob.getName()));
+                .forEach(blob -> reconcile(site, blob.getName()));
     }
 
+    /** A blob that the storage refuses to show holds up no other. */
+    private void reconcile(Site site, String path) {
+        try {
+            catalog.reconcile(site, path);
+        } catch (BlobStorageException e) {
+            if (e.getStatusCode() != 400 && e.getStatusCode() != 409) {
+                throw e;
+            }
+            LOG.warn("A blob of {} is left out: {}", site.container(), e.getErrorCode());
+        }
+    }
+
+    /** The storage may have a version for longer than usual, as after a restore. So long its entry stays. */
     private void purge(Site site) {
+        Library library = Library.of(storage, site);
         Instant oldest = clock.instant().minus(Library.KEPT);
-        db.sql("""
-                delete from items where id in (select id from documents where site_id = ? and deleted_at < ? for update)""",
-                site.id(), oldest).update();
-        db.sql("delete from former_paths where left_at < ?", oldest).update();
+        for (Document old : db.sql(
+                "select * from documents where site_id = ? and deleted_at < ? order by deleted_at desc limit ?",
+                site.id(), oldest, MAX_PURGED).query(Document.class).list()) {
+            if (Versions.before(library, old.path(), old.deletedAt()).findAny().isEmpty()) {
+                db.sql("delete from items where id = (select id from documents where id = ? and deleted_at < ? for update)",
+                        old.id(), oldest).update();
+            }
+        }
+        for (Versions.FormerPath old : db.sql("""
+                select f.* from former_paths f join documents d on d.id = f.document_id
+                where site_id = ? and left_at < ? order by left_at desc limit ?""", site.id(), oldest, MAX_PURGED)
+                .query(Versions.FormerPath.class).list()) {
+            if (Versions.before(library, old.path(), old.leftAt()).findAny().isEmpty()) {
+                db.sql("delete from former_paths where etag = ? and left_at = ?", old.etag(), old.leftAt()).update();
+            }
+        }
         db.sql("delete from intents where created_at < ?", clock.instant().minus(INTENTS)).update();
     }
 }

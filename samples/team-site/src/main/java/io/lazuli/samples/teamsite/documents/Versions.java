@@ -6,6 +6,7 @@ import io.lazuli.samples.teamsite.base.Refusal;
 import io.lazuli.samples.teamsite.cloud.Storage;
 import io.lazuli.samples.teamsite.sites.Site;
 import java.time.Clock;
+import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Comparator;
 import java.util.List;
@@ -35,21 +36,27 @@ final class Versions {
         this.clock = clock;
     }
 
-    /** The newest first. Those from before a move are under the former path, and the blob that was moved is none of them. */
+    /**
+     * The newest first. Those from before a move are under the former path, and the blob that was moved is none of them. Nor are
+     * those of a namesake in the bin.
+     */
     List<Library.Version> of(Site site, Document document) {
         Library library = Library.of(storage, site);
         List<FormerPath> former = db.sql("select * from former_paths where document_id = ? order by left_at desc limit ?",
                 document.id(), MAX_FORMER_PATHS).query(FormerPath.class).list();
         Set<String> moved = former.stream().map(FormerPath::etag).collect(Collectors.toSet());
-        return Stream.concat(before(library, document.path(), document.deletedAt()),
+        Instant since = db.sql("""
+                select coalesce(max(deleted_at), 'epoch') from documents where path_key = ? and deleted_at is not null""",
+                BlobPaths.key(site, document.path())).query(OffsetDateTime.class).single().toInstant();
+        return Stream.concat(library.versions(document.path()).stream().filter(version -> version.writtenAt().isAfter(since)),
                         former.stream().flatMap(left -> before(library, left.path(), left.leftAt())))
                 .filter(version -> !moved.contains(version.etag())).distinct()
                 .sorted(Comparator.comparing(Library.Version::writtenAt).reversed()).toList();
     }
 
-    /** What was written to a path after a document has left it belongs to another. @param end null if it is still there */
-    private static Stream<Library.Version> before(Library library, String path, OffsetDateTime end) {
-        return library.versions(path).stream().filter(version -> end == null || version.writtenAt().isBefore(end.toInstant()));
+    /** What was written to a path after a document has left it belongs to another. */
+    static Stream<Library.Version> before(Library library, String path, OffsetDateTime end) {
+        return library.versions(path).stream().filter(version -> version.writtenAt().isBefore(end.toInstant()));
     }
 
     BlobClient blob(Site site, Document document, String id) {
@@ -80,8 +87,7 @@ final class Versions {
         BlobClient version = library.blob(known.or(() -> before(library, path, document.deletedAt()).findFirst())
                 .orElseThrow(Versions::gone));
         Blob content = Library.find(version).orElseThrow(Versions::gone);
-        // Another content than the one that the catalog knows is judged as any write.
-        Intent intent = request.intent(path, Intent.Deed.UNDELETE, known.isPresent() ? document.id() : 0, "", quiet);
+        Intent intent = request.intent(path, Intent.Deed.UNDELETE, document.id(), "", quiet);
         writes.once(request.site(), path, intent, (found, signed) -> {
             Writes.requireFree(found, path);
             library.copy(version, content.etag(), path, found, signed.apply(content.metadata()));

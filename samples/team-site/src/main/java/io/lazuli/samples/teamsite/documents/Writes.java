@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.springframework.stereotype.Service;
@@ -104,6 +105,19 @@ final class Writes {
                 throw taken(crumb.label());
             }
         }
+    }
+
+    /** A folder that exists may be open to outsiders, so the person is asked. A repeat of the request finds its own work. */
+    void claimFolder(Request request, String folder, String merge) {
+        UUID key = BlobPaths.key(request.site(), folder);
+        Intent claim = request.intent(folder, Intent.Deed.MOVE, 0, "", true);
+        if (folders.exists(request.site(), folder) && !merge.equals(key.toString()) && !intents.isAnnounced(claim.token())) {
+            throw Refusal.conflict("There is a folder “" + BlobPaths.folderLabel(folder)
+                    + "” already. Send this again to make the "
+                    + "two one. A link for outsiders to that folder then shows all of it.")
+                    .setting(Map.of("merge", key.toString()));
+        }
+        intents.announce(key, claim);
     }
 
     /** What a failed copy has left may be replaced. */

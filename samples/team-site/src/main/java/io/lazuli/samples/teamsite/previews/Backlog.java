@@ -17,6 +17,7 @@ final class Backlog {
 
     /** After so long a document is tried again. The others are read meanwhile. */
     private static final Duration RETRY_DELAY = Duration.ofMinutes(2);
+    private static final Duration AT_WORK = Duration.ofSeconds(10);
     private static final String DUE = """
             from documents d where read_at <= now() and deleted_at is null
             and exists (select from sites where id = d.site_id and not deleted)""";
@@ -29,9 +30,11 @@ final class Backlog {
         this.items = items;
     }
 
-    /** The site of a document that waits. */
+    /** The site of a document that waits. Empty also while a reader has just taken one, since that goes on to the next. */
     Optional<Long> waitingSite() {
-        return db.sql("select site_id " + DUE + " order by read_at desc limit 1").query(Long.class).optional();
+        return db.sql("select site_id " + DUE + " and not exists (select from documents where deleted_at is null "
+                + "and read_at > now() + make_interval(secs => ?)) order by read_at desc limit 1",
+                RETRY_DELAY.minus(AT_WORK).toSeconds()).query(Long.class).optional();
     }
 
     /** The newest comes first, so that an upload does not wait for the first sync of a large folder. */

@@ -21,6 +21,8 @@ import org.apache.poi.sl.extractor.SlideShowExtractor;
 final class OfficeFiles {
 
     static final long MAX_UNPACKED_BYTES = 200L << 20;
+    /** The reader needs several times as much memory, and the process ends when it has none. */
+    static final long MAX_XML_BYTES = 30L << 20;
 
     /** In OpenDocument these stand between words. Other elements may stand within one. */
     private static final Set<String> SEPARATORS = Set.of("p", "h", "s", "tab", "line-break");
@@ -76,11 +78,16 @@ final class OfficeFiles {
     /** The sizes that an archive states may be lies, so this counts. */
     private static void requireSmallWhenUnpacked(Path file) throws IOException {
         long left = MAX_UNPACKED_BYTES;
+        long xml = 0;
         try (ZipFile zip = new ZipFile(file.toFile())) {
             for (ZipEntry entry : Collections.list(zip.entries())) {
                 try (InputStream in = zip.getInputStream(entry)) {
                     for (long skipped = in.skip(left + 1); skipped > 0; skipped = in.skip(left + 1)) {
                         left -= skipped;
+                        xml += entry.getName().endsWith(".xml") ? skipped : 0;
+                        if (xml > MAX_XML_BYTES) {
+                            throw new Unreadable("its text and formats have more than " + Formats.bytes(MAX_XML_BYTES));
+                        }
                         if (left < 0) {
                             throw new Unreadable("it has more than " + Formats.bytes(MAX_UNPACKED_BYTES)
                                     + " when it is unpacked");

@@ -85,9 +85,12 @@ public final class PreviewRole implements QueueRole {
         Reading reading = obstacle(document).orElse(null) instanceof String cause ? Reading.failed(document.kind(), cause)
                 : fetch(site.get(), document, file) ? readInTime(document, file)
                 : Reading.failed(document.kind(), "it is archived");
-        reading.thumbnail()
-                .ifPresent(jpeg -> storage.container(site.get().previewContainer()).getBlobClient(document.thumbnailBlob())
-                .getBlockBlobClient().upload(BinaryData.fromBytes(jpeg), true));
+        try {
+            reading.thumbnail().ifPresent(jpeg -> storage.container(site.get().previewContainer())
+                    .getBlobClient(document.thumbnailBlob()).getBlockBlobClient().upload(BinaryData.fromBytes(jpeg), true));
+        } catch (BlobStorageException e) {
+            LOG.warn("The thumbnail of document {} is left to the sweep: {}", document.id(), e.getErrorCode());
+        }
         backlog.finish(document, reading);
     }
 

@@ -36,9 +36,9 @@ final class Readers {
             return Reading.failed(kind, e.getMessage());
         } catch (InvalidPasswordException | EncryptedDocumentException e) {
             return Reading.failed(kind, "it has a password");
-        } catch (OutOfMemoryError | StackOverflowError e) {
+        } catch (StackOverflowError e) {
             LOG.warn("A file of the kind {} is too complex: {}", kind, e.toString());
-            return Reading.failed(kind, "reading it needs more memory than the site has for that");
+            return Reading.failed(kind, "it is nested too deeply");
         } catch (IOException | RuntimeException e) {
             LOG.info("A file of the kind {} cannot be read: {}", kind, e.toString());
             return Reading.failed(kind, "it is damaged, or is not what its name says");

@@ -44,7 +44,7 @@ class ChangeTest {
 
     @Test
     void aCopyCountsOnlyWhenItIsWhole() {
-        Optional<Blob> pending = Optional.of(new Blob("second", 0, "", LATER, Map.of(), Blob.State.COPYING, false));
+        Optional<Blob> pending = Optional.of(new Blob("second", 0, "", LATER, Map.of(), Blob.State.COPYING, false, true));
         assertEquals(Change.NONE, change(Optional.empty(), pending, true));
         assertEquals(Change.NONE, change(known("a", false), pending, true));
     }
@@ -59,6 +59,6 @@ class ChangeTest {
     }
 
     private static Optional<Blob> blob(String etag, long size, String md5, Instant writtenAt) {
-        return Optional.of(new Blob(etag, size, md5, writtenAt, Map.of(), Blob.State.WHOLE, false));
+        return Optional.of(new Blob(etag, size, md5, writtenAt, Map.of(), Blob.State.WHOLE, false, false));
     }
 }

@@ -107,11 +107,12 @@ class ReadersTest {
         assertEquals("It has no thumbnail, because it has more than 120,000,000 pixels.", read("a.png", vast).note());
         Reading book = read("a.txt", "word ".repeat(Reading.MAX_TEXT_LENGTH).getBytes(StandardCharsets.UTF_8));
         assertEquals("Only its first 500,000 characters are searchable.", book.note());
+        assertTrue(read("a.odt", openDocument(" ".repeat((int) OfficeFiles.MAX_XML_BYTES + 1))).note().endsWith("than 30 MB."));
         ByteArrayOutputStream bomb = new ByteArrayOutputStream();
         try (ZipOutputStream zip = new ZipOutputStream(bomb)) {
             zip.setLevel(1);
             for (long packed = 0; packed <= OfficeFiles.MAX_UNPACKED_BYTES; packed += 1 << 20) {
-                zip.putNextEntry(new ZipEntry(packed + ".xml"));
+                zip.putNextEntry(new ZipEntry(packed + ".bin"));
                 zip.write(new byte[1 << 20]);
             }
         }

@@ -5,6 +5,7 @@ import static io.lazuli.storage.conformance.site.Visitor.encoded;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.azure.core.util.BinaryData;
@@ -124,17 +125,61 @@ abstract class DocumentTests extends OfficeTests {
         library.upload("from site.txt", "site");
         ada.submit(library.at("/folders", ""), "name", "Made here");
 
-        office.cloud().command(Map.of("XDG_CONFIG_HOME", home.toString()), "sync", folder.toString(), containerOf(site),
-                "--account", office.account(), "--once");
+        Runnable sync = () -> office.cloud().command(Map.of("XDG_CONFIG_HOME", home.toString()), "sync", folder.toString(),
+                containerOf(site), "--account", office.account(), "--once");
+        sync.run();
 
         assertEquals("site", Files.readString(folder.resolve("from site.txt")));
         assertEquals(1_700_000_000_123L, Files.getLastModifiedTime(folder.resolve("from site.txt")).toMillis());
         assertTrue(Files.isDirectory(folder.resolve("Made here")));
         library.awaitNames("", "Empty", "Made here", "from laptop.txt", "from site.txt");
+        List<String> documents = library.documents("");
+        Files.move(folder.resolve("from laptop.txt"), folder.resolve("from my laptop.txt"));
+        sync.run();
+        library.awaitNames("", "Empty", "Made here", "from my laptop.txt", "from site.txt");
+        assertEquals(documents, library.documents(""));
         library.blob("Empty/").delete();
         library.blob("from site.txt").delete();
-        library.awaitNames("", "Made here", "from laptop.txt");
+        library.awaitNames("", "Made here", "from my laptop.txt");
         assertEquals(List.of("from site.txt"), library.namesOn(site + "/documents/bin"));
+    }
+
+    @Test
+    void aDocumentOutlivesTheWaysInWhichProgramsRenameAndSaveIt() {
+        String document = library.upload("a.txt", "first");
+        library.blob("b.txt").beginCopy(library.blob("a.txt").getBlobUrl(), null);
+        library.awaitNames("", "a.txt", "b.txt");
+        library.blob("a.txt").delete();
+        library.awaitNames("", "b.txt");
+        assertEquals(List.of(document), library.documents(""));
+
+        library.blob("b.txt").delete();
+        library.awaitNames("");
+        library.put("b.txt", "saved again");
+        library.awaitNames("", "b.txt");
+        assertEquals(List.of("first"), contentsOf(document, library.versions(document)));
+        assertEquals(List.of("A synced device changed", "A synced device deleted", "A synced device renamed “a.txt” to",
+                "Ada added"), deeds());
+
+        ada.submit(document + "/delete");
+        String namesake = library.upload("b.txt", "another matter");
+        assertNotEquals(document, namesake);
+        assertEquals(List.of(), library.versions(namesake));
+        assertEquals(List.of("b.txt"), library.namesOn(site + "/documents/bin"));
+    }
+
+    @Test
+    void foldersAreMergedOnlyAfterAQuestion() {
+        library.upload("Salaries/list.txt", "private");
+        library.upload("Public/flyer.txt", "public");
+        Visitor.Answer question = ada.post(library.at("/folders/move", "Salaries/"), "name", "Public");
+        assertEquals(409, question.status());
+        assertEquals(List.of("flyer.txt"), library.names("Public/"));
+
+        ada.submit(library.at("/folders/move", "Salaries/"), "name", "Public", "merge",
+                question.json().path("newValues").path("merge").asText());
+
+        assertEquals(List.of("flyer.txt", "list.txt"), library.names("Public/"));
     }
 
     @Test
@@ -252,6 +297,7 @@ abstract class DocumentTests extends OfficeTests {
         library.blob("blocks.bin").getBlockBlobClient().stageBlock("AAAA", BinaryData.fromString("no digest"));
         library.blob("blocks.bin").getBlockBlobClient().commitBlockList(List.of("AAAA"));
         ada.submit(expired + "/delete");
+        library.deleteVersions("expired.txt");
         ada.submit(phantom + "/delete");
         library.awaitNames("", "blocks.bin", "lost.txt", "moved.txt", "photo.png");
         Await.until("the thumbnail is made", () -> ada.read(library.at("", "") + "&gallery=true").contains("/thumbnail"));

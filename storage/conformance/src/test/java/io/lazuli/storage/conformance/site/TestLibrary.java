@@ -6,6 +6,8 @@ import com.azure.core.util.BinaryData;
 import com.azure.storage.blob.BlobClient;
 import com.azure.storage.blob.BlobContainerClient;
 import com.azure.storage.blob.BlobServiceClientBuilder;
+import com.azure.storage.blob.models.BlobListDetails;
+import com.azure.storage.blob.models.ListBlobsOptions;
 import io.lazuli.testing.Await;
 import java.awt.Color;
 import java.awt.image.BufferedImage;
@@ -84,6 +86,14 @@ final class TestLibrary {
                     .buildClient().getBlobContainerClient(OfficeTests.containerOf(site));
         }
         return container.getBlobClient(path);
+    }
+
+    /** As the end of their 30 days does. */
+    void deleteVersions(String path) {
+        BlobClient blob = blob(path);
+        container.listBlobs(new ListBlobsOptions().setPrefix(path).setDetails(new BlobListDetails().setRetrieveVersions(true)),
+                null)
+                .forEach(version -> blob.getVersionClient(version.getVersionId()).delete());
     }
 
     /** Writes past the site. */

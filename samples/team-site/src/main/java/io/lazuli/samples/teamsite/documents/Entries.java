@@ -1,0 +1,159 @@
+package io.lazuli.samples.teamsite.documents;
+
+import io.lazuli.samples.teamsite.base.Db;
+import io.lazuli.samples.teamsite.base.Words;
+import io.lazuli.samples.teamsite.items.Item;
+import io.lazuli.samples.teamsite.items.ItemEvents;
+import io.lazuli.samples.teamsite.items.Items;
+import io.lazuli.samples.teamsite.people.Actor;
+import io.lazuli.samples.teamsite.sites.Activity;
+import io.lazuli.samples.teamsite.sites.Site;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import org.springframework.stereotype.Service;
+
+/** Writes the entries of the catalog, with their activity and their events for rules. {@link Catalog} has the locks. */
+@Service
+final class Entries {
+
+    /** @param verb for the activity; empty for no entry */
+    record Credit(Actor actor, String verb) {}
+
+    private final Db db;
+    private final Folders folders;
+    private final Items items;
+    private final ItemEvents events;
+    private final Activity activity;
+
+    Entries(Db db, Folders folders, Items items, ItemEvents events, Activity activity) {
+        this.db = db;
+        this.folders = folders;
+        this.items = items;
+        this.events = events;
+        this.activity = activity;
+    }
+
+    void add(Site site, String path, Blob blob, Actor actor) {
+        long id = items.addAll(site.id(), Item.Kind.DOCUMENT, List.of(new Items.Draft("", "", "")))[0];
+        UUID key = BlobPaths.key(site, path);
+        db.sql("""
+                insert into documents (id, site_id, path, path_key, folder_key, sort_key, picture)
+                values (?, ?, ?, ?, ?, '', false)""", id, site.id(), path, key, key).update();
+        place(site, id, path);
+        renew(site, id, path, blob, ItemEvents.Kind.ADDED, new Credit(actor, "added"));
+    }
+
+    void rewrite(Site site, Document document, Blob blob, Credit credit) {
+        if (blob.writtenAt().isBefore(document.writtenAt().toInstant())) {
+            // A restore has brought back an earlier content, for which its links may not be meant.
+            db.sql("update documents set deletions = deletions + 1 where id = ?", document.id()).update();
+        }
+        items.setTitle(document.id(), document.title(), document.folder());
+        renew(site, document.id(), document.path(), blob, ItemEvents.Kind.CHANGED, credit);
+    }
+
+    private void renew(Site site, long id, String path, Blob blob, ItemEvents.Kind kind, Credit credit) {
+        note(id, blob);
+        sign(id, credit.actor());
+        reread(id, path);
+        events.record(site.id(), ItemEvents.LIBRARY, credit.actor(), List.of(new ItemEvents.Event(id, kind, Map.of(), Map.of())));
+        tell(site, id, path, credit);
+    }
+
+    /** Takes a document out of the bin. */
+    void restore(Site site, Document document, Blob blob, Actor actor, boolean quiet) {
+        place(site, document.id(), document.path());
+        note(document.id(), blob);
+        sign(document.id(), actor);
+        if (blob.size() != document.size() || !blob.md5().equals(document.md5())) {
+            reread(document.id(), document.path());
+        }
+        tell(site, document.id(), document.path(), new Credit(actor, quiet ? "" : "restored"));
+    }
+
+    /** The document was not meant to be deleted, so its links go on. */
+    void pardon(Site site, Document document) {
+        db.sql("update documents set deletions = deletions - 1 where id = ?", document.id()).update();
+        place(site, document.id(), document.path());
+    }
+
+    /** @param sourceEtag of the blob that it has left */
+    void move(Site site, Document document, String sourceEtag, String path, Blob blob, Actor actor, boolean quiet) {
+        relocate(site, document, path);
+        note(document.id(), blob);
+        db.sql("insert into former_paths (document_id, path, etag) values (?, ?, ?)", document.id(), document.path(), sourceEtag)
+                .update();
+        events.record(site.id(), ItemEvents.LIBRARY, actor,
+                List.of(ItemEvents.Event.moved(document.id(), document.folder() + document.title())));
+        boolean renamed = document.folder().equals(BlobPaths.folderOf(path));
+        tell(site, document.id(), path,
+                new Credit(actor, quiet ? "" : renamed ? "renamed “" + document.title() + "” to" : "moved"));
+    }
+
+    void moveBack(Site site, Document document, String path, Blob blob) {
+        relocate(site, document, path);
+        db.sql("delete from former_paths where document_id = ? and etag = ?", document.id(), blob.etag()).update();
+    }
+
+    private void relocate(Site site, Document document, String path) {
+        folders.lock(site, true);
+        place(site, document.id(), path);
+        folders.prune(site, document.folder());
+        if (FileKind.of(path) != document.kind()) {
+            reread(document.id(), path);
+        }
+    }
+
+    /** Forgets what has only been the other half of a move. */
+    void erase(Site site, Document document) {
+        db.sql("delete from documents where id = ?", document.id()).update();
+        db.sql("delete from items where id = ?", document.id()).update();
+        db.sql("delete from activity where site_id = ? and url = ?", site.id(), document.url(site)).update();
+    }
+
+    void discard(Site site, Document document, Actor actor, String deletedWith) {
+        folders.lock(site, true);
+        db.sql("""
+                update documents set deleted_at = now(), deleted_with = ?, deletions = deletions + 1, changed_by = ?
+                where id = ?""", deletedWith, actor.name(), document.id()).update();
+        items.setDeleted(document.id(), true);
+        folders.prune(site, document.folder());
+        tell(site, document.id(), document.path(), new Credit(actor, deletedWith.isEmpty() ? "deleted" : ""));
+    }
+
+    void note(long id, Blob blob) {
+        db.sql("update documents set etag = ?, size = ?, md5 = ?, written_at = ?, modified_at = ? where id = ?",
+                blob.etag(), blob.size(), blob.md5(), blob.writtenAt(), blob.modifiedAt(), id).update();
+    }
+
+    private void place(Site site, long id, String path) {
+        String folder = BlobPaths.folderOf(path);
+        String title = BlobPaths.label(BlobPaths.nameOf(path));
+        folders.add(site, folder);
+        db.sql("""
+                update documents set path = ?, path_key = ?, folder_key = ?, sort_key = ?, picture = ?, deleted_at = null,
+                    deleted_with = '' where id = ?""", path, BlobPaths.key(site, path), BlobPaths.key(site, folder),
+                Words.sortKey(title), FileKind.of(path).isPicture(), id).update();
+        items.setTitle(id, title, folder);
+        items.setDeleted(id, false);
+    }
+
+    private void sign(long id, Actor actor) {
+        db.sql("update documents set changed_by = ? where id = ?", actor.name(), id).update();
+    }
+
+    private void reread(long id, String path) {
+        db.sql("""
+                update documents set revision = revision + 1, read_at = case when ? then now() end, read_attempts = 0,
+                    text_note = '', thumbnail = false where id = ?""", FileKind.of(path).isRead(), id).update();
+        items.setText(id, "");
+    }
+
+    private void tell(Site site, long id, String path, Credit credit) {
+        if (!credit.verb().isEmpty()) {
+            activity.record(site.id(), credit.actor(), credit.verb(), BlobPaths.label(BlobPaths.nameOf(path)),
+                    Item.Kind.DOCUMENT.url(site, id));
+        }
+    }
+}
