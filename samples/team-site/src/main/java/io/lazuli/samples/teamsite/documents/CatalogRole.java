@@ -12,12 +12,19 @@ import io.lazuli.samples.teamsite.sites.Site;
 import io.lazuli.samples.teamsite.sites.Sites;
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 
 /** Brings into the catalog what sync, drives and programs do in the libraries. */
 public final class CatalogRole implements QueueRole {
 
     private static final Duration RENAME_WAIT = Duration.ofSeconds(2);
+
+    /** Has one for each message of a write that is being handled. */
+    private final Set<CountDownLatch> writes = ConcurrentHashMap.newKeySet();
 
     private Backend backend;
     private Storage storage;
@@ -37,10 +44,20 @@ public final class CatalogRole implements QueueRole {
     @Override
     public void onMessage(RoleMessage message, RoleContext context) throws InterruptedException {
         BlobChange change = message.blob();
+        boolean written = change.kind() == BlobChange.Kind.WRITTEN;
+        CountDownLatch handled = new CountDownLatch(1);
+        if (written) {
+            writes.add(handled);
+        }
         try {
             Optional<Site> site = sites.ofContainer(change.container());
             if (site.isPresent()) {
-                if (change.kind() == BlobChange.Kind.WRITTEN && isFreshCopy(site.get(), change.name())) {
+                if (!written) {
+                    // One of them may be the other half of a rename. Then the document need not pass through the bin.
+                    for (CountDownLatch write : List.copyOf(writes)) {
+                        write.await();
+                    }
+                } else if (isFreshCopy(site.get(), change.name())) {
                     context.pause(RENAME_WAIT);
                 }
                 catalog.reconcile(site.get(), change.name());
@@ -50,6 +67,9 @@ public final class CatalogRole implements QueueRole {
                 throw e;
             }
             context.logger().log(System.Logger.Level.INFO, "The container " + change.container() + " has gone");
+        } finally {
+            writes.remove(handled);
+            handled.countDown();
         }
     }
 

@@ -121,7 +121,7 @@ public final class FolderPages {
         folders.require(site, target);
         Documents.Listing listing = documents.list(site, target, Documents.Order.NAME, false, false, page);
         String query = "?document=" + document + "&folder=" + BlobPaths.encoded(folder) + "&to=";
-        model.addAttribute("title", moved.map(Document::title).orElseGet(() -> BlobPaths.folderLabel(folder)))
+        model.addAttribute("moved", moved.map(Document::title).orElseGet(() -> BlobPaths.folderLabel(folder)))
                 .addAttribute("back", moved.map(one -> one.url(site)).orElseGet(() -> BlobPaths.folderUrl(site, folder)))
                 .addAttribute("here", site.url() + "/documents/move" + query)
                 .addAttribute("action",

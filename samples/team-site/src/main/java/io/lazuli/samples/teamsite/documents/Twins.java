@@ -35,8 +35,8 @@ final class Twins {
     }
 
     /**
-     * The documents from which a new blob may have come, if theirs is gone. Those of its name and of its folder come first. Only a
-     * copy is worth a look at those that are not known to be deleted.
+     * The documents from which a new blob may have come, if theirs is gone. Those of its name and of its folder come first. Only
+     * a copy is worth a look at those that are not known to be deleted.
      */
     List<Document> sourcesOf(Site site, String path, Blob blob) {
         return db.sql(ALIKE + """

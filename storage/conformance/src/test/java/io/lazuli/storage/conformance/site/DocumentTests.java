@@ -10,8 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.azure.core.util.BinaryData;
 import com.azure.storage.blob.models.BlobProperties;
-import com.azure.storage.blob.specialized.BlobLeaseClient;
-import com.azure.storage.blob.specialized.BlobLeaseClientBuilder;
 import com.google.gson.Gson;
 import com.microsoft.playwright.CDPSession;
 import com.microsoft.playwright.Page;
@@ -21,11 +19,16 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -273,16 +276,27 @@ abstract class DocumentTests extends OfficeTests {
     }
 
     @Test
-    void aLockedFileIsExplainedAndStaysAsItIs() {
-        String document = library.upload("Shared/budget.xlsx", "open in Excel");
-        BlobLeaseClient lock = new BlobLeaseClientBuilder().blobClient(library.blob("Shared/budget.xlsx")).buildClient();
-        lock.acquireLease(-1);
+    void aDriveRenamesADocumentAndItsLockIsExplained() {
+        String document = library.upload("Shared/draft.xlsx", "open in Excel");
+        String drive = office.cloud().webDavEndpoint(office.cloud().nodeIds().getLast());
+        URI folder = URI.create(drive).resolve("/" + office.account() + "/" + containerOf(site) + "/Shared/");
+        String password = office.cloud().command("device", "add", containerOf(site), "--user", "ada", "--json").json()
+                .path("password").asText();
+        String login = "Basic " + Base64.getEncoder().encodeToString(("ada:" + password).getBytes(StandardCharsets.UTF_8));
+        Await.until("Ada may use the drive",
+                () -> onDrive("HEAD", folder.resolve("draft.xlsx"), "", "Authorization", login) == 200);
+        assertEquals(201, onDrive("MOVE", folder.resolve("draft.xlsx"), "", "Authorization", login, "Destination",
+                folder + "budget.xlsx"));
+        library.awaitNames("Shared/", "budget.xlsx");
+        assertEquals(List.of(document), library.documents("Shared/"));
+        assertEquals(200, onDrive("LOCK", folder.resolve("budget.xlsx"),
+                "<lockinfo xmlns='DAV:'><lockscope><exclusive/></lockscope><locktype><write/></locktype></lockinfo>",
+                "Authorization", login));
         for (Visitor.Answer refusal : List.of(ada.post(document + "/delete"), ada.post(document + "/move", "name", "x.xlsx"),
                 ada.post(library.at("/folders/delete", "Shared/")),
                 library.send(ada, "Shared/budget.xlsx", new byte[5 << 20], UUID.randomUUID().toString()))) {
             assertTrue(refusal.message().contains("“budget.xlsx” is locked"), refusal.message());
         }
-        lock.releaseLease();
         assertEquals(List.of("budget.xlsx"), library.names("Shared/"));
         assertEquals("open in Excel", ada.read(document + "/download"));
     }
@@ -430,6 +444,7 @@ abstract class DocumentTests extends OfficeTests {
         page.getByLabel("More").click();
         link(page, "Move").click();
         link(page, "Nothing yet").click();
+        assertThat(page.locator("h1")).containsText("who brings what.txt");
         look(page, "documents-move");
         button(page, "Move here").click();
         assertThat(page.locator("#text")).containsText("tables");
@@ -437,6 +452,14 @@ abstract class DocumentTests extends OfficeTests {
         ada.submit(library.at("/folders/delete", "Summer fair/"));
         page.navigate(office.url() + site + "/documents/bin");
         look(page, "documents-bin");
+    }
+
+    /** Returns the status. */
+    private static int onDrive(String method, URI file, String body, String... headers) {
+        try (HttpClient drive = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            return drive.sendAsync(HttpRequest.newBuilder(file).method(method, HttpRequest.BodyPublishers.ofString(body))
+                    .headers(headers).build(), HttpResponse.BodyHandlers.discarding()).join().statusCode();
+        }
     }
 
     /** As the system does it. A script cannot make such a drop with a folder. */

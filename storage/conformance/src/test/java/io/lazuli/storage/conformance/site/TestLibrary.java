@@ -26,6 +26,8 @@ import javax.imageio.ImageIO;
 /** The library of one site: as Ada uses it, and as a container that other programs write. */
 final class TestLibrary {
 
+    private static final String NAME = "class=\"name\"[^>]*>([^<]*)<";
+
     private final Office office;
     private final String site;
     private BlobContainerClient container;
@@ -57,7 +59,7 @@ final class TestLibrary {
 
     /** The folders and documents on a page, as HTML. */
     List<String> namesOn(String page) {
-        return office.ada().get(page).succeeded().all("class=\"name\"[^>]*>([^<]*)<");
+        return office.ada().get(page).succeeded().all(NAME);
     }
 
     List<String> names(String folder) {
@@ -66,7 +68,7 @@ final class TestLibrary {
 
     void awaitNames(String folder, String... names) {
         Await.until(() -> folder + " has " + List.of(names) + ", and not " + names(folder), Await.PATIENCE,
-                () -> office.ada().get(at("", folder)).status() != 404 && names(folder).equals(List.of(names)));
+                () -> office.ada().get(at("", folder)).all(NAME).equals(List.of(names)));
     }
 
     /** The pages of the documents in a folder. */
