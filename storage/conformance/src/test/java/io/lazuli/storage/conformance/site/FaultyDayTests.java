@@ -59,7 +59,7 @@ abstract class FaultyDayTests extends OfficeDayTests {
         office.closePages();
         cloud.nodeIds().stream().skip(1).forEach(cloud::kill);
 
-        try (Cloud fresh = Clouds.start(1)) {
+        try (Cloud fresh = Office.startCloud(1, home.resolve("ca"))) {
             fresh.command("restore", backups, "--passphrase-file", passphrase);
             fresh.command("start", office.deployment());
             fresh.command("workflow", "hub", "resume", "--deployment", office.deployment());

@@ -1,17 +1,22 @@
 package io.lazuli.storage.conformance.site;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Page;
+import io.lazuli.storage.conformance.cloud.Clouds;
+import io.lazuli.storage.conformance.cloud.LongForm;
 import io.lazuli.storage.conformance.web.Chromium;
 import io.lazuli.testing.Cloud;
+import io.lazuli.testing.CommandLine;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.util.Base64;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,6 +42,21 @@ final class Office {
         this.chromium = chromium;
         this.deployment = deployment;
         this.project = project;
+    }
+
+    /** A cloud that offers HTTPS, as a managed identity needs. One of processes does so by itself. */
+    static Cloud startCloud(int nodes, Path certificates) {
+        if (LongForm.isOn()) {
+            return Clouds.start(nodes);
+        }
+        String ca = certificates.toString();
+        assertEquals(0, CommandLine.run(Map.of("HOME", ca), "certs", "init", "--dir", ca).status());
+        for (int node = 1; node <= nodes; node++) {
+            assertEquals(0, CommandLine.run(Map.of("HOME", ca), "certs", "add", "node-" + node, "--host", "127.0.0.1", "--dir",
+                    ca)
+                    .status());
+        }
+        return Clouds.start(nodes, "lazuli.tls { directory = \"" + ca + "/nodes/\"${lazuli.node.id}, clients = optional }");
     }
 
     /** The same office in the cloud that it was restored into. Its people sign in anew, and their devices go on. */

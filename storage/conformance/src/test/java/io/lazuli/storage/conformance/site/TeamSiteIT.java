@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.database.engine.NeedsPostgres;
-import io.lazuli.storage.conformance.cloud.Clouds;
 import io.lazuli.storage.conformance.web.Chromium;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestClassOrder;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The team site on a cloud of three nodes, in a real browser. All its tests share one deployment, which is slow to start. */
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
@@ -33,10 +34,10 @@ class TeamSiteIT {
     private static MailServer mailServer;
 
     @BeforeAll
-    static void deploy() throws IOException {
+    static void deploy(@TempDir Path certificates) throws IOException {
         chromium = Chromium.launch();
         mailServer = new MailServer();
-        cloud = Clouds.start(3);
+        cloud = Office.startCloud(3, certificates);
         Stream<String> settings = Stream.of("WEBHOOK_ALLOWED_HOSTS=127.0.0.1", "web.JAVA_OPTS=-XX:TieredStopAtLevel=1",
                 "clerk.SMTP_HOST=127.0.0.1", "clerk.SMTP_PORT=" + mailServer.port(), "clerk.SMTP_SECURITY=none",
                 "clerk.SMTP_FROM=site@example.org", "clerk.SITE_URL=https://team.example.org/");
