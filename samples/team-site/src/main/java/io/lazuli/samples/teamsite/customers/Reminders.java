@@ -17,7 +17,7 @@ import java.util.Map;
 
 /** Tells the person of an open task when it is due, once for each date and person. */
 public final class Reminders implements Chore {
-    private static final Duration INTERVAL = Duration.ofSeconds(10);
+    private static final Duration INTERVAL = Duration.ofSeconds(5);
     /** An import of old tasks floods no inbox. The inbox keeps a reminder for longer than this, so none comes twice. */
     private static final int MAX_DAYS_LATE = 30;
     private static final int MAX_PER_ROUND = 500;

@@ -35,6 +35,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -86,9 +87,10 @@ abstract class DocumentTests extends OfficeTests {
                 "who", bobsId, "message", "See " + containerOf(site));
         String key = UUID.randomUUID().toString();
 
-        List<String> documents = IntStream.range(0, 8).parallel()
-                .mapToObj(number -> library.send(ada, "In/" + number / 2, new byte[] {1}, key).succeeded().json().path("location")
-                        .asText()).distinct().toList();
+        List<CompletableFuture<Visitor.Answer>> uploads = IntStream.range(0, 8).mapToObj(number -> CompletableFuture.supplyAsync(
+                () -> library.send(ada, "In/" + number / 2, new byte[] {1}, key), Thread::startVirtualThread)).toList();
+        List<String> documents =
+                uploads.stream().map(upload -> upload.join().succeeded().json().path("location").asText()).distinct().toList();
         assertEquals(Collections.nCopies(4, "Ada added"), deeds());
         assertEquals(List.of(), library.versions(documents.getFirst()));
         ada.submit(documents.getFirst() + "/move", "name", "moved");
