@@ -7,9 +7,8 @@ import io.lazuli.samples.teamsite.sites.Sites;
 import java.time.Duration;
 
 /**
- * Wakes the role {@code previews} while documents wait for it. It writes a blob and no message,
- since the queue of a role for blobs
- * belongs to one deployment. The database tells what is to do, so a ring that is lost or comes twice does no harm.
+ * Wakes the role {@code previews} while documents wait for it. It writes a blob and no message, since the queue of a role
+ * for blobs belongs to one deployment. The database tells what is to do, so a ring that is lost or comes twice does no harm.
  */
 public final class Bell implements Chore {
 

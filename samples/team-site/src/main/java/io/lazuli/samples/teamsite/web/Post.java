@@ -43,9 +43,8 @@ public final class Post {
     }
 
     /**
-     * For what no transaction can hold, such as writes of blobs. The steps must tolerate a repeat,
-     which leaves them out only after
-     * the change that follows them is stored.
+     * For what no transaction can hold, such as writes of blobs. The steps must tolerate a repeat.
+     * A repeat leaves them out only after the change that follows them is stored.
      */
     public ResponseEntity<?> onceAfter(Runnable steps, Supplier<String> change) {
         if (key.isEmpty() || !db.sql("select exists (select from posts where person_id = ? and key = ?)", person.id(), key.get())

@@ -42,8 +42,7 @@ class TeamSiteIT {
                 "clerk.SMTP_HOST=127.0.0.1", "clerk.SMTP_PORT=" + mailServer.port(), "clerk.SMTP_SECURITY=none",
                 "clerk.SMTP_FROM=site@example.org", "clerk.SITE_URL=https://team.example.org/");
         String printed = cloud.command(Stream.concat(
-                Stream.of("deploy", "team-site", "--project", "office", "--create-databases", "--owner", "ada",
-                        "--key", "previews.scale.idle=1h"),
+                Stream.of("deploy", "team-site", "--project", "office", "--create-databases", "--owner", "ada"),
                 settings.map(setting -> "--set=" + setting)).toArray(String[]::new)).text().strip();
 
         Office office = new Office(cloud, chromium, "team-site", "office");
