@@ -27,12 +27,17 @@ public record RowQuery(TeamList list, List<Filter> filters, Words.Query search, 
         return where.toString();
     }
 
-    /** People, rows and files sort by their present names. */
+    /** People, rows and files sort by their present names. The conditions keep the join from reading all items. */
     String join() {
-        return sort.map(column -> column.type() == ColumnType.PERSON ? " left join people s on s.id = "
-                + Filter.comparable(column)
-                : column.type().isItem() ? " left join items s on s.id = " + Filter.comparable(column) + "::bigint" : "")
-                .orElse("");
+        return sort.map(column -> {
+            String items = " left join items s on s.id = " + Filter.comparable(column) + "::bigint and ";
+            return switch (column.type()) {
+                case PERSON -> " left join people s on s.id = " + Filter.comparable(column);
+                case FILE -> items + "s.site_id = " + list.site().id() + " and s.kind = 'DOCUMENT'";
+                case REFERENCE -> items + "s.id in (select id from list_rows where list_id = " + column.targetListId() + ")";
+                case TEXT, LONG_TEXT, NUMBER, MONEY, DATE, CHOICE -> "";
+            };
+        }).orElse("");
     }
 
     /** Empty cells come last in both directions. */
