@@ -125,7 +125,8 @@ abstract class FaultyDayTests extends OfficeDayTests {
                 .flatMap(page -> owner.get(scans.at("", "") + "&page=" + page)
                         .all("<th scope=\"row\"><a href=\"([^\"]*/\\d+)\"").stream()).distinct().toList();
         assertEquals(IntStream.range(0, ticks.get()).filter(tick -> tick % TICKS_OF_UPLOAD == 0)
-                .mapToObj(tick -> "content " + tick).toList(), files.stream().map(file -> owner.read(file + "/download")).toList());
+                .mapToObj(tick -> "content " + tick).toList(),
+                files.stream().map(file -> owner.read(file + "/download")).toList());
         System.out.printf(Locale.ROOT, "%d rows and %d uploads around the kill are there once; the slowest request took %.1f s%n",
                 rows.size(), files.size(), slowestNanos.get() / 1e9);
     }

@@ -80,7 +80,8 @@ abstract class OfficeDayTests extends OfficeTests {
         awaitHeading(adas, name);
         site = pathOf(adas);
         go(adas, "Edit page", "Edit the start page");
-        field(adas, "Text in Markdown").fill("## Welcome\n\nOrders above **€500** need an approval.\n\n- Offers are in Documents");
+        field(adas, "Text in Markdown")
+                .fill("## Welcome\n\nOrders above **€500** need an approval.\n\n- Offers are in Documents");
         button(adas, "Save").click();
         assertThat(adas.locator(".prose strong")).hasText("€500");
 
