@@ -164,7 +164,7 @@ async function fetchTexts(url, typed) {
   const turn = ++suggestions;
   await pause(SUGGEST_DELAY_MILLIS);
   if (turn !== suggestions) return null;
-  const texts = await fetch(`${url}?q=${encodeURIComponent(typed)}`).then(answer => answer.ok ? answer.json() : [], () => []);
+  const texts = await fetch(`${url}?q=${encodeURIComponent(typed)}`).then(answer => answer.ok ? answer.json() : []).catch(() => []);
   return turn === suggestions ? texts : null;
 }
 
@@ -247,7 +247,7 @@ const served = new Map([...document.querySelectorAll('[data-live]')].map(part =>
 let renewals = 0;
 
 function isInUse(part) {
-  const inUse = 'form[data-changed], form[aria-busy], .menu[open], dialog[open]';
+  const inUse = 'form[data-changed], form[aria-busy], .problem, .menu[open], dialog[open]';
   return part.matches(inUse) || part.querySelector(inUse) || part.querySelector('input:focus, textarea:focus, select:focus');
 }
 
@@ -255,7 +255,7 @@ function isInUse(part) {
 export async function renew(afterSubmit = false) {
   if (!served.size || leaving) return;
   const turn = ++renewals;
-  const html = await fetch(location.href).then(answer => answer.ok ? answer.text() : null, () => null);
+  const html = await fetch(location.href).then(answer => answer.ok ? answer.text() : null).catch(() => null);
   if (!html || turn !== renewals) return;
   if (afterSubmit) document.querySelectorAll('[data-live] form[aria-busy]').forEach(form => form.removeAttribute('aria-busy'));
   for (const fresh of new DOMParser().parseFromString(html, 'text/html').querySelectorAll('[data-live]')) {
@@ -289,7 +289,7 @@ let told;
 let stream;
 
 async function showInbox() {
-  const unread = await fetch('/inbox/unread').then(answer => answer.ok ? answer.json() : null, () => null);
+  const unread = await fetch('/inbox/unread').then(answer => answer.ok ? answer.json() : null).catch(() => null);
   if (!unread) {
     reconnect();
     return;

@@ -1,13 +1,19 @@
 package io.lazuli.samples.teamsite.web;
 
+import com.azure.core.exception.ClientAuthenticationException;
 import com.azure.storage.blob.models.BlobStorageException;
 import io.lazuli.samples.teamsite.base.Formats;
 import io.lazuli.samples.teamsite.base.Refusal;
 import io.lazuli.samples.teamsite.cloud.Management;
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
-import java.io.UncheckedIOException;
+import java.io.IOException;
+import java.sql.SQLException;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
+import org.apache.tomcat.util.http.InvalidParameterException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.beans.TypeMismatchException;
@@ -18,12 +24,12 @@ import org.springframework.dao.TransientDataAccessException;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
-import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.transaction.TransactionException;
 import org.springframework.web.ErrorResponse;
 import org.springframework.web.bind.annotation.ControllerAdvice;
 import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.multipart.MaxUploadSizeExceededException;
+import org.springframework.web.servlet.HandlerMapping;
 import org.springframework.web.servlet.ModelAndView;
 import org.springframework.web.servlet.view.json.JacksonJsonView;
 import org.springframework.web.util.DisconnectedClientHelper;
@@ -34,7 +40,9 @@ final class Problems {
 
     private static final Logger LOG = LoggerFactory.getLogger(Problems.class);
     private static final int BUSY = 503;
-    private static final String LOCK_NOT_AVAILABLE = "55P03";
+    private static final int MAX_CAUSES = 20;
+    /** A lock was not free in time, and a server only reads. */
+    private static final Set<String> TRANSIENT_STATES = Set.of("55P03", "25006");
 
     private final String maxUpload;
 
@@ -67,7 +75,7 @@ final class Problems {
         return switch (failure) {
             case Refusal refusal -> refusal;
             case MaxUploadSizeExceededException e -> Refusal.tooLarge("This form takes a file of up to " + maxUpload + ".");
-            case org.apache.tomcat.util.http.InvalidParameterException e ->
+            case InvalidParameterException e ->
                 Refusal.of(e.getErrorCode(), "The form is too large, or its text is not UTF-8.");
             case TypeMismatchException e -> Refusal.invalid("“" + e.getPropertyName() + "” has a value that is not allowed.");
             case ErrorResponse e when e.getStatusCode().isSameCodeAs(HttpStatus.NOT_FOUND) -> Refusal.notFound();
@@ -86,22 +94,23 @@ final class Problems {
 
     /** The path itself may have the secret of a link. */
     private static Object route(HttpServletRequest request) {
-        return request.getAttribute(org.springframework.web.servlet.HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE);
+        return request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE);
     }
 
-    /** Whether a failover or a lost node can explain it. */
-    private static boolean isTransient(Exception failure) {
-        return switch (failure) {
+    /** Whether a failover or a lost node can explain it. Libraries wrap such a cause in exceptions of their own. */
+    private static boolean isTransient(Throwable failure) {
+        return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES).anyMatch(cause -> switch (cause) {
             case BlobStorageException e -> e.getStatusCode() >= 500;
+            case ClientAuthenticationException e -> true;
             case DataAccessResourceFailureException e -> true;
             case TransientDataAccessException e -> true;
             case RecoverableDataAccessException e -> true;
             case TransactionException e -> true;
-            case UncategorizedSQLException e -> e.getSQLException() != null
-                    && LOCK_NOT_AVAILABLE.equals(e.getSQLException().getSQLState());
+            case SQLException e -> TRANSIENT_STATES.contains(String.valueOf(e.getSQLState()));
             case Management.Failure e -> e.isTransient();
-            case UncheckedIOException e -> true;
+            case IOException e -> true;
+            case TimeoutException e -> true;
             default -> false;
-        };
+        });
     }
 }

@@ -1,5 +1,6 @@
 package io.lazuli.samples.teamsite.web;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.KeySourceException;
@@ -39,7 +40,7 @@ public final class SignIn {
     /** A new signing key is learned after so long at the latest. */
     private static final int MIN_KEY_FETCH_INTERVAL_MILLIS = 1_000;
 
-    record Discovery(@com.fasterxml.jackson.annotation.JsonProperty("jwks_uri") URI jwksUri) {}
+    record Discovery(@JsonProperty("jwks_uri") URI jwksUri) {}
 
     private final Settings settings;
     private final Management management;

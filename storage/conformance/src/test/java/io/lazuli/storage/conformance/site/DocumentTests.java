@@ -320,7 +320,8 @@ abstract class DocumentTests extends OfficeTests {
         List<String> before = deeds();
         Stream.of("blocks.bin", "photo.png")
                 .forEach(path -> library.blob(path).setMetadata(Map.of("mtime", "2001-02-03T04:05:06Z")));
-        office.cloud().command("database", "query", office.deployment(), "delete from items where id = " + idOf(lost)
+        office.cloud().command("database", "query", office.deployment(), "delete from documents where id = " + idOf(lost)
+                + "; delete from items where id = " + idOf(lost)
                 + "; update documents set deleted_at = null where id = " + idOf(phantom)
                 + "; update documents set deleted_at = now() - interval '31 days' where id = " + idOf(expired)
                 + "; insert into former_paths select id, path, etag from documents where id = " + idOf(moved)
@@ -437,7 +438,9 @@ abstract class DocumentTests extends OfficeTests {
         look(page, "documents-pdf");
 
         page.navigate(office.url() + library.documents("Summer fair/").getFirst());
+        page.evaluate("window.beforeUpload = true");
         page.setInputFiles("#files", Files.writeString(home.resolve("other name.txt"), "Ada: salad\nBob: chairs and tables\n"));
+        page.waitForFunction("() => !window.beforeUpload");
         assertThat(page.locator("#versions li")).hasCount(1);
         button(page, "Share").click();
         button(page, "Make the link").click();

@@ -262,6 +262,7 @@ abstract class OfficeDayTests extends OfficeTests {
         pipeline = pathOf(bobs);
         bobs.locator(".lane article").dragTo(lanes.nth(1));
         assertThat(lanes.nth(1).locator(".sum")).hasText("€48,000.00");
+        assertThat(bobs.locator("#move form[aria-busy]")).hasCount(0);
         button(bobs, "Move Greenhouse").press("Enter");
         bobs.locator("#move").getByText("Won").press("Enter");
         assertThat(bobs.locator(".lane[data-value=Won] .sum")).hasText("€48,000.00");

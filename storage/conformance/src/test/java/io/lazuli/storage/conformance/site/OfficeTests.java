@@ -36,9 +36,9 @@ abstract class OfficeTests {
         assertEquals(List.of(), Stream.of(ada, bob, eve).flatMap(person -> person.faults().stream()).toList());
     }
 
-    /** Ada makes a site, and owns it alone. Returns its path, such as {@code /sites/sales-3fa8}. */
+    /** Ada makes a site, and owns it alone. Returns its path, such as {@code /sites/sales-3fa85c1e}. */
     String newSite(String name) {
-        return ada.submit("/sites", "name", name, "slug", name + "-" + UUID.randomUUID().toString().substring(0, 4));
+        return ada.submit("/sites", "name", name, "slug", name + "-" + UUID.randomUUID().toString().substring(0, 8));
     }
 
     /** @param right {@code READ}, {@code EDIT} or {@code OWN} */
@@ -76,7 +76,9 @@ abstract class OfficeTests {
         return person.get(view).succeeded().all("<th scope=\"row\"><a [^>]*>([^<]*)</a>");
     }
 
+    /** Waits for the page's scripts, without which a button may do nothing. */
     static Locator button(Page page, String name) {
+        page.waitForLoadState();
         return page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
     }
 

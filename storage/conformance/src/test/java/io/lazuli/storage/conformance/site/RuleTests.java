@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.SelectOption;
 import io.lazuli.testing.Await;
@@ -79,11 +80,14 @@ abstract class RuleTests extends OfficeTests {
             Locator waiting = page.locator("#waiting a[href='" + row + "']");
             assertThat(waiting).hasText("Flight to <i>Oslo</i>");
             look(page, "approvals-waiting");
+            // The page must not learn of the change below.
+            page.route("**/inbox/live", Route::abort);
             waiting.click();
             page.getByLabel("Reason for your answer").fill("Have a good trip");
             change(row, sum, "250", "900");
             button(page, "Approve").click();
             assertThat(page.getByRole(AriaRole.ALERT)).containsText("has changed since this page was loaded");
+            page.unroute("**/inbox/live");
             page.reload();
             assertThat(page.locator("#approvals .notice")).containsText("Sum: €250.00 €900.00");
             look(page, "approval");
@@ -122,6 +126,7 @@ abstract class RuleTests extends OfficeTests {
         ada.submit(document + "/move", "to", "Contracts/");
         awaitApproval(bob, document);
         Page page = bob.open(document);
+        page.getByLabel("Reason for your answer").fill("The rent is fair");
         String shown = versionOf(document);
         library.put("Contracts/lease.txt", "The rent is 5,000.");
         Await.until("the site has the new content", () -> !versionOf(document).equals(shown));

@@ -42,6 +42,7 @@ abstract class SiteTests extends OfficeTests {
         assertEquals(List.of(List.of(404), List.of(404)), List.of(edits.get(), ownings.get()));
         assertFalse((eve.read("/") + eve.read("/search?q=zanzi")).contains("Zanzibar"));
         assertEquals(401, office.outsider().get(site).status());
+        assertEquals(404, eve.get("/error").status());
         assertEquals(403, eve.post("/sites", "name", "Mine").status());
         assertEquals(403, eve.post("/take-over", "id", "1").status());
 

@@ -15,6 +15,7 @@ import java.net.ProxySelector;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.http.HttpClient;
+import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
@@ -22,7 +23,9 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -32,9 +35,10 @@ final class Visitor {
 
     /** The pages repeat a request with these, too. */
     private static final Set<Integer> TO_REPEAT = Set.of(502, 503, 504);
+    private static final Duration RETRY_DELAY = Duration.ofMillis(1_500);
     private static final Duration TIMEOUT = Duration.ofMinutes(2);
 
-    record Answer(int status, java.net.http.HttpHeaders headers, byte[] body) {
+    record Answer(int status, HttpHeaders headers, byte[] body) {
 
         String text() {
             return new String(body, StandardCharsets.UTF_8);
@@ -74,7 +78,7 @@ final class Visitor {
     private final String cookies;
     private final HttpClient http;
     /** What the browser's pages have done that they must not. */
-    private final List<String> faults = new java.util.concurrent.CopyOnWriteArrayList<>();
+    private final List<String> faults = new CopyOnWriteArrayList<>();
 
     Visitor(URI site, String login, BrowserContext browser) {
         this.site = site;
@@ -110,9 +114,11 @@ final class Visitor {
         return page;
     }
 
-    /** Errors of scripts, and whatever the pages have tried to load from elsewhere. */
+    /** Errors of scripts, and whatever the pages have tried to load from elsewhere, since the last call. */
     List<String> faults() {
-        return List.copyOf(faults);
+        List<String> found = List.copyOf(faults);
+        faults.clear();
+        return found;
     }
 
     Answer get(String path) {
@@ -145,7 +151,7 @@ final class Visitor {
         return URLEncoder.encode(text, StandardCharsets.UTF_8);
     }
 
-    /** Repeats the request while the site is busy. @param headers names and values in turn */
+    /** Repeats the request while the site is busy or silent. @param headers names and values in turn */
     Answer send(String method, String path, byte[] body, String... headers) {
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(site + path)).timeout(TIMEOUT)
                 .method(method, HttpRequest.BodyPublishers.ofByteArray(body));
@@ -155,12 +161,20 @@ final class Visitor {
         if (headers.length > 0) {
             request.headers(headers);
         }
-        AtomicReference<Answer> last = new AtomicReference<>();
-        Await.until(() -> method + " " + path + " is answered: " + last.get().text(), Await.PATIENCE, () -> {
-            HttpResponse<byte[]> response = http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray()).join();
-            last.set(new Answer(response.statusCode(), response.headers(), response.body()));
-            return !TO_REPEAT.contains(response.statusCode());
-        });
-        return last.get();
+        return send(request.build(), System.nanoTime() + Await.PATIENCE.toNanos()).join();
+    }
+
+    private CompletableFuture<Answer> send(HttpRequest request, long deadlineNanos) {
+        return http.sendAsync(request, HttpResponse.BodyHandlers.ofByteArray()).handle((response, failure) -> {
+            if (response != null && !TO_REPEAT.contains(response.statusCode())) {
+                return CompletableFuture.completedFuture(new Answer(response.statusCode(), response.headers(), response.body()));
+            }
+            if (System.nanoTime() > deadlineNanos) {
+                throw new AssertionError(request + " gets no answer but " + response, failure);
+            }
+            return CompletableFuture.supplyAsync(() -> send(request, deadlineNanos), CompletableFuture
+                    .delayedExecutor(RETRY_DELAY.toMillis(), TimeUnit.MILLISECONDS, Thread::startVirtualThread))
+                    .thenCompose(repeated -> repeated);
+        }).thenCompose(answer -> answer);
     }
 }
