@@ -73,6 +73,11 @@ public final class Db implements AutoCloseable {
         transactions.executeWithoutResult(status -> work.run());
     }
 
+    /** Lets the transactions that name the same work and site take turns. The lock ends with the transaction. */
+    public void takeTurn(String work, long siteId) {
+        sql("select pg_advisory_xact_lock(hashtextextended(?, ?))", work, siteId).query().listOfRows();
+    }
+
     /** Reads a column of the type {@code text[]}. */
     public static List<String> texts(ResultSet row, String column) throws SQLException {
         return List.of((String[]) row.getArray(column).getArray());

@@ -58,7 +58,12 @@ public record Labels(Site site, Map<String, Person> people, Map<Long, Item> item
     }
 
     static String typed(Item item) {
-        return Typed.oneLine((item.kind() == Item.Kind.DOCUMENT ? item.place() : "") + item.title()) + " (#" + item.id() + ")";
+        return name(item) + " (#" + item.id() + ")";
+    }
+
+    /** The title of a row, or the path of a file. */
+    public static String name(Item item) {
+        return Typed.oneLine((item.kind() == Item.Kind.DOCUMENT ? item.place() : "") + item.title());
     }
 
     private Optional<Item> item(String value) {

@@ -5,7 +5,6 @@ import io.lazuli.samples.teamsite.base.Refusal;
 import io.lazuli.samples.teamsite.base.Typed;
 import io.lazuli.samples.teamsite.sites.Site;
 import java.util.ArrayList;
-import java.util.Currency;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -166,7 +165,7 @@ public final class Lists {
     }
 
     private void lock(Site site) {
-        db.sql("select pg_advisory_xact_lock(hashtextextended('lists', ?))", site.id()).query().listOfRows();
+        db.takeTurn("lists", site.id());
     }
 
     private String freeName(Site site, long ownId, String typed) {
@@ -200,10 +199,7 @@ public final class Lists {
 
     private static String currency(String typed) {
         String code = typed.strip().toUpperCase(Locale.ROOT);
-        if (Currency.getAvailableCurrencies().stream()
-                .noneMatch(known -> known.getCurrencyCode().equals(code) && known.getDefaultFractionDigits() >= 0)) {
-            throw Refusal.invalid("Give the currency by its three letters, such as EUR or USD.").at("currency");
-        }
+        Values.requireCurrency(code);
         return code;
     }
 }

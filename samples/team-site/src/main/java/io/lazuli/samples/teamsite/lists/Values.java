@@ -7,8 +7,10 @@ import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
 import java.util.Currency;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Checks a value that needs no look into the database, and gives its stored form. */
@@ -16,6 +18,10 @@ public final class Values {
 
     public static final int MAX_TEXT_LENGTH = 500;
     public static final int MAX_LONG_TEXT_LENGTH = 10_000;
+    /** The codes that a column of money can have. Metals and the like have no decimals, and are left out. */
+    public static final Set<String> CURRENCIES = Currency.getAvailableCurrencies().stream()
+            .filter(currency -> currency.getDefaultFractionDigits() >= 0).map(Currency::getCurrencyCode)
+            .collect(Collectors.toUnmodifiableSet());
     /** A spreadsheet keeps 15 digits. */
     private static final int MAX_INTEGER_DIGITS = 15;
     private static final int MAX_FRACTION_DIGITS = 15;
@@ -55,6 +61,13 @@ public final class Values {
         }
     }
 
+    /** @throws Refusal unless it is one of {@link #CURRENCIES} */
+    public static void requireCurrency(String code) {
+        if (!CURRENCIES.contains(code)) {
+            throw Refusal.invalid("Give the currency by its three letters, such as EUR or USD.").at("currency");
+        }
+    }
+
     static String choice(Column column, String text) {
         return Stream.<Predicate<String>>of(text::equals, text::equalsIgnoreCase,
                         choice -> Words.fold(choice).equals(Words.fold(text)))
@@ -62,7 +75,7 @@ public final class Values {
                 .orElseThrow(() -> wrong(column, text, "is none of its choices"));
     }
 
-    static Refusal wrong(Column column, String text, String fault) {
+    public static Refusal wrong(Column column, String text, String fault) {
         return Refusal.invalid(column.name() + ": “" + Typed.shortened(text, QUOTED_LENGTH) + "” " + fault + ".");
     }
 }

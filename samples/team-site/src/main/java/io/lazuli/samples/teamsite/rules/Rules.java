@@ -57,7 +57,7 @@ final class Rules implements DesignGuard {
     }
 
     long create(Site site, long listId, Design design) {
-        db.sql("select pg_advisory_xact_lock(hashtextextended('rules', ?))", site.id()).query().listOfRows();
+        db.takeTurn("rules", site.id());
         if (of(site).size() >= MAX_RULES) {
             throw Refusal.conflict("A site can have " + MAX_RULES + " rules.");
         }

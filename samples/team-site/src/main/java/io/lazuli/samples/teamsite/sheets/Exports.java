@@ -1,7 +1,6 @@
 package io.lazuli.samples.teamsite.sheets;
 
 import io.lazuli.samples.teamsite.base.Refusal;
-import io.lazuli.samples.teamsite.base.Typed;
 import io.lazuli.samples.teamsite.customers.CardWriter;
 import io.lazuli.samples.teamsite.customers.Customers;
 import io.lazuli.samples.teamsite.lists.Cells;
@@ -104,7 +103,6 @@ public final class Exports {
     private static Map<String, String> names(Column column, List<Row> rows, Labels labels) {
         return rows.stream().map(row -> row.value(column)).filter(value -> !value.isEmpty()).distinct()
                 .map(value -> labels.items().get(Long.valueOf(value))).filter(Objects::nonNull)
-                .collect(Collectors.toMap(item -> Long.toString(item.id()),
-                        item -> Typed.oneLine((column.type() == ColumnType.FILE ? item.place() : "") + item.title())));
+                .collect(Collectors.toMap(item -> Long.toString(item.id()), Labels::name));
     }
 }

@@ -8,6 +8,7 @@ import io.lazuli.samples.teamsite.lists.Column;
 import io.lazuli.samples.teamsite.lists.ColumnType;
 import io.lazuli.samples.teamsite.lists.Lists;
 import io.lazuli.samples.teamsite.lists.TeamList;
+import io.lazuli.samples.teamsite.lists.Values;
 import io.lazuli.samples.teamsite.sites.Site;
 import java.util.Comparator;
 import java.util.Currency;
@@ -220,8 +221,8 @@ record Mapping(TeamList list, List<Feed> feeds) {
                 throw Refusal.invalid("“" + column.name() + "” needs 1 to " + Lists.MAX_CHOICES
                         + " different values as a choice.");
             }
-            if (column.type() == ColumnType.MONEY && !Numbers.currencies(column.currency()).contains(column.currency())) {
-                throw Refusal.invalid("Give the currency by its three letters, such as EUR or USD.").at("currency");
+            if (column.type() == ColumnType.MONEY) {
+                Values.requireCurrency(column.currency());
             }
         }
     }

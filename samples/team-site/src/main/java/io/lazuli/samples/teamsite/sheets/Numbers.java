@@ -1,8 +1,8 @@
 package io.lazuli.samples.teamsite.sheets;
 
+import io.lazuli.samples.teamsite.lists.Values;
 import java.math.BigDecimal;
 import java.text.Normalizer;
-import java.util.Currency;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 
 /** Reads numbers as people and spreadsheets write them. */
 final class Numbers {
@@ -22,9 +21,6 @@ final class Numbers {
             Map.entry("₩", "KRW"), Map.entry("₺", "TRY"), Map.entry("₪", "ILS"), Map.entry("₴", "UAH"), Map.entry("₽", "RUB"),
             Map.entry("Fr.", "CHF"), Map.entry("kr", "SEK NOK DKK ISK"), Map.entry("kr.", "DKK NOK SEK ISK"),
             Map.entry("zł", "PLN"), Map.entry("Kč", "CZK"), Map.entry("Ft", "HUF"), Map.entry("Euro", "EUR"));
-    private static final Set<String> CODES = Currency.getAvailableCurrencies().stream()
-            .filter(currency -> currency.getDefaultFractionDigits() >= 0).map(Currency::getCurrencyCode)
-            .collect(Collectors.toUnmodifiableSet());
     /** What stands before the digits, the digits, and what follows. In "12,-" the dash is no minus. */
     private static final Pattern PARTS = Pattern.compile("(\\D*?)((?:(?<!\\p{L})[.,])?\\d(?:.*\\d)?)(?:[.,]-{1,2})?(\\D*)");
     private static final Pattern WITH_POINT = digits('.', ',');
@@ -70,11 +66,12 @@ final class Numbers {
     }
 
     static boolean isCurrency(String sign) {
-        return SIGNS.containsKey(sign) || CODES.contains(sign);
+        return SIGNS.containsKey(sign) || Values.CURRENCIES.contains(sign);
     }
 
     /** The codes that a sign can stand for. */
     static List<String> currencies(String sign) {
-        return SIGNS.containsKey(sign) ? List.of(SIGNS.get(sign).split(" ")) : CODES.contains(sign) ? List.of(sign) : List.of();
+        return SIGNS.containsKey(sign) ? List.of(SIGNS.get(sign).split(" ")) : Values.CURRENCIES.contains(sign) ? List.of(sign)
+                : List.of();
     }
 }

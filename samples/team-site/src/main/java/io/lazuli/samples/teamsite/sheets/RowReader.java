@@ -1,11 +1,11 @@
 package io.lazuli.samples.teamsite.sheets;
 
 import io.lazuli.samples.teamsite.base.Refusal;
-import io.lazuli.samples.teamsite.base.Typed;
 import io.lazuli.samples.teamsite.customers.Field;
 import io.lazuli.samples.teamsite.lists.Cells;
 import io.lazuli.samples.teamsite.lists.Column;
 import io.lazuli.samples.teamsite.lists.ColumnType;
+import io.lazuli.samples.teamsite.lists.Values;
 import java.math.RoundingMode;
 import java.util.Currency;
 import java.util.HashMap;
@@ -19,7 +19,6 @@ import java.util.function.BiFunction;
 
 /** Turns the rows of a file into the stored values of a list. */
 final class RowReader {
-    private static final int QUOTED_LENGTH = 60;
     /** What Outlook writes for no date. */
     private static final Set<String> NO_DATE = Set.of("0/0/00", "0.0.00");
 
@@ -83,8 +82,8 @@ final class RowReader {
     }
 
     private String number(Column column, Cell cell, Notation notation) {
-        Numbers.Amount amount =
-                Numbers.read(cell, notation).orElseThrow(() -> wrong(column, cell, "is no number such as " + notation.label()));
+        Numbers.Amount amount = Numbers.read(cell, notation)
+                .orElseThrow(() -> Values.wrong(column, cell.text(), "is no number such as " + notation.label()));
         if (column.type() == ColumnType.NUMBER) {
             if (!amount.sign().isEmpty()) {
                 notes.add("“" + column.name() + "” keeps its numbers without the sign “" + amount.sign() + "”.");
@@ -92,7 +91,7 @@ final class RowReader {
             return amount.value().toPlainString();
         }
         if (!amount.sign().isEmpty() && !Numbers.currencies(amount.sign()).contains(column.currency())) {
-            throw wrong(column, cell, "is in " + amount.sign() + ", but the column is in " + column.currency());
+            throw Values.wrong(column, cell.text(), "is in " + amount.sign() + ", but the column is in " + column.currency());
         }
         int decimals = Currency.getInstance(column.currency()).getDefaultFractionDigits();
         if (amount.value().scale() > decimals) {
@@ -106,14 +105,10 @@ final class RowReader {
             return "";
         }
         Dates.Day day = (Field.isBirthday(column) ? dates.past() : dates).read(cell, notation)
-                .orElseThrow(() -> wrong(column, cell, "is no date such as " + notation.label()));
+                .orElseThrow(() -> Values.wrong(column, cell.text(), "is no date such as " + notation.label()));
         if (day.hasTime()) {
             notes.add("“" + column.name() + "” keeps its dates without the time of the day.");
         }
         return day.date().toString();
-    }
-
-    private static Refusal wrong(Column column, Cell cell, String fault) {
-        return Refusal.invalid(column.name() + ": “" + Typed.shortened(cell.text(), QUOTED_LENGTH) + "” " + fault + ".");
     }
 }

@@ -51,7 +51,7 @@ public final class Uploads {
 
     /** Imports of one site take turns, so that each sees the rows of the one before. */
     Upload lock(Membership member, long id) {
-        db.sql("select pg_advisory_xact_lock(hashtextextended('imports', ?))", member.site().id()).query().listOfRows();
+        db.takeTurn("imports", member.site().id());
         return find(SELECT + " for update", member, id);
     }
 
