@@ -157,8 +157,9 @@ class ArchiveBackupTest {
                 "lazuli.database.archive { interval = 1 h, warn-after = 0 s }");
     }
 
+    /** Returns a time after all commits so far. The server dates them in microseconds, so the time is rounded up. */
     private static long archiveUntilNow() {
-        long nowMillis = node.clock().epochMillis();
+        long nowMillis = cloud.clock(NODE).epochMillis() + 1;
         Await.until("the archive has reached now", () -> {
             new Desks(node.system()).hurry(id);
             return archives().getFirst().ranges().stream().anyMatch(range -> range.toMillis() > nowMillis);
