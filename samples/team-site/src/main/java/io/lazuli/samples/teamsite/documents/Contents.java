@@ -6,6 +6,7 @@ import com.azure.storage.blob.models.BlobRange;
 import com.azure.storage.blob.models.BlobRequestConditions;
 import com.azure.storage.blob.models.BlobStorageException;
 import com.azure.storage.blob.models.DownloadRetryOptions;
+import io.lazuli.samples.teamsite.base.PlainText;
 import io.lazuli.samples.teamsite.base.Refusal;
 import io.lazuli.samples.teamsite.cloud.Storage;
 import io.lazuli.samples.teamsite.sites.Site;

@@ -1,7 +1,7 @@
 package io.lazuli.samples.teamsite.previews;
 
+import io.lazuli.samples.teamsite.base.PlainText;
 import io.lazuli.samples.teamsite.documents.FileKind;
-import io.lazuli.samples.teamsite.documents.PlainText;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;

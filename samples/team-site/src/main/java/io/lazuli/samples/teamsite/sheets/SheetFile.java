@@ -1,19 +1,15 @@
 package io.lazuli.samples.teamsite.sheets;
 
 import io.lazuli.samples.teamsite.base.Formats;
+import io.lazuli.samples.teamsite.base.PlainText;
 import io.lazuli.samples.teamsite.base.Refusal;
 import io.lazuli.samples.teamsite.customers.CardReader;
 import io.lazuli.samples.teamsite.customers.Field;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
 import java.nio.charset.Charset;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads a file by what is in it, whatever its name says. */
@@ -65,37 +61,10 @@ final class SheetFile {
     }
 
     private static Charset charset(byte[] file, String head) {
-        if (head.startsWith("\u00FF\u00FE") || hasZeros(head, 1)) {
-            return StandardCharsets.UTF_16LE;
-        }
-        if (head.startsWith("\u00FE\u00FF") || hasZeros(head, 0)) {
-            return StandardCharsets.UTF_16BE;
-        }
-        if (head.startsWith("\u00EF\u00BB\u00BF") || isUtf8(file)) {
-            return StandardCharsets.UTF_8;
-        }
-        return CARD_CHARSET.matcher(head).results().map(found -> found.group(1)).filter(Charset::isSupported)
-                .map(Charset::forName)
-                .filter(named -> !named.name().startsWith("UTF") && !named.equals(StandardCharsets.ISO_8859_1)).findFirst()
-                .orElse(Charset.forName("windows-1252"));
-    }
-
-    /** In UTF-16, each second byte of Latin text is zero. */
-    private static boolean hasZeros(String head, int offset) {
-        return IntStream.range(0, head.length() / 2)
-                .filter(pair -> head.charAt(2 * pair + offset) == 0 && head.charAt(2 * pair + 1 - offset) != 0).count()
-                > head.length() / 4;
-    }
-
-    private static boolean isUtf8(byte[] file) {
-        CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
-        ByteBuffer bytes = ByteBuffer.wrap(file);
-        CharBuffer scratch = CharBuffer.allocate(HEAD_BYTES);
-        CoderResult result;
-        do {
-            result = decoder.decode(bytes, scratch.clear(), true);
-        } while (result.isOverflow());
-        return !result.isError();
+        return PlainText.unicodeOf(file, false).or(() -> CARD_CHARSET.matcher(head).results().map(found -> found.group(1))
+                .filter(Charset::isSupported).map(Charset::forName)
+                .filter(named -> !named.name().startsWith("UTF") && !named.equals(StandardCharsets.ISO_8859_1)).findFirst())
+                .orElse(PlainText.WESTERN);
     }
 
     /** Each card is a line, below a line of headings that has the number 0. */

@@ -1,4 +1,4 @@
-package io.lazuli.samples.teamsite.documents;
+package io.lazuli.samples.teamsite.base;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
