@@ -39,12 +39,20 @@ final class Catalog {
     }
 
     void reconcile(Site site, String path) {
-        if (BlobPaths.isListed(path)) {
-            db.transaction(() -> {
-                lock(site, path);
-                follow(site, path, Library.of(storage, site).find(path));
-            });
-        }
+        reconcileUnless(site, path, blob -> false);
+    }
+
+    /** Returns false, and changes nothing, if the blob is one for which it is too early. */
+    boolean reconcileUnless(Site site, String path, Predicate<Blob> tooEarly) {
+        return !BlobPaths.isListed(path) || db.inTransaction(() -> {
+            lock(site, path);
+            Optional<Blob> found = Library.of(storage, site).find(path);
+            if (found.filter(tooEarly).isPresent()) {
+                return false;
+            }
+            follow(site, path, found);
+            return true;
+        });
     }
 
     /**

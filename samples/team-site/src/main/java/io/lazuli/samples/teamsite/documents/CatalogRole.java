@@ -7,7 +7,6 @@ import io.lazuli.role.QueueRole;
 import io.lazuli.role.RoleContext;
 import io.lazuli.role.RoleMessage;
 import io.lazuli.samples.teamsite.base.Backend;
-import io.lazuli.samples.teamsite.cloud.Storage;
 import io.lazuli.samples.teamsite.sites.Site;
 import io.lazuli.samples.teamsite.sites.Sites;
 import java.time.Clock;
@@ -27,7 +26,6 @@ public final class CatalogRole implements QueueRole {
     private final Set<CountDownLatch> writes = ConcurrentHashMap.newKeySet();
 
     private Backend backend;
-    private Storage storage;
     private Clock clock;
     private Sites sites;
     private Catalog catalog;
@@ -35,7 +33,6 @@ public final class CatalogRole implements QueueRole {
     @Override
     public void onStart(RoleContext context) {
         backend = new Backend(context);
-        storage = backend.get(Storage.class);
         clock = backend.get(Clock.class);
         sites = backend.get(Sites.class);
         catalog = backend.get(Catalog.class);
@@ -57,10 +54,11 @@ public final class CatalogRole implements QueueRole {
                     for (CountDownLatch write : List.copyOf(writes)) {
                         write.await();
                     }
-                } else if (isFreshCopy(site.get(), change.name())) {
-                    context.pause(RENAME_WAIT);
                 }
-                catalog.reconcile(site.get(), change.name());
+                if (!catalog.reconcileUnless(site.get(), change.name(), blob -> written && isFreshCopy(blob))) {
+                    context.pause(RENAME_WAIT);
+                    catalog.reconcile(site.get(), change.name());
+                }
             }
         } catch (BlobStorageException e) {
             if (!BlobErrorCode.CONTAINER_NOT_FOUND.equals(e.getErrorCode())) {
@@ -74,9 +72,8 @@ public final class CatalogRole implements QueueRole {
     }
 
     /** If it is half of a rename, its source is about to go. Then no rule should take it for a new document. */
-    private boolean isFreshCopy(Site site, String path) {
-        return BlobPaths.isListed(path) && Library.of(storage, site).find(path)
-                .filter(blob -> blob.copied() && blob.writtenAt().plus(RENAME_WAIT).isAfter(clock.instant())).isPresent();
+    private boolean isFreshCopy(Blob blob) {
+        return blob.copied() && blob.writtenAt().plus(RENAME_WAIT).isAfter(clock.instant());
     }
 
     @Override
