@@ -31,7 +31,7 @@ import org.springframework.web.util.WebUtils;
 /** What an outsider sees: names, sizes and present contents below one link. Nothing tells of the site or its people. */
 @Controller
 @Anonymous
-@RequestMapping("/shared/{token}")
+@RequestMapping("/shared/{link}")
 public final class OutsiderPages {
 
     private static final String COOKIE = "pass";
@@ -50,12 +50,13 @@ public final class OutsiderPages {
 
     /** @param in a folder below that of the link */
     @GetMapping
-    public String show(@PathVariable String token, @RequestParam(defaultValue = "") String in,
-            @RequestParam(defaultValue = "1") int page, HttpServletRequest request, HttpServletResponse response, Model model) {
-        Shares.Open open = shares.open(token);
+    public String show(@PathVariable String link, @RequestParam(defaultValue = "") String key,
+            @RequestParam(defaultValue = "") String in, @RequestParam(defaultValue = "1") int page, HttpServletRequest request,
+            HttpServletResponse response, Model model) {
+        Shares.Open open = shares.open(link, key);
         Share share = open.share();
         response.setHeader("X-Robots-Tag", "noindex");
-        model.addAttribute("at", share.url());
+        model.addAttribute("at", share.urlPath()).addAttribute("key", share.token());
         if (!isUnlocked(share, request)) {
             return "shares/password";
         }
@@ -68,7 +69,7 @@ public final class OutsiderPages {
         folders.require(open.site(), folder);
         Documents.Listing listing = documents.list(open.site(), folder, Documents.Order.NAME, false, false, page);
         model.addAttribute("listing", listing).addAttribute("label", BlobPaths.folderLabel(folder))
-                .addAttribute("here", share.url() + "?in=" + BlobPaths.encoded(in))
+                .addAttribute("here", share.url() + "&in=" + BlobPaths.encoded(in))
                 .addAttribute("below", stepsTo(share, listing.folders().stream()))
                 .addAttribute("above", stepsTo(share, BlobPaths.crumbs(folder).stream()
                         .filter(crumb -> crumb.path().startsWith(share.path()) && !crumb.path().equals(folder))));
@@ -80,16 +81,17 @@ public final class OutsiderPages {
 
     private static List<Step> stepsTo(Share share, Stream<BlobPaths.Crumb> crumbs) {
         return crumbs.map(crumb -> new Step(crumb.label(),
-                share.url() + "?in=" + BlobPaths.encoded(crumb.path().substring(share.path().length())))).toList();
+                share.url() + "&in=" + BlobPaths.encoded(crumb.path().substring(share.path().length())))).toList();
     }
 
     @PostMapping
-    public ResponseEntity<?> unlock(@PathVariable String token, @RequestParam String password, HttpServletRequest request) {
-        Share share = shares.open(token).share();
+    public ResponseEntity<?> unlock(@PathVariable String link, @RequestParam(defaultValue = "") String key,
+            @RequestParam String password, HttpServletRequest request) {
+        Share share = shares.open(link, key).share();
         if (share.hasPassword()) {
             shares.checkPassword(share, password);
         }
-        String cookie = ResponseCookie.from(COOKIE, share.pass()).path(share.url()).httpOnly(true).sameSite("Lax")
+        String cookie = ResponseCookie.from(COOKIE, share.pass()).path(share.urlPath()).httpOnly(true).sameSite("Lax")
                 .secure(SharePages.isSecure(request)).build().toString();
         return ResponseEntity.status(request.getHeader(Post.KEY_HEADER) == null ? HttpStatus.SEE_OTHER : HttpStatus.OK)
                 .header(HttpHeaders.SET_COOKIE, cookie).header(HttpHeaders.LOCATION, share.url())
@@ -97,9 +99,9 @@ public final class OutsiderPages {
     }
 
     @GetMapping("/{id}/{form:download|view|thumbnail}")
-    public void send(@PathVariable String token, @PathVariable long id, @PathVariable String form, HttpServletRequest request,
-            HttpServletResponse response) throws IOException {
-        Shares.Open open = shares.open(token);
+    public void send(@PathVariable String link, @RequestParam(defaultValue = "") String key, @PathVariable long id,
+            @PathVariable String form, HttpServletRequest request, HttpServletResponse response) throws IOException {
+        Shares.Open open = shares.open(link, key);
         if (!isUnlocked(open.share(), request)) {
             throw Refusal.forbidden("This link needs its password.");
         }

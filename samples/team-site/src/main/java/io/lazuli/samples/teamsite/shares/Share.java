@@ -26,8 +26,13 @@ public record Share(
         return !passwordHash.isEmpty();
     }
 
+    /** The token is in the query, which neither the gateway's request log nor a trace has. */
     public String url() {
-        return "/shared/" + token;
+        return urlPath() + "?key=" + token;
+    }
+
+    String urlPath() {
+        return "/shared/" + id;
     }
 
     public String label() {

@@ -76,8 +76,9 @@ public final class Shares {
     }
 
     /** @throws Refusal that does not tell whether the link has ever existed */
-    Open open(String token) {
+    Open open(String id, String token) {
         return db.sql(ALIVE + " and token = ?", clock.instant(), Typed.clean(token)).query(Share.class).optional()
+                .filter(share -> Long.toString(share.id()).equals(id))
                 .flatMap(share -> sites.byId(share.siteId()).filter(site -> works(share, site))
                         .map(site -> new Open(share, site)))
                 .orElseThrow(() -> Refusal.of(404, "This link does not work. It may have expired or been withdrawn."));

@@ -13,7 +13,6 @@ import com.microsoft.playwright.options.SelectOption;
 import io.lazuli.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -203,7 +202,7 @@ abstract class OfficeDayTests extends OfficeTests {
         button(bobs, "Share").click();
         field(bobs, "Password").fill("open sesame");
         button(bobs, "Make the link").click();
-        String shared = URI.create(bobs.getByLabel("Address of the link").inputValue()).getPath();
+        String shared = bobs.getByLabel("Address of the link").inputValue().replaceFirst("https?://[^/]*", "");
 
         Visitor customer = office.outsider();
         Page page = customer.open(shared);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.AriaRole;
+import io.lazuli.testing.Await;
 import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
@@ -27,16 +28,19 @@ abstract class ShareTests extends OfficeTests {
         library.upload("Clients/Müller/Contract.pdf", TestLibrary.pdf("Contract"));
         String link = share(ada, library.at("/links", "Clients/Müller/"), "");
 
-        for (String page : List.of(outsider.read(link), outsider.read(link + "?in=Offers/"))) {
+        for (String page : List.of(outsider.read(link), outsider.read(link + "&in=Offers/"))) {
             Stream.of("Clients", "Confidential", "confidential", "Ada").forEach(word -> assertFalse(page.contains(word), word));
         }
         assertEquals("for Müller", outsider.read(download(link, inside)));
         assertEquals(404, outsider.get(download(link, beside)).status());
-        assertEquals(404, outsider.get(link + "?in=../").status());
+        assertEquals(404, outsider.get(link + "&in=../").status());
         assertTrue(ada.read(inside).contains(link));
         addMember(site, bob, "READ");
         assertFalse(bob.read(inside).contains(link));
         look(outsider.open(link), "shared-folder");
+        assertEquals(404, outsider.get(pathOf(link)).status());
+        Await.until("the requests are logged", () -> requestLog().contains(pathOf(link) + "/"));
+        assertFalse(requestLog().contains(keyOf(link)));
         look(ada.open(site + "/documents/links"), "shared-links");
         look(ada.open(library.at("", "Clients/Müller/")), "shared-inside");
 
@@ -60,6 +64,7 @@ abstract class ShareTests extends OfficeTests {
         String cookie = outsider.post(link, "password", "open sesame").succeeded().header("Set-Cookie").split(";", -1)[0];
         assertEquals(200, outsider.send("GET", download(link, document), new byte[0], "Cookie", cookie).status());
         assertEquals(403, outsider.send("GET", download(second, document), new byte[0], "Cookie", cookie).status());
+        assertEquals(404, outsider.get(pathOf(second) + "?key=" + keyOf(link)).status());
 
         Page page = outsider.open(second);
         page.getByLabel("Password").fill("wrong");
@@ -69,6 +74,7 @@ abstract class ShareTests extends OfficeTests {
         page.getByLabel("Password").fill("open sesame");
         button(page, "Open").click();
         assertThat(page.locator("h1")).hasText("plan.png");
+        page.waitForFunction("document.querySelector('#picture img').naturalWidth > 0");
         look(page, "shared-document");
 
         change(second, "tries = tries + 8");
@@ -106,7 +112,7 @@ abstract class ShareTests extends OfficeTests {
         assertEquals(404, outsider.get(download(lasting, other)).status());
     }
 
-    /** Returns the path of the new link. */
+    /** Returns the path and the query of the new link. */
     private String share(Visitor maker, String action, String password) {
         maker.submit(action, "days", "7", "password", password);
         return maker.get(site + "/documents/links").all("value=\"http://[^/]*(/shared/[^\"]*)\"").getFirst();
@@ -117,12 +123,24 @@ abstract class ShareTests extends OfficeTests {
     }
 
     private static String download(String link, String document) {
-        return link + document.substring(document.lastIndexOf('/')) + "/download";
+        return pathOf(link) + document.substring(document.lastIndexOf('/')) + "/download?key=" + keyOf(link);
+    }
+
+    private static String pathOf(String link) {
+        return link.substring(0, link.indexOf('?'));
+    }
+
+    private static String keyOf(String link) {
+        return link.substring(link.indexOf('=') + 1);
+    }
+
+    private String requestLog() {
+        return office.cloud().command("logs", office.deployment(), "--requests").text();
     }
 
     /** Stands for the time or the tries that would lead there. */
     private void change(String link, String assignment) {
         office.cloud().command("database", "query", office.deployment(),
-                "update shares set " + assignment + " where token = '" + link.replace("/shared/", "") + "'");
+                "update shares set " + assignment + " where token = '" + keyOf(link) + "'");
     }
 }
