@@ -6,10 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import io.lazuli.samples.teamsite.base.Refusal;
+import io.lazuli.samples.teamsite.base.TestCertificate;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -25,6 +29,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Each call goes to a server of this test, on the loopback interface. */
 class WebhooksTest {
@@ -40,7 +45,12 @@ class WebhooksTest {
     private HttpServer server;
 
     private String serve(HttpHandler answer) throws IOException {
-        server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        return serve(HttpServer.create(), answer);
+    }
+
+    private String serve(HttpServer unbound, HttpHandler answer) throws IOException {
+        server = unbound;
+        server.bind(new InetSocketAddress("127.0.0.1", 0), 0);
         server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
         server.createContext("/", exchange -> {
             received.add(Stream.concat(Stream.of(new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)),
@@ -90,6 +100,23 @@ class WebhooksTest {
         assertEquals(Webhooks.Kind.REFUSED, post("127.0.0.1:1", address, PATIENCE).kind());
         assertEquals(List.of(), received);
         assertEquals(Webhooks.Kind.DELIVERED, post("127.0.0.1:" + server.getAddress().getPort(), byName, PATIENCE).kind());
+    }
+
+    @Test
+    void anHttpsServerNeedsATrustedCertificateWithItsName(@TempDir Path directory) throws Exception {
+        try (TestCertificate certificate = new TestCertificate(directory)) {
+            HttpsServer secure = HttpsServer.create();
+            secure.setHttpsConfigurator(new HttpsConfigurator(certificate.ofServer()));
+            String address = serve(secure, exchange -> exchange.sendResponseHeaders(204, -1)).replace("http:", "https:");
+            String byName = address.replace("127.0.0.1", "localhost");
+            String insecure = "No secure connection to the webhook could be made.";
+
+            assertEquals(insecure, post("127.0.0.1", byName, PATIENCE).text());
+            certificate.trust();
+            assertEquals(insecure, post("127.0.0.1", address, PATIENCE).text());
+            assertEquals(List.of(), received);
+            assertEquals(Webhooks.Kind.DELIVERED, post("127.0.0.1", byName, PATIENCE).kind());
+        }
     }
 
     @Test
