@@ -16,6 +16,7 @@ public final class PlainText {
     public static final Charset WESTERN = Charset.forName("windows-1252");
 
     private static final int HEAD_BYTES = 4_096;
+    private static final int MAX_BYTES_PER_ZERO = 32;
 
     private PlainText() {}
 
@@ -38,11 +39,15 @@ public final class PlainText {
                 : Optional.empty();
     }
 
-    /** In UTF-16, each second byte of Latin text is zero. */
+    /** In UTF-16, Latin letters, digits and spaces have a zero byte, always on the same side. */
     private static boolean hasZeros(String head, int offset) {
+        long zeros = zeros(head, offset);
+        return zeros > head.length() / MAX_BYTES_PER_ZERO && zeros > 2 * zeros(head, 1 - offset);
+    }
+
+    private static long zeros(String head, int offset) {
         return IntStream.range(0, head.length() / 2)
-                .filter(pair -> head.charAt(2 * pair + offset) == 0 && head.charAt(2 * pair + 1 - offset) != 0).count()
-                > head.length() / 4;
+                .filter(pair -> head.charAt(2 * pair + offset) == 0 && head.charAt(2 * pair + 1 - offset) != 0).count();
     }
 
     private static boolean isUtf8(byte[] file, boolean cut) {

@@ -23,6 +23,14 @@ class PlainTextTest {
     }
 
     @Test
+    void otherAlphabetsNeedNoMarkInUtf16() {
+        String text = "Привет, коллеги";
+        for (Charset encoding : List.of(StandardCharsets.UTF_16LE, StandardCharsets.UTF_16BE)) {
+            assertEquals(text, PlainText.decode(text.getBytes(encoding), false), encoding.name());
+        }
+    }
+
+    @Test
     void aCutWithinACharacterDoesNotChangeTheEncoding() {
         byte[] bytes = TEXT.getBytes(StandardCharsets.UTF_8);
         assertEquals("Grüße für 5 ", PlainText.decode(Arrays.copyOf(bytes, bytes.length - 1), true));
