@@ -92,7 +92,6 @@ final class Problems {
         };
     }
 
-    /** The path itself may have the secret of a link. */
     private static Object route(HttpServletRequest request) {
         return request.getAttribute(HandlerMapping.BEST_MATCHING_PATTERN_ATTRIBUTE);
     }

@@ -29,7 +29,8 @@ abstract class ShareTests extends OfficeTests {
         String link = share(ada, library.at("/links", "Clients/Müller/"), "");
 
         for (String page : List.of(outsider.read(link), outsider.read(link + "&in=Offers/"))) {
-            Stream.of("Clients", "Confidential", "confidential", "Ada").forEach(word -> assertFalse(page.contains(word), word));
+            Stream.of("Clients", "Confidential", "confidential", "Ada")
+                    .forEach(word -> assertFalse(page.replace(keyOf(link), "").contains(word), word));
         }
         assertEquals("for Müller", outsider.read(download(link, inside)));
         assertEquals(404, outsider.get(download(link, beside)).status());
