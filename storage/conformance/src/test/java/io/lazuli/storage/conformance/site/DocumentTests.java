@@ -125,6 +125,7 @@ abstract class DocumentTests extends OfficeTests {
 
     @Test
     void aSyncedFolderAndTheLibraryShowTheSame(@TempDir Path home) throws IOException {
+        library.awaitFollowed();
         Path folder = Files.createDirectories(home.resolve("papers/Empty")).getParent();
         Files.writeString(folder.resolve("from laptop.txt"), "laptop");
         library.upload("from site.txt", "site");
@@ -151,6 +152,7 @@ abstract class DocumentTests extends OfficeTests {
 
     @Test
     void aDocumentOutlivesTheWaysInWhichProgramsRenameAndSaveIt() {
+        library.awaitFollowed();
         String document = library.upload("a.txt", "first");
         library.blob("b.txt").beginCopy(library.blob("a.txt").getBlobUrl(), null);
         library.awaitNames("", "a.txt", "b.txt");
@@ -279,6 +281,7 @@ abstract class DocumentTests extends OfficeTests {
 
     @Test
     void aDriveRenamesADocumentAndItsLockIsExplained() {
+        library.awaitFollowed();
         String document = library.upload("Shared/draft.xlsx", "open in Excel");
         String drive = office.cloud().webDavEndpoint(office.cloud().nodeIds().getLast());
         URI folder = URI.create(drive).resolve("/" + office.account() + "/" + containerOf(site) + "/Shared/");

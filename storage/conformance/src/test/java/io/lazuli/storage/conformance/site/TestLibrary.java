@@ -90,6 +90,20 @@ final class TestLibrary {
         return container.getBlobClient(path);
     }
 
+    /**
+     * Waits until the catalog gets the changes of the new container, since no message tells of an earlier delete. The clerk's
+     * first sweep may find one of these empty folders, but not both. They leave no trace.
+     */
+    void awaitFollowed() {
+        List<String> probes = List.of("Probe 1", "Probe 2");
+        for (String probe : probes) {
+            put(probe + "/", "");
+            Await.until(probe + " is listed", () -> names("").contains(probe));
+        }
+        probes.forEach(probe -> blob(probe + "/").delete());
+        awaitNames("");
+    }
+
     /** As the end of their 30 days does. */
     void deleteVersions(String path) {
         BlobClient blob = blob(path);
