@@ -14,7 +14,7 @@ import org.apache.pekko.actor.typed.receptionist.ServiceKey;
 /** The actor by which other nodes reach the restores and archivers of a storage node. */
 public final class RestoreDesk {
 
-    static final ServiceKey<Request> KEY = ServiceKey.create(Request.class, "database-restores");
+    public static final ServiceKey<Request> KEY = ServiceKey.create(Request.class, "database-restores");
 
     public sealed interface Request extends WireMessage {}
 

@@ -7,6 +7,7 @@ import io.lazuli.identity.directory.Fact.Standing;
 import io.lazuli.identity.directory.Fact.User;
 import io.lazuli.identity.directory.Names;
 import io.lazuli.identity.directory.Secret;
+import io.lazuli.identity.directory.StoredName;
 import io.lazuli.identity.directory.Tickets;
 import io.lazuli.identity.token.DirectoryLease;
 import io.lazuli.identity.token.Keys;
@@ -35,6 +36,7 @@ public record Credentials(Keys keys, Tickets tickets, Passwords passwords) {
     public record TooEarly(Optional<User> user, long waitMillis) implements Verdict {}
 
     /** A code works once. */
+    @StoredName("UsedStep")
     record UsedStep(long step, long expiresAtMillis) implements Tickets.Ticket {}
 
     /**

@@ -1,5 +1,6 @@
 package io.lazuli.identity.credential;
 
+import io.lazuli.identity.directory.StoredName;
 import io.lazuli.identity.directory.Tickets;
 import io.lazuli.identity.token.Claims;
 import io.lazuli.kernel.pacing.Backoff;
@@ -10,6 +11,7 @@ import java.util.concurrent.TimeUnit;
  *
  * @param lastMillis the date of the last try
  */
+@StoredName("Guesses")
 public record Guesses(int count, long lastMillis, long expiresAtMillis) implements Tickets.Ticket {
 
     static final int FREE = 5;

@@ -5,6 +5,7 @@ import io.lazuli.identity.directory.DirectoryRows;
 import io.lazuli.identity.directory.Draft;
 import io.lazuli.identity.directory.FencedRows;
 import io.lazuli.identity.directory.Secret;
+import io.lazuli.identity.directory.StoredName;
 import io.lazuli.identity.directory.Tickets;
 import java.util.List;
 import java.util.Optional;
@@ -15,6 +16,7 @@ public record DeviceRows(DirectoryRows directory, Tickets tickets) {
 
     private static final long USE_KEPT_MILLIS = TimeUnit.DAYS.toMillis(730);
 
+    @StoredName("DeviceUse")
     record DeviceUse(long atMillis, long expiresAtMillis) implements Tickets.Ticket {}
 
     List<Device> of(String userId) {

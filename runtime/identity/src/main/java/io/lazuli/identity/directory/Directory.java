@@ -8,7 +8,6 @@ import io.lazuli.identity.directory.Fact.Memberships;
 import io.lazuli.identity.directory.Fact.Standing;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
@@ -80,8 +79,8 @@ public final class Directory {
 
     /** @throws ApiException 404 if there is none */
     public <T extends Fact.Named> T require(Class<T> kind, String name) {
-        return named(kind, name).orElseThrow(() -> new ApiException(404, kind.getSimpleName() + "NotFound",
-                "there is no " + kind.getSimpleName().toLowerCase(Locale.ROOT) + " '" + Names.cleaned(name) + "'"));
+        return named(kind, name).orElseThrow(() -> new ApiException(404, StoredNames.of(kind) + "NotFound",
+                "there is no " + StoredNames.inLowerCase(kind) + " '" + Names.cleaned(name) + "'"));
     }
 
     /** By name if they have one, else by id. */

@@ -42,7 +42,7 @@ public final class DirectoryRows {
     private static final int MAX_LOGGED_BYTES = 64 << 10;
     private static final int MAX_LOADS = 5;
     private static final Map<String, Class<? extends Fact>> KINDS =
-            Fact.KINDS.stream().collect(Collectors.toMap(Class::getSimpleName, kind -> kind));
+            Fact.KINDS.stream().collect(Collectors.toMap(StoredNames::of, kind -> kind));
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryRows.class);
 
     /** @param facts JSON by the keys of their rows; it is empty for a fact that was deleted */
@@ -101,7 +101,7 @@ public final class DirectoryRows {
         draft.checkLimits();
         long revision = draft.before().revision() + 1;
         Map<String, String> facts = new LinkedHashMap<>();
-        draft.facts().forEach((place, fact) -> facts.put("f/" + place.kind().getSimpleName() + "/" + place.id(),
+        draft.facts().forEach((place, fact) -> facts.put("f/" + StoredNames.of(place.kind()) + "/" + place.id(),
                 fact.map(ApiJson::write).map(FencedRows::text).orElse("")));
         List<RowOp> ops = new ArrayList<>();
         facts.forEach((key, json) -> ops.add(op(key, Optional.of(json).filter(any -> !any.isEmpty()))));

@@ -54,7 +54,7 @@ public final class Draft {
     /** @throws ApiException 409 if its name is taken */
     public <T extends Fact.Named> T create(T fact) {
         if (directory.named(fact.getClass(), fact.name()).isPresent()) {
-            String kind = fact.getClass().getSimpleName();
+            String kind = StoredNames.of(fact.getClass());
             throw new ApiException(409, kind + "Exists",
                     "there is a " + kind.toLowerCase(Locale.ROOT) + " '" + fact.name() + "' already");
         }
@@ -117,7 +117,7 @@ public final class Draft {
         facts.keySet().stream().map(Directory.Place::kind).distinct().forEach(kind -> {
             int limit = LIMITS.getOrDefault(kind, Integer.MAX_VALUE);
             if (after.count(kind) > Math.max(limit, directory.count(kind))) {
-                throw limitReached(limit, kind.getSimpleName().toLowerCase(Locale.ROOT) + "s in a cloud");
+                throw limitReached(limit, StoredNames.inLowerCase(kind) + "s in a cloud");
             }
         });
     }

@@ -5,7 +5,7 @@ import io.lazuli.security.identity.RoleGrant;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** One row of the directory. It holds no secret. It is stored as JSON, by the names of its record and its components. */
+/** One row of the directory. It holds no secret. It is stored under its {@link StoredName}, as JSON. */
 public sealed interface Fact {
 
     /** All kinds. */
@@ -22,11 +22,14 @@ public sealed interface Fact {
     }
 
     /** @param provider {@link Principal#LOCAL}, or the name of a provider */
+    @StoredName("User")
     record User(String id, String name, String provider, String displayName, String mail, long createdAtMillis)
             implements Named {}
 
+    @StoredName("Group")
     record Group(String id, String name, String description, long createdAtMillis) implements Named {}
 
+    @StoredName("Client")
     record Client(String id, String name, boolean confidential, List<String> redirectUris, List<String> resources,
             long createdAtMillis) implements Named {}
 
@@ -36,8 +39,10 @@ public sealed interface Fact {
      * @param createdAtMillis of the deployment
      * @param account of its project
      */
+    @StoredName("Workload")
     record Workload(String id, String name, long createdAtMillis, String project, String account) implements Named {}
 
+    @StoredName("Provider")
     record Provider(String id, String name, String displayName, String issuer, String clientId, String groupsClaim,
             List<String> scopes, boolean acceptTokens) implements Named {}
 
@@ -48,10 +53,12 @@ public sealed interface Fact {
      * @param secretInBody whether it takes a client's secret only in the form, and not by HTTP Basic
      * @param problem why the last try to read it has failed; empty if it has not
      */
+    @StoredName("Discovery")
     record Discovery(String id, String authorizationEndpoint, String tokenEndpoint, String keys, boolean secretInBody,
             String problem) implements Fact {}
 
     /** With what a local user signs in. */
+    @StoredName("Factors")
     record Factors(String id, boolean password, boolean totp, boolean totpRequired) implements Fact {}
 
     /**
@@ -62,6 +69,7 @@ public sealed interface Fact {
      * @param endedUpTo all sessions with a number up to this have ended
      * @param ended the numbers of further sessions that have ended, ascending
      */
+    @StoredName("Standing")
     record Standing(String id, boolean disabled, long epoch, long epochAtMillis, long endedUpTo, List<Long> ended)
             implements Fact {
 
@@ -91,11 +99,14 @@ public sealed interface Fact {
     }
 
     /** The local groups of a user, client or deployment. */
+    @StoredName("Memberships")
     record Memberships(String id, List<String> groupIds) implements Fact {}
 
     /** The values of the groups claim with which an outside user was last seen, and when its provider said so. */
+    @StoredName("Asserted")
     record Asserted(String id, List<String> groups, long atMillis) implements Fact {}
 
+    @StoredName("Grant")
     record Grant(String holderId, RoleGrant grant) implements Fact {
 
         /** It begins with the id of the holder. */
@@ -106,6 +117,7 @@ public sealed interface Fact {
     }
 
     /** A generation of the issuer's keys. */
+    @StoredName("Key")
     record Key(String id, long createdAtMillis, long signsFromMillis) implements Fact {}
 
     /**
@@ -114,11 +126,14 @@ public sealed interface Fact {
      * @param id the account
      * @param project owns the account. A move deletes the salt
      */
+    @StoredName("Salt")
     record Salt(String id, String value, String project) implements Fact {}
 
     /** A user, group, client or provider that no restore brings back. */
+    @StoredName("Removed")
     record Removed(String id, long atMillis) implements Fact {}
 
     /** What a restore has added, until its grants and secrets have followed. What the cloud had before gets neither. */
+    @StoredName("Arriving")
     record Arriving(String id) implements Fact {}
 }

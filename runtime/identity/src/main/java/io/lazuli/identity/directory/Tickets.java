@@ -26,12 +26,13 @@ public final class Tickets {
     private static final int MAX_SWEPT = 20_000;
     private static final int SWEEP_BATCH = 200;
 
-    /** A record that is stored as JSON. It counts as absent from its end on. */
+    /** A record with a {@link StoredName} that is stored as JSON. It counts as absent from its end on. */
     public interface Ticket {
         long expiresAtMillis();
     }
 
     /** What all tickets have. */
+    @StoredName("Mark")
     public record Mark(long expiresAtMillis) implements Ticket {}
 
     private final List<FencedRows> partitions;
@@ -92,7 +93,7 @@ public final class Tickets {
     }
 
     private static String keyOf(Class<?> kind, String name) {
-        return Randoms.digest(kind.getSimpleName() + " " + name);
+        return Randoms.digest(StoredNames.of(kind) + " " + name);
     }
 
     private FencedRows partitionOf(String key) {

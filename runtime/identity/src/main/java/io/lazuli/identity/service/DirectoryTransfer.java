@@ -32,6 +32,7 @@ import io.lazuli.identity.directory.Fact.User;
 import io.lazuli.identity.directory.Fact.Workload;
 import io.lazuli.identity.directory.FencedRows;
 import io.lazuli.identity.directory.Secret;
+import io.lazuli.identity.directory.StoredNames;
 import io.lazuli.identity.manage.StoredGrants;
 import io.lazuli.identity.token.DirectoryLease;
 import io.lazuli.identity.token.Workloads;
@@ -47,7 +48,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -250,8 +250,8 @@ record DirectoryTransfer(DirectoryLease lease, Keyring keyring, RowStore store, 
         return Optional.ofNullable(value.get(fieldOf(kind))).map(json -> ApiJson.read(json, kind));
     }
 
-    private static String fieldOf(Class<?> kind) {
-        return kind.getSimpleName().toLowerCase(Locale.ROOT);
+    private static String fieldOf(Class<? extends Fact> kind) {
+        return StoredNames.inLowerCase(kind);
     }
 
     private static ObjectNode json(Object value) {

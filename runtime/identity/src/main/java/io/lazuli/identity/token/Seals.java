@@ -9,6 +9,7 @@ import com.nimbusds.jose.Payload;
 import com.nimbusds.jose.crypto.DirectDecrypter;
 import com.nimbusds.jose.crypto.DirectEncrypter;
 import io.lazuli.api.ApiJson;
+import io.lazuli.identity.directory.StoredNames;
 import io.lazuli.identity.directory.Tickets;
 import io.lazuli.kernel.Blocking;
 import java.text.ParseException;
@@ -35,7 +36,7 @@ public record Seals(Keys keys) {
                 new JWEHeader.Builder(JWEAlgorithm.DIR, EncryptionMethod.A256GCM).keyID(key.fact().id()).build(),
                 new Payload(ApiJson.write(value)));
         try {
-            sealed.encrypt(new DirectEncrypter(key.sealingKey(value.getClass().getSimpleName())));
+            sealed.encrypt(new DirectEncrypter(key.sealingKey(StoredNames.of(value.getClass()))));
         } catch (JOSEException e) {
             throw new IllegalStateException("AES-GCM belongs to every JDK", e);
         }
@@ -52,11 +53,11 @@ public record Seals(Keys keys) {
         try {
             sealed = JWEObject.parse(text.length() > MAX_LENGTH ? "" : text);
         } catch (ParseException | RuntimeException e) {
-            LOG.debug("a text is no sealed {}: {}", kind.getSimpleName(), e.getClass().getSimpleName());
+            LOG.debug("a text is no sealed {}: {}", StoredNames.of(kind), e.getClass().getSimpleName());
             return Optional.empty();
         }
         String keyId = sealed.getHeader().getKeyID();
-        return find(keyId).filter(key -> decrypts(sealed, key.sealingKey(kind.getSimpleName())))
+        return find(keyId).filter(key -> decrypts(sealed, key.sealingKey(StoredNames.of(kind))))
                 .map(key -> ApiJson.read(sealed.getPayload().toBytes(), kind))
                 .filter(value -> value.expiresAtMillis() > keys.clock().epochMillis()).map(value -> new Opened<>(value, keyId));
     }

@@ -3,6 +3,7 @@ package io.lazuli.identity.token;
 import io.lazuli.identity.directory.Fact.User;
 import io.lazuli.identity.directory.Names;
 import io.lazuli.identity.directory.Randoms;
+import io.lazuli.identity.directory.StoredName;
 import io.lazuli.identity.directory.Tickets;
 import io.lazuli.kernel.Clock;
 import io.lazuli.security.identity.Audiences;
@@ -28,11 +29,14 @@ public final class SiteSignIn implements BrowserSignIn {
     private static final long MAX_CACHED_CHARACTERS = 16 << 20;
 
     /** Travels to the issuer. Its request has the digest of the binding. */
+    @StoredName("SiteRequest")
     public record SiteRequest(Request request, long expiresAtMillis) implements Tickets.Ticket {}
 
+    @StoredName("SiteCode")
     record SiteCode(Request request, Session session, long expiresAtMillis) implements Tickets.Ticket {}
 
     /** @param site a digest, which keeps the cookie short */
+    @StoredName("SiteCookie")
     record SiteCookie(String site, Session session, long expiresAtMillis) implements Tickets.Ticket {}
 
     private record Resumed(Site site, CompletableFuture<Login> login, long expiresAtMillis) {}

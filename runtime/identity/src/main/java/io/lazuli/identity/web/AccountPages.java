@@ -2,6 +2,7 @@ package io.lazuli.identity.web;
 
 import com.nimbusds.jwt.JWTClaimsSet;
 import io.lazuli.api.ApiJson;
+import io.lazuli.identity.directory.StoredName;
 import io.lazuli.identity.directory.Tickets;
 import io.lazuli.identity.directory.Urls;
 import io.lazuli.identity.token.Claims;
@@ -18,6 +19,7 @@ record AccountPages(Issuer issuer, Authorizations visits) {
     static final String SIGN_OUT = "/signout";
 
     /** Where a client wants the browser after the sign-out. */
+    @StoredName("Farewell")
     record Farewell(String url, long expiresAtMillis) implements Tickets.Ticket {}
 
     /** A change of the account needs a new sign-in, so an open browser is not enough to take it over. */

@@ -2,6 +2,7 @@ package io.lazuli.identity.web;
 
 import io.lazuli.identity.directory.Fact.User;
 import io.lazuli.identity.directory.Randoms;
+import io.lazuli.identity.directory.StoredName;
 import io.lazuli.identity.directory.Tickets;
 import io.lazuli.identity.token.Keys;
 import io.lazuli.identity.token.Session;
@@ -21,9 +22,11 @@ final class Browser {
     private static final long YEAR_MILLIS = TimeUnit.DAYS.toMillis(365);
 
     /** The sign-in at the issuer, by which further applications need no password. */
+    @StoredName("SessionCookie")
     record SessionCookie(Session session, long expiresAtMillis) implements Tickets.Ticket {}
 
     /** Says that this user has signed in here before. */
+    @StoredName("KnownCookie")
     record KnownCookie(String userId, String browserId, long expiresAtMillis) implements Tickets.Ticket {}
 
     record SignedIn(Session session, Principal user) {}

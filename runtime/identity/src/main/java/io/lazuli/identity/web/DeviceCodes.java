@@ -3,6 +3,7 @@ package io.lazuli.identity.web;
 import io.lazuli.api.ApiException;
 import io.lazuli.identity.directory.Fact.Client;
 import io.lazuli.identity.directory.Randoms;
+import io.lazuli.identity.directory.StoredName;
 import io.lazuli.identity.directory.Tickets;
 import io.lazuli.identity.token.Session;
 import io.lazuli.kernel.Clock;
@@ -29,6 +30,7 @@ record DeviceCodes(Tickets tickets, Randoms randoms, Clock clock) {
      * @param address from which the device has asked
      * @param session of the person who has agreed; null until then
      */
+    @StoredName("Device")
     record Device(String clientId, Scopes scopes, String secretDigest, String address, Session session, boolean denied,
             long expiresAtMillis) implements Tickets.Ticket {}
 

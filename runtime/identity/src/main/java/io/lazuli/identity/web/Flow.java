@@ -1,5 +1,6 @@
 package io.lazuli.identity.web;
 
+import io.lazuli.identity.directory.StoredName;
 import io.lazuli.identity.directory.Tickets;
 import io.lazuli.security.identity.Audiences;
 import io.lazuli.security.identity.BrowserSignIn;
@@ -13,6 +14,7 @@ import java.util.concurrent.TimeUnit;
  * @param deviceCode empty unless a device waits
  * @param task what the person wants to change in the account
  */
+@StoredName("Flow")
 record Flow(String target, OfClient client, BrowserSignIn.Request site, String deviceCode, Task task, long expiresAtMillis)
         implements Tickets.Ticket {
 

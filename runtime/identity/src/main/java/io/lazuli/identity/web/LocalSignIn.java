@@ -8,6 +8,7 @@ import io.lazuli.identity.directory.Directory;
 import io.lazuli.identity.directory.Fact.Factors;
 import io.lazuli.identity.directory.Fact.Standing;
 import io.lazuli.identity.directory.Fact.User;
+import io.lazuli.identity.directory.StoredName;
 import io.lazuli.identity.directory.Tickets;
 import io.lazuli.identity.token.Session;
 import java.util.List;
@@ -31,9 +32,11 @@ final class LocalSignIn {
      *
      * @param newSeed that the user is setting up; empty if the stored one is asked for
      */
+    @StoredName("CodeStep")
     record CodeStep(Flow flow, String userId, long epoch, String newSeed, long expiresAtMillis) implements Tickets.Ticket {}
 
     /** Somebody has given all of a user's factors, and may choose a password. */
+    @StoredName("PasswordStep")
     record PasswordStep(String userId, long epoch, List<String> methods, long expiresAtMillis) implements Tickets.Ticket {}
 
     private final Issuer issuer;

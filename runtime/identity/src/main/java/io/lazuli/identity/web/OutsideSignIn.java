@@ -3,6 +3,7 @@ package io.lazuli.identity.web;
 import io.lazuli.identity.directory.Fact.Provider;
 import io.lazuli.identity.directory.Names;
 import io.lazuli.identity.directory.Randoms;
+import io.lazuli.identity.directory.StoredName;
 import io.lazuli.identity.directory.Tickets;
 import io.lazuli.identity.directory.Urls;
 import io.lazuli.identity.outside.ProviderException;
@@ -21,6 +22,7 @@ final class OutsideSignIn {
     private static final long ABSENCE_MILLIS = TimeUnit.MINUTES.toMillis(20);
 
     /** Stored under its {@code state}. A flow is too long for the URLs of some providers, and for a cookie. */
+    @StoredName("Absence")
     record Absence(Flow flow, String providerId, String binding, String nonce, String verifier, long expiresAtMillis)
             implements Tickets.Ticket {}
 

@@ -1,6 +1,7 @@
 package io.lazuli.identity.web;
 
 import io.lazuli.identity.directory.Fact.Client;
+import io.lazuli.identity.directory.StoredName;
 import io.lazuli.identity.directory.Tickets;
 import io.lazuli.identity.token.Keys;
 import io.lazuli.identity.token.Seals;
@@ -20,9 +21,11 @@ record RefreshTokens(Seals seals, Tickets tickets) {
     /** For so long the token before the newest still works, because an answer may have been lost. */
     static final long GRACE_MILLIS = 60_000;
 
+    @StoredName("RefreshToken")
     record RefreshToken(String chain, long number, Consent consent, long expiresAtMillis) implements Tickets.Ticket {}
 
     /** @param number of the newest token; it is negative for a chain that was ended */
+    @StoredName("Chain")
     record Chain(long number, long advancedAtMillis, long expiresAtMillis) implements Tickets.Ticket {
 
         /** Pure. */

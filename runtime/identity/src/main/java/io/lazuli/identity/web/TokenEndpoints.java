@@ -7,6 +7,7 @@ import io.lazuli.identity.directory.Fact.Client;
 import io.lazuli.identity.directory.Fact.Standing;
 import io.lazuli.identity.directory.FencedRows;
 import io.lazuli.identity.directory.Randoms;
+import io.lazuli.identity.directory.StoredName;
 import io.lazuli.identity.directory.Tickets;
 import io.lazuli.identity.token.Claims;
 import io.lazuli.identity.token.DirectoryLease;
@@ -32,6 +33,7 @@ final class TokenEndpoints {
     private static final Pattern VERIFIER = Pattern.compile("[A-Za-z0-9._~-]{43,128}");
 
     /** @param challenge of PKCE; empty if a confidential client has sent none */
+    @StoredName("AuthorizationCode")
     record AuthorizationCode(String id, Consent consent, String redirectUri, String challenge, long expiresAtMillis)
             implements Tickets.Ticket {}
 
