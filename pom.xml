@@ -9,6 +9,7 @@
   <description>A cloud operating system that you run yourself: roles, and blobs, queues and tables that speak the Azure Storage protocol.</description>
 
   <modules>
+    <module>runtime/test-support</module>
     <module>runtime/role-api</module>
     <module>runtime/role-support</module>
     <module>runtime/role-testkit</module>
@@ -153,6 +154,7 @@
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-monitor</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-storage-service</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-node</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-test-support</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-testing</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-conformance</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-bench</artifactId><version>${project.version}</version></dependency>

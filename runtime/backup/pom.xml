@@ -17,5 +17,6 @@
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-api</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-service</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -15,5 +15,6 @@
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-role-api</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-role-support</artifactId></dependency>
     <dependency><groupId>org.apache.pekko</groupId><artifactId>pekko-actor-typed_${scala.binary.version}</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -15,5 +15,6 @@
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-client</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-packing</artifactId></dependency>
     <dependency><groupId>org.xerial</groupId><artifactId>sqlite-jdbc</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -61,6 +61,7 @@
     <dependency><groupId>net.coobird</groupId><artifactId>thumbnailator</artifactId><version>0.4.21</version></dependency>
 
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-role-testkit</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>

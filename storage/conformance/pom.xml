@@ -30,6 +30,7 @@
     <dependency><groupId>no.nav.security</groupId><artifactId>mock-oauth2-server</artifactId><scope>test</scope></dependency>
     <!-- Its driver is large. It belongs in no module that the launcher builds. -->
     <dependency><groupId>com.microsoft.playwright</groupId><artifactId>playwright</artifactId><version>1.60.0</version><scope>test</scope></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <properties>

@@ -12,5 +12,6 @@
   <description>Names, limits and errors of the storage services.</description>
 
   <dependencies>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

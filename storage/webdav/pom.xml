@@ -18,5 +18,6 @@
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-security</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-client</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -3,6 +3,7 @@ package io.lazuli.api;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.lazuli.testsupport.TestSeed;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -47,9 +48,7 @@ class EndpointTest {
 
     @Test
     void anyTextArrivesAsItWasSent() {
-        long seed = Long.getLong("lazuli.fuzz.seed", System.nanoTime());
-        System.out.println("-Dlazuli.fuzz.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         int[] characters = "a /?&=+%#;{}$\\\"ä😀".codePoints().toArray();
         Supplier<String> text = () -> random.ints(random.nextInt(1, 9), 0, characters.length)
                 .mapToObj(index -> Character.toString(characters[index])).collect(Collectors.joining());

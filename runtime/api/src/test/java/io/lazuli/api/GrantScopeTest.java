@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.api.access.GrantScope;
+import io.lazuli.testsupport.TestSeed;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
@@ -28,9 +29,7 @@ class GrantScopeTest {
 
     @Test
     void anyTextIsRefusedOrReadsBackAsItIsWritten() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         List<String> parts = List.of("", "container", "queue", "table", "hub", "pics", "Pics", "$web", "..", "a--b", "\u212Aey");
         for (int round = 0; round < 2_000; round++) {
             String text = random.ints(random.nextInt(4), 0, parts.size()).mapToObj(part -> "/" + parts.get(part))

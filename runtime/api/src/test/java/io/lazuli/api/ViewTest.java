@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.api.monitor.VisibleMetrics;
 import io.lazuli.api.storage.PartitionApi;
+import io.lazuli.testsupport.TestSeed;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -101,8 +102,7 @@ class ViewTest {
 
     @Test
     void noValueOfALabelPassesForALabel() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("seed " + seed);
+        long seed = TestSeed.get();
         Random random = new Random(seed);
         List<String> pieces = List.of("\\\"", "\\\\", ",", "{", "}", "account=", "photos", "loans", " ", "\\n", "#");
         for (int round = 0; round < 500; round++) {

@@ -17,6 +17,7 @@ import io.lazuli.service.audit.AuditEntry.Kind;
 import io.lazuli.service.backup.FrozenRows;
 import io.lazuli.storage.store.MemoryRowStore;
 import io.lazuli.storage.store.StoreUnavailableException;
+import io.lazuli.testsupport.TestSeed;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -54,9 +55,7 @@ class AuditLogTest {
 
     @Test
     void pagesOfSeveralNodesHaveEachEntryOnceInTheOrderOfTime() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("-Dlazuli.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         List<AuditWriter> writers = List.of(writer, writerOf("two"), writerOf("three"));
         List<String> all = IntStream.range(0, 2_000).mapToObj(String::valueOf).toList();
         for (String target : all) {

@@ -15,6 +15,7 @@ import io.lazuli.backup.RestoreRequest.ItemName;
 import io.lazuli.backup.destination.Destination;
 import io.lazuli.backup.pack.Catalog;
 import io.lazuli.backup.pack.PackFiles;
+import io.lazuli.testsupport.TestSeed;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -23,13 +24,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.function.Executable;
 
 /** A small cloud with items of each kind, and a destination with small packs. */
 abstract class RepositoryFixture {
 
-    static final long SEED = Long.getLong("lazuli.fuzz.seed", System.nanoTime());
+    static final long SEED = TestSeed.get();
     static final String PASSPHRASE = "caf\u00e9 au lait";
     static final int PACK_BYTES = 16 << 10;
     static final int BLOB_BYTES = 3000;
@@ -39,11 +39,6 @@ abstract class RepositoryFixture {
     final FakeTicker ticker = new FakeTicker();
     final MemoryDestination destination = new MemoryDestination(ticker);
     final MemoryCloud cloud = filled("home");
-
-    @BeforeAll
-    static void printSeed() {
-        System.out.println("-Dlazuli.fuzz.seed=" + SEED);
-    }
 
     /** What a restore is asked for. */
     final class Wish {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.testsupport.TestSeed;
 import java.net.URI;
 import java.util.List;
 import java.util.Random;
@@ -35,9 +36,7 @@ class RouteTest {
 
     @Test
     void anyTextIsRefusedWithASentenceOrGivesARouteInNormalForm() {
-        long seed = Long.getLong("lazuli.fuzz.seed", System.nanoTime());
-        System.out.println("RouteTest -Dlazuli.fuzz.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         int accepted = 0;
         for (int i = 0; i < 10_000; i++) {
             String text = random.ints(random.nextInt(7), 0, PIECES.size()).mapToObj(PIECES::get).collect(Collectors.joining());

@@ -3,6 +3,7 @@ package io.lazuli.kernel;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.testsupport.TestSeed;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.OffsetDateTime;
@@ -19,8 +20,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 class CronScheduleTest {
 
-    private static final long SEED = Long.getLong("lazuli.fuzz.seed", System.nanoTime());
-    private static final String SEED_HINT = ", -Dlazuli.fuzz.seed=" + SEED;
+    private static final long SEED = TestSeed.get();
+    private static final String SEED_HINT = ", -Dlazuli.seed=" + SEED;
 
     private final Random random = new Random(SEED);
 

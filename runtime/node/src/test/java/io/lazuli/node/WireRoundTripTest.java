@@ -18,6 +18,7 @@ import io.lazuli.kernel.wire.WireMessage;
 import io.lazuli.kernel.wire.WireRegistry;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
+import io.lazuli.testsupport.TestSeed;
 import java.lang.reflect.RecordComponent;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -61,8 +62,7 @@ class WireRoundTripTest {
 
     @Test
     void everyRegisteredMessageComesBackEqual() {
-        long seed = new Random().nextLong();
-        System.out.println("everyRegisteredMessageComesBackEqual seed " + seed);
+        long seed = TestSeed.get();
         WireSamples samples = samples(seed);
         assertFalse(registered.isEmpty());
         List<String> differences = new ArrayList<>();

@@ -1,5 +1,6 @@
 package io.lazuli.packing;
 
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -102,8 +103,6 @@ final class Folders {
     }
 
     static Random seeded() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("-Dlazuli.seed=" + seed);
-        return new Random(seed);
+        return new Random(TestSeed.get());
     }
 }

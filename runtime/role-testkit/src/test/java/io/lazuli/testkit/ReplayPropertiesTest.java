@@ -16,6 +16,7 @@ import io.lazuli.support.workflow.Episode;
 import io.lazuli.support.workflow.Failure;
 import io.lazuli.support.workflow.HistoryEvent;
 import io.lazuli.support.workflow.WorkflowCode;
+import io.lazuli.testsupport.TestSeed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -117,9 +118,7 @@ class ReplayPropertiesTest {
 
     @Test
     void anyWorkflowReplaysAndEndsAndUndoesWhatItHasDone() throws InterruptedException {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("-Dlazuli.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         for (int i = 0; i < WORKFLOWS; i++) {
             new Trial(random).run();
         }

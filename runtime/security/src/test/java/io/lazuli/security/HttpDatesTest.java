@@ -2,6 +2,7 @@ package io.lazuli.security;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.lazuli.testsupport.TestSeed;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
@@ -17,7 +18,7 @@ class HttpDatesTest {
     @Test
     void writesLikeTheJdk() {
         DateTimeFormatter jdk = DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.ROOT).withZone(ZoneOffset.UTC);
-        long seed = System.nanoTime();
+        long seed = TestSeed.get();
         Random random = new Random(seed);
         for (int i = 0; i < 20_000; i++) {
             long millis = random.nextLong(HttpDates.MAX_EPOCH_MILLIS);

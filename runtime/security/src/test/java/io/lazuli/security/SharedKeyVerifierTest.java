@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.azure.storage.common.StorageSharedKeyCredential;
 import io.lazuli.kernel.ManualClock;
+import io.lazuli.testsupport.TestSeed;
 import java.net.MalformedURLException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -63,7 +64,7 @@ class SharedKeyVerifierTest {
 
     @Test
     void agreesWithTheOfficialSdkOnOddMetadataNames() throws MalformedURLException {
-        long seed = System.nanoTime();
+        long seed = TestSeed.get();
         Random random = new Random(seed);
         String letters = "abzAB019_";
         for (int round = 0; round < 300; round++) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.sync.RemoteException.Reason;
+import io.lazuli.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -165,7 +166,7 @@ class FilesTest extends TwoDevices {
 
     @Test
     void unchangedFilesAreCheckedWithoutARequestForAny() throws Exception {
-        int count = Boolean.getBoolean("lazuli.fault.long") ? 100_000 : 1_200;
+        int count = LongForm.choose(1_200, 100_000);
         desk.settle();
         LocalFolder folder = new LocalFolder(desk.root, true);
         try (Database database = Database.open(StateFolder.database(desk.root), () -> {})) {

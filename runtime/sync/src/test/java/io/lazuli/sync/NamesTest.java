@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.testsupport.TestSeed;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -42,9 +43,7 @@ class NamesTest {
 
     @Test
     void everyNameWithoutAFlawStaysInsideAndCanBeKeptAside() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("-Dlazuli.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         List<String> pieces =
                 List.of("/", ".", "..", "a", "%", "+", " ", "-", "*", "\n", "\u00e9", "\uD83D\uDE00", "x".repeat(120));
         for (int i = 0; i < 2000; i++) {

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.testsupport.LongForm;
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -36,7 +38,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class SimulationTest {
 
-    private static final int SCALE = Boolean.getBoolean("lazuli.fault.long") ? 25 : 1;
+    private static final int SCALE = LongForm.choose(1, 25);
     private static final List<String> PARTS = List.of("a", "b", "c.txt");
 
     private static final class Crash extends Error {}
@@ -44,7 +46,7 @@ class SimulationTest {
     @TempDir
     Path dir;
 
-    private final long seed = Long.getLong("lazuli.seed", System.nanoTime());
+    private final long seed = TestSeed.get();
     private final Random random = new Random(seed);
     private final MemoryCloud cloud = new MemoryCloud();
     private final List<Device> devices = new ArrayList<>();
@@ -53,7 +55,6 @@ class SimulationTest {
 
     @BeforeEach
     void makeDevices() throws IOException {
-        System.out.println("-Dlazuli.seed=" + seed);
         for (String name : List.of("one", "two", "three")) {
             Device device = new Device(Files.createDirectory(dir.resolve(name)), cloud);
             device.deletionLimit = Integer.MAX_VALUE;

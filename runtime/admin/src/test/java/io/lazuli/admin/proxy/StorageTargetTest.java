@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.api.ApiException;
 import io.lazuli.security.PercentCoding;
+import io.lazuli.testsupport.TestSeed;
 import java.net.URI;
 import java.util.List;
 import java.util.Random;
@@ -17,7 +18,7 @@ class StorageTargetTest {
             "\r\n", "\"", "\\", "$", "[", "|", "ä", "😀", "\u202e", "\0", "lazuli-path=");
     private static final String PATH = StorageTarget.PREFIX + "shop/blob/";
 
-    private final long seed = Long.getLong("lazuli.fuzz.seed", System.nanoTime());
+    private final long seed = TestSeed.get();
     private final Random random = new Random(seed);
 
     @Test

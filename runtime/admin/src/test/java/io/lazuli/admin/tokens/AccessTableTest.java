@@ -13,6 +13,7 @@ import io.lazuli.api.Permission;
 import io.lazuli.api.Resource;
 import io.lazuli.service.documents.Documents;
 import io.lazuli.service.projects.Project;
+import io.lazuli.testsupport.TestSeed;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -156,8 +157,7 @@ class AccessTableTest {
 
     @Test
     void noSignOutIsEverForgotten() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("seed " + seed);
+        long seed = TestSeed.get();
         List<Long> ends = new Random(seed).longs(200, 1, 10_000).boxed().toList();
         EndedSessions ended = ends.stream().map(EndedSessions::of).reduce(EndedSessions.NONE, EndedSessions::and);
         assertTrue(ends.stream().allMatch(end -> ended.contains(end, 20_000)));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.testsupport.TestSeed;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
@@ -15,7 +16,7 @@ class TransferJsonTest {
 
     @Test
     void anyTextAndNumberComesBack() {
-        long seed = Long.getLong("lazuli.fuzz.seed", System.nanoTime());
+        long seed = TestSeed.get();
         Random random = new Random(seed);
         for (int i = 0; i < 500; i++) {
             StringBuilder letters = new StringBuilder("\uD83D\uDE00");

@@ -12,6 +12,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.lazuli.api.backup.BackupException;
 import io.lazuli.backup.FakeTicker;
 import io.lazuli.net.client.Trust;
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -90,7 +91,7 @@ class DestinationTest {
 
     @Test
     void noChangeOfAUrlMakesItsSignatureVisible() {
-        long seed = Long.getLong("lazuli.fuzz.seed", System.nanoTime());
+        long seed = TestSeed.get();
         Random random = new Random(seed);
         String letters = "/?&#@:%=[ .\\";
         for (int i = 0; i < 2000; i++) {

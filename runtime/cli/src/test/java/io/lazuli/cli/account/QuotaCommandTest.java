@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.testsupport.TestSeed;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -13,8 +14,7 @@ class QuotaCommandTest {
 
     @Test
     void sizesHaveDecimalAndBinaryUnitsInAnyCase() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("-Dlazuli.seed=" + seed);
+        long seed = TestSeed.get();
         Map<String, Long> units = Map.of("", 1L, "B", 1L, "kb", 1_000L, " MiB", 1L << 20, "G", 1_000_000_000L, "Ti", 1L << 40);
         new Random(seed).longs(100, 1, 1_000_000).forEach(
                 count -> units.forEach((unit, bytes) -> assertEquals(count * bytes, QuotaCommand.parseBytes(count + unit))));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.lazuli.api.ApiJson;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
+import io.lazuli.testsupport.TestSeed;
 import java.util.List;
 import java.util.Locale;
 import java.util.Random;
@@ -59,8 +60,6 @@ class SqlTextTest {
     }
 
     private static Random seeded() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("seed " + seed);
-        return new Random(seed);
+        return new Random(TestSeed.get());
     }
 }

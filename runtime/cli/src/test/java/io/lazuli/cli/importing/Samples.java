@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.testsupport.TestSeed;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -16,9 +17,7 @@ final class Samples {
     private Samples() {}
 
     static Random seeded() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("seed " + seed);
-        return new Random(seed);
+        return new Random(TestSeed.get());
     }
 
     static <T> T any(Random random, List<T> choices) {

@@ -9,6 +9,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.cli.deployment.ProjectName;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -65,9 +66,7 @@ class ProjectTest {
 
     @Test
     void anyNameFitsQueuesAndJavaOrIsRefused() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("-Dlazuli.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         List<String> parts = List.of("new", "true", "7", "A", "é", "-", "_", " ", ".", "$", "\"", "\n", "雲");
         for (int round = 0; round < 1_000; round++) {
             String given = random.ints(random.nextInt(6), 0, parts.size()).mapToObj(parts::get).collect(Collectors.joining());

@@ -3,6 +3,7 @@ package io.lazuli.cli.terminal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.lazuli.testsupport.TestSeed;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
@@ -26,8 +27,7 @@ class DurationTextTest {
 
     @Test
     void whatIsShownCanBeTyped() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("-Dlazuli.seed=" + seed);
+        long seed = TestSeed.get();
         new Random(seed).longs(2_000, 0, 50_000).flatMap(count -> LongStream.of(count, count * 60, count * 86_400)).forEach(
                 seconds -> assertEquals(seconds, DurationText.of("--for", DurationText.format(seconds)).toSeconds()));
     }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.lazuli.testsupport.TestSeed;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.List;
@@ -58,8 +59,7 @@ class TimeTextTest {
 
     @Test
     void theTimeThatTheListShowsSelectsItsBackup() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("-Dlazuli.seed=" + seed);
+        long seed = TestSeed.get();
         new Random(seed).longs(2_000, 0, 4_000_000_000_000L).mapToObj(Instant::ofEpochMilli).forEach(time -> {
             Instant latest = TimeText.latestOf("--at", time.toString(), BERLIN);
             assertFalse(latest.isBefore(time) || latest.isAfter(time.plusSeconds(1)), time.toString());

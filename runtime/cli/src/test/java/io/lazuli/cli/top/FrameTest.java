@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.api.ApiJson;
 import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.monitor.StatusApi;
+import io.lazuli.testsupport.TestSeed;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -59,9 +60,7 @@ class FrameTest {
 
     @Test
     void aDamagedLineSpoilsNoOther() {
-        long seed = Long.getLong("lazuli.fuzz.seed", System.nanoTime());
-        System.out.println("-Dlazuli.fuzz.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         for (int round = 0; round < 500; round++) {
             StringBuilder text = new StringBuilder(METRICS.formatted(round));
             random.ints(10, 0, text.length()).forEach(at -> text.setCharAt(at, "{}\"\\= ,e-.".charAt(random.nextInt(10))));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.database.engine.History;
 import io.lazuli.database.model.WalPosition;
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -23,9 +24,7 @@ class RestorePlanTest {
     /** Each unit of WAL is a commit. Steps fail after some of their pieces, primaries change, and marks are taken slowly. */
     @Test
     void theSearchCoversTheFirstCommitThatIsTooLateWhateverFailedStepsHaveLeft() throws IOException {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         for (int round = 0; round < 200; round++) {
             List<WalPiece> stored = new ArrayList<>(List.of(new WalPiece("s", 0, 2, 10, 99, 0)));
             List<Long> commitMillis = new ArrayList<>(Collections.nCopies(10, 0L));

@@ -9,6 +9,7 @@ import io.lazuli.database.model.DatabaseException.Reason;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.Definition.Life;
 import io.lazuli.database.model.Definition.NodeOrders;
+import io.lazuli.testsupport.TestSeed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -84,9 +85,7 @@ class CatalogTest {
     /** Each step acts on an entry that was read some steps ago. A password is its own verifier here. */
     @Test
     void theCurrentPasswordWorksHoweverRollsOverlapOrBreakOff() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         Catalog catalog = Catalog.EMPTY.added(entry("1", "shop", Life.LIVE));
         List<CatalogEntry> history = new ArrayList<>(List.of(catalog.get("1")));
         Definition applied = catalog.get("1").definition();

@@ -3,6 +3,7 @@ package io.lazuli.database.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.lazuli.testsupport.TestSeed;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -17,9 +18,7 @@ class HistoryTest {
     /** Logs are lists of their records' timelines. Each new one continues a prefix of an earlier one. */
     @Test
     void commonLsnIsTheEndOfTheLastEqualRecord() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         List<List<Integer>> logs = new ArrayList<>(List.of(List.of(1, 1, 1)));
         for (int timeline = 2; timeline < 500; timeline += random.nextInt(1, 4)) {
             List<Integer> parent = logs.get(random.nextInt(logs.size()));

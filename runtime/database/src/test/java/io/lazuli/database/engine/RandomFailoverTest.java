@@ -6,6 +6,7 @@ import io.lazuli.database.model.Server;
 import io.lazuli.database.model.Server.Kinship;
 import io.lazuli.database.model.Upstream;
 import io.lazuli.database.model.WalPosition;
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,9 +39,7 @@ class RandomFailoverTest {
 
     @Test
     void everyAcknowledgedRowSurvives(@TempDir Path directory) throws Exception {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         Copies copies = new Copies(directory);
         try {
             List.of("a", "b", "c").forEach(name -> all.add(copies.add(name, "")));

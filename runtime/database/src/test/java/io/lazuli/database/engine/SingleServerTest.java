@@ -10,6 +10,7 @@ import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.Room;
 import io.lazuli.database.model.Server.DamagedException;
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.net.InetAddress;
@@ -231,9 +232,7 @@ class SingleServerTest {
 
     @Test
     void readerFindsTheEndOfWalThatIsCutAnywhere(@TempDir Path directory) throws Exception {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         copy.admin("select pg_switch_wal()");
         String sizes = Arrays.toString(random.ints(300, 0, 16).map(bits -> random.nextInt(1 << bits)).toArray());
         List<Long> ends = Stream.of(copy.admin("select string_agg(pg_logical_emit_message(true, '', repeat('x', n))::text, ' ')"

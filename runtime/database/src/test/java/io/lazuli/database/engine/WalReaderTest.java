@@ -4,6 +4,7 @@ import static io.lazuli.database.engine.WalReader.PAGE_BYTES;
 import static io.lazuli.database.engine.WalReader.SEGMENT_BYTES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -34,9 +35,7 @@ class WalReaderTest {
 
     @BeforeEach
     void seed() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("seed " + seed);
-        random = new Random(seed);
+        random = new Random(TestSeed.get());
     }
 
     @Test

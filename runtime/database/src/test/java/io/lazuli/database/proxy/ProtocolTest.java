@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.kernel.DatabasePorts;
+import io.lazuli.testsupport.TestSeed;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.util.ArrayList;
@@ -15,22 +16,16 @@ import java.util.Random;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class ProtocolTest {
 
-    private static final long SEED = Long.getLong("lazuli.seed", System.nanoTime());
+    private static final long SEED = TestSeed.get();
 
     private final Random random = new Random(SEED);
     private final Conversation conversation = new Conversation();
-
-    @BeforeAll
-    static void printSeed() {
-        System.out.println("ProtocolTest: -Dlazuli.seed=" + SEED);
-    }
 
     @Test
     void messagesAreFoundHoweverTheyAreCut() {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.api.ApiException;
 import io.lazuli.api.database.QueryApi.Parameter;
 import io.lazuli.api.database.QueryApi.Query;
+import io.lazuli.testsupport.TestSeed;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 class BoundSqlTest {
 
-    private static final long SEED = Long.getLong("lazuli.seed", System.nanoTime());
+    private static final long SEED = TestSeed.get();
     private static final List<Parameter> DECLARED = List.of(new Parameter("a", "text", "'"), new Parameter("ab", "date", null));
 
     /** Pieces of SQL, each with what it becomes. */

@@ -8,13 +8,14 @@ import io.lazuli.database.model.Definition.NodeOrders;
 import io.lazuli.database.model.Room;
 import io.lazuli.database.plan.Planner;
 import io.lazuli.database.plan.Report;
+import io.lazuli.testsupport.LongForm;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class SimulationTest {
 
-    private static final int RUNS = Boolean.getBoolean("lazuli.fault.long") ? 2_000 : 60;
+    private static final int RUNS = LongForm.choose(60, 2_000);
     private static final int FAULTS_PER_RUN = 40;
 
     @Test

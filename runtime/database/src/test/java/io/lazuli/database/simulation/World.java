@@ -9,6 +9,7 @@ import io.lazuli.database.plan.Event;
 import io.lazuli.database.plan.Planner;
 import io.lazuli.database.plan.Report;
 import io.lazuli.database.plan.StorageNodes;
+import io.lazuli.testsupport.TestSeed;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -67,8 +68,7 @@ final class World {
 
     /** The first of a run. {@code -Dlazuli.seed} sets it. */
     static long firstSeed() {
-        long seed = Long.getLong("lazuli.seed", 1);
-        System.out.println("seed " + seed);
+        long seed = TestSeed.get();
         return seed;
     }
 

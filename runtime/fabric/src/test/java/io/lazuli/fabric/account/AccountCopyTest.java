@@ -13,6 +13,7 @@ import io.lazuli.fabric.account.Account.Phase;
 import io.lazuli.fabric.account.AccountRequest.Create;
 import io.lazuli.fabric.account.AccountRequest.Delete;
 import io.lazuli.fabric.account.AccountRequest.RollKey;
+import io.lazuli.testsupport.TestSeed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -110,7 +111,7 @@ class AccountCopyTest {
 
     @Test
     void everyHistoryEndsWithTheAccountsOfTheBook() {
-        everyHistoryEndsWithTheAccountsOfTheBook(new Random().nextLong(), true);
+        everyHistoryEndsWithTheAccountsOfTheBook(TestSeed.get(), true);
     }
 
     private static void everyHistoryEndsWithTheAccountsOfTheBook(long seed, boolean someAreRestored) {

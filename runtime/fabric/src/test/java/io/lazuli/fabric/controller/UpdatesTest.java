@@ -22,6 +22,7 @@ import io.lazuli.host.InstanceStatus;
 import io.lazuli.host.JobOptions;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
+import io.lazuli.testsupport.TestSeed;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -340,9 +341,7 @@ class UpdatesTest {
 
     @Test
     void whateverHappensIdsStayUniqueAndInTheEndOneGoodVersionRuns() {
-        long seed = Long.getLong("lazuli.fuzz.seed", System.nanoTime());
-        System.out.println("-Dlazuli.fuzz.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         for (int round = 0; round < 30; round++) {
             for (int event = 0; event < 10; event++) {
                 disturb(random);

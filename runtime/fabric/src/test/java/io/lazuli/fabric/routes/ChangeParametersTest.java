@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigFactory;
 import io.lazuli.api.Range;
 import io.lazuli.api.fabric.UpdateApi;
 import io.lazuli.fabric.api.UpdatePolicy;
+import io.lazuli.testsupport.TestSeed;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -23,9 +24,7 @@ class ChangeParametersTest {
 
     @Test
     void sizesMeanTheSameAsInAPackage() {
-        long seed = Long.getLong("lazuli.fuzz.seed", System.nanoTime());
-        System.out.println("-Dlazuli.fuzz.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         for (String unit : List.of("m", "M", "Mi", " MiB", "MB", "g", "G", "Gi", "GiB", " GB")) {
             String size = random.nextInt(17, 64) + (random.nextBoolean() ? "" : "." + random.nextInt(100)) + unit;
             int mib = (int) (ConfigFactory.parseMap(Map.of("size", size)).getBytes("size") >> 20);

@@ -10,6 +10,7 @@ import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.host.CopyId;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.Tenancy;
+import io.lazuli.testsupport.TestSeed;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -101,9 +102,7 @@ class ScaleRuleTracesTest {
 
     @Test
     void aNoisyDayIsNeverShortOfInstancesForLongAndChangesSeldom() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("-Dlazuli.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         given(WEB, 0);
         int[] shortSeconds = {0};
         long[] instanceSeconds = {0};

@@ -7,25 +7,20 @@ import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.WebInstance;
 import io.lazuli.kernel.AddressRange;
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.util.Random;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class ParserPropertiesTest {
 
-    private static final long SEED = Long.getLong("lazuli.fuzz.seed", System.nanoTime());
+    private static final long SEED = TestSeed.get();
     private static final int CASES = 5000;
 
     private final Random random = new Random(SEED);
-
-    @BeforeEach
-    void printSeed() {
-        System.out.println("-Dlazuli.fuzz.seed=" + SEED);
-    }
 
     private String mix(String... parts) {
         return random.ints(random.nextInt(7), 0, parts.length).mapToObj(i -> parts[i]).collect(Collectors.joining());

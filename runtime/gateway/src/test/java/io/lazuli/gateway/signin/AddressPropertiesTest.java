@@ -8,6 +8,7 @@ import io.lazuli.gateway.http.RequestTarget;
 import io.lazuli.gateway.routing.RouteTable;
 import io.lazuli.host.SignInRule;
 import io.lazuli.host.WebRoleInfo;
+import io.lazuli.testsupport.TestSeed;
 import java.net.URI;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +24,7 @@ class AddressPropertiesTest {
     private static final List<String> PIECES = List.of("/", "/", ".", "..", "%2e", "%2F", "%5c", "\\", "%25", "2e", "a", ";", "%",
             "@", ":", "%09", "\u00e4", "other.test", "&", "=", "+", " ");
 
-    private final Random random = new Random(Long.getLong("lazuli.seed", 1));
+    private final Random random = new Random(TestSeed.get());
 
     private String odd() {
         return Stream.generate(() -> PIECES.get(random.nextInt(PIECES.size()))).limit(random.nextInt(7))

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.instance.HealthProbe.Result;
+import io.lazuli.testsupport.TestSeed;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -33,9 +34,7 @@ class HealthProbeTest {
 
     @Test
     void aDamagedAnswerGivesAFinalStatusOrOneOfOurMessages() {
-        long seed = Long.getLong("lazuli.fuzz.seed", System.nanoTime());
-        System.out.println("HealthProbeTest: -Dlazuli.fuzz.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         for (int round = 0; round < 2_000; round++) {
             byte[] answer = AFTER_HINTS.getBytes(UTF_8);
             answer[random.nextInt(answer.length)] = (byte) random.nextInt();

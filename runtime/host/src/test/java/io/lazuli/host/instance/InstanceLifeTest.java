@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.host.HostSettings.RestartSettings;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.instance.InstanceLife.Step;
+import io.lazuli.testsupport.TestSeed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -169,7 +170,7 @@ class InstanceLifeTest {
 
     @Test
     void whateverHappensAStoppedInstanceStaysStoppedAndRunsNeverOverlap() {
-        long seed = System.nanoTime();
+        long seed = TestSeed.get();
         Random random = new Random(seed);
         for (int round = 0; round < 500; round++) {
             InstanceLife any = new InstanceLife(SETTINGS, 0);

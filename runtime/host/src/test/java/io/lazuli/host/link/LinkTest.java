@@ -13,6 +13,7 @@ import io.lazuli.support.link.JournalRequest;
 import io.lazuli.support.link.JournalRequest.JournalId;
 import io.lazuli.support.link.Reply;
 import io.lazuli.support.link.Request;
+import io.lazuli.testsupport.TestSeed;
 import java.io.BufferedOutputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
@@ -97,9 +98,7 @@ class LinkTest {
 
     @Test
     void aDamagedFrameIsReadOrRefusedAndNothingElse() throws IOException {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("-Dlazuli.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         JournalEntry.Payload payload = new JournalEntry.Payload(1, "m", new byte[] {1, 2});
         byte[] whole = FrameCodec.write(new Frame.Asked(1, new JournalRequest.WriteEvents(new JournalId("i", 2), 3, 4,
                 List.of(new JournalEntry(3, 0, "w", "", List.of("t"), payload, Optional.of(payload))), true)));

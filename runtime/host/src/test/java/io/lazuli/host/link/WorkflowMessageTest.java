@@ -9,6 +9,7 @@ import io.lazuli.support.link.RequestException;
 import io.lazuli.support.workflow.Action;
 import io.lazuli.support.workflow.Decision;
 import io.lazuli.support.workflow.HistoryEvent;
+import io.lazuli.testsupport.TestSeed;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -27,9 +28,7 @@ class WorkflowMessageTest {
         byte[] whole = message.toBytes();
         assertEquals(message, WorkflowMessage.of(whole));
 
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("WorkflowMessageTest -Dlazuli.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         for (int round = 0; round < 5_000; round++) {
             byte[] body = Arrays.copyOf(whole, whole.length - random.nextInt(2));
             body[random.nextInt(body.length)] ^= (byte) (1 << random.nextInt(Byte.SIZE));

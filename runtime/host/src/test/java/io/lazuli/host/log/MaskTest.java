@@ -3,6 +3,7 @@ package io.lazuli.host.log;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.testsupport.TestSeed;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -23,9 +24,7 @@ class MaskTest {
 
     @Test
     void noValueSurvivesInAnyText() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("MaskTest -Dlazuli.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         for (int round = 0; round < 500; round++) {
             List<String> values = Stream.generate(() -> word(random, 4 + random.nextInt(3))).limit(3).toList();
             String masked = Mask.of(values).apply(word(random, 60));

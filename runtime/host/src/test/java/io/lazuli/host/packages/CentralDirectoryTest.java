@@ -3,6 +3,7 @@ package io.lazuli.host.packages;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.testsupport.TestSeed;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -40,9 +41,7 @@ class CentralDirectoryTest {
 
     @Test
     void anyBytesGiveASizeWithinTheFile() throws IOException {
-        long seed = Long.getLong("seed", System.nanoTime());
-        System.out.println("CentralDirectoryTest -Dseed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         List<String> parts = List.of("PK\5\6", "PK\6\6", "\0\0\0\0", "\1", "\377");
         for (int round = 0; round < 300; round++) {
             String text = random.ints(round, 0, parts.size()).mapToObj(parts::get).collect(Collectors.joining());

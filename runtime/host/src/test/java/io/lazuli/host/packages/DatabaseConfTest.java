@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.host.DatabaseAccess;
 import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.DatabaseVariables;
+import io.lazuli.testsupport.TestSeed;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -27,9 +28,7 @@ class DatabaseConfTest {
 
     @Test
     void aKeyThatIsSetByHandReplacesTheListInAnyOfItsSpellings() throws InvalidPackageException {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         for (int round = 0; round < 50; round++) {
             List<String> wanted = random.ints(random.nextInt(9), 0, 99).distinct().mapToObj(number -> "a-" + number).toList();
             String text = wanted.stream().map(name -> random.nextBoolean() ? name : '"' + name + '"')

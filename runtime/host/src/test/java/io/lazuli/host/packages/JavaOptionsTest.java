@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.WebOptions;
+import io.lazuli.testsupport.TestSeed;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -26,9 +27,7 @@ class JavaOptionsTest {
 
     @Test
     void anyQuotedWordsComeBack() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("JavaOptionsTest -Dlazuli.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         List<String> words = Stream.generate(() -> random.ints(1 + random.nextInt(6), 0, PIECES.size()).mapToObj(PIECES::get)
                 .collect(Collectors.joining())).limit(500).toList();
         assertEquals(words, JavaOptions.words(words.stream().map(word -> random.nextBoolean()

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.host.ProgramSearch.Program;
 import io.lazuli.packing.Packer;
+import io.lazuli.testsupport.TestSeed;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -78,9 +79,7 @@ class ProgramNeedsTest {
 
     @Test
     void noLineMakesTheSearchFail() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("ProgramNeedsTest -Dlazuli.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         List<String> pieces = List.of("a", " ", "'", "\"", "\\", "\n", "$", "(", ")", "{", "&", "&&", ";", "|", "=", "cd ", "/");
         for (int round = 0; round < 2_000; round++) {
             String line = random.ints(random.nextInt(9), 0, pieces.size()).mapToObj(pieces::get).collect(Collectors.joining());

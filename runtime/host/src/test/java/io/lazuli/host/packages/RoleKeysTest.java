@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.host.HealthStatuses;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.WebOptions;
+import io.lazuli.testsupport.TestSeed;
 import java.util.BitSet;
 import java.util.Map;
 import java.util.Optional;
@@ -87,9 +88,7 @@ class RoleKeysTest {
 
     @Test
     void statusesMeanTheSameInEveryNotation() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("RoleKeysTest -Dlazuli.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         for (int trial = 0; trial < 500; trial++) {
             BitSet wanted = new BitSet();
             StringJoiner text = new StringJoiner(new String[] {",", " , ", " ", "; "}[random.nextInt(4)]);

@@ -8,6 +8,7 @@ import io.lazuli.host.Resources;
 import io.lazuli.host.ScaleRule;
 import io.lazuli.host.Sizing;
 import io.lazuli.host.Timetable;
+import io.lazuli.testsupport.TestSeed;
 import java.time.DayOfWeek;
 import java.time.LocalDateTime;
 import java.util.List;
@@ -32,9 +33,7 @@ class SizingConfTest {
     }
 
     private static Random random() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("-Dlazuli.seed=" + seed);
-        return new Random(seed);
+        return new Random(TestSeed.get());
     }
 
     @Test

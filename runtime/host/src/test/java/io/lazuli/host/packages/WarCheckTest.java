@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.testsupport.TestSeed;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -93,9 +94,7 @@ class WarCheckTest {
 
     @Test
     void aDamagedLibraryIsLeftToTheContainer() throws IOException {
-        long seed = Long.getLong("lazuli.seed", new Random().nextLong());
-        System.out.println("seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         for (int round = 0; round < 50; round++) {
             char[] jar = zip("A.class", JAKARTA).toCharArray();
             jar[random.nextInt(jar.length)] = (char) random.nextInt(256);

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -36,9 +37,7 @@ class LaunchTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void anyVariablesAndArgumentsArriveUnchanged(boolean envCanSplit) throws Exception {
-        long seed = Long.getLong("lazuli.fuzz.seed", System.nanoTime());
-        System.out.println("LaunchTest -Dlazuli.fuzz.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         if (!envCanSplit) {
             Path env = Files.writeString(directory.resolve("env"), "#!/bin/sh\n[ \"$1\" != -S ] && exec /usr/bin/env \"$@\"\n");
             assertTrue(env.toFile().setExecutable(true));

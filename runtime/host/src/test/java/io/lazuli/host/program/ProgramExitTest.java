@@ -3,6 +3,7 @@ package io.lazuli.host.program;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,9 +41,7 @@ class ProgramExitTest {
 
     @Test
     void anyOutputGivesOneShortLine() throws IOException {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("-Dlazuli.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         List<String> parts = Stream.concat(String.join("", crashes()).lines().map(line -> line + "\n"),
                 Stream.of("a(".repeat(3_000), "^".repeat(3_000), " ".repeat(3_000), (char) 0x1B + "[31m", "\0", "😀")).toList();
         for (int round = 0; round < 300; round++) {

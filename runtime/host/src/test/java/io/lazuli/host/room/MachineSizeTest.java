@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.host.NodeCapacity;
 import io.lazuli.host.RoomSettings;
+import io.lazuli.testsupport.TestSeed;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -72,9 +73,7 @@ class MachineSizeTest {
 
     @Test
     void noTextOfTheKernelMakesItFailOrLeadsOutOfTheMount() {
-        long seed = Long.getLong("lazuli.fuzz.seed", System.nanoTime());
-        System.out.println("-Dlazuli.fuzz.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         for (int round = 0; round < 2_000; round++) {
             OwnCgroup.find(Controller.MEMORY, damaged(V1_GROUPS, random), damaged(V1_MOUNTS, random))
                     .ifPresent(own -> assertTrue(own.directory().startsWith(own.mount()), own.toString()));

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,23 +14,17 @@ import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import org.apache.commons.compress.archivers.zip.Zip64Mode;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class SiteParsersTest {
 
-    private static final long SEED = Long.getLong("lazuli.fuzz.seed", System.nanoTime());
+    private static final long SEED = TestSeed.get();
 
     private final Random random = new Random(SEED);
 
     @TempDir
     Path directory;
-
-    @BeforeEach
-    void printSeed() {
-        System.out.println("SiteParsersTest: -Dlazuli.fuzz.seed=" + SEED);
-    }
 
     private String mix(String... parts) {
         return random.ints(random.nextInt(5), 0, parts.length).mapToObj(i -> parts[i]).collect(Collectors.joining());

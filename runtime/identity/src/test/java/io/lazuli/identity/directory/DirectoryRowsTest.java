@@ -10,6 +10,7 @@ import io.lazuli.identity.directory.Fact.Group;
 import io.lazuli.identity.directory.Fact.Standing;
 import io.lazuli.service.keys.Keyring;
 import io.lazuli.storage.store.MemoryRowStore;
+import io.lazuli.testsupport.TestSeed;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -25,9 +26,7 @@ class DirectoryRowsTest {
 
     @Test
     void readersThatLookAtAnyTimesSeeWhatWasWritten() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("-Dlazuli.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         Map<String, Group> expected = new TreeMap<>();
         Directory[] readers = {Directory.EMPTY, Directory.EMPTY, Directory.EMPTY, Directory.EMPTY};
         int[] oneLookIn = {1, 1, 20, 2 * DirectoryRows.LOG_LENGTH};

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.identity.directory.Fact.Client;
 import io.lazuli.identity.directory.Urls;
 import io.lazuli.security.identity.Audiences;
+import io.lazuli.testsupport.TestSeed;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -24,9 +25,7 @@ class ParsersTest {
     private final Random random = seeded();
 
     private static Random seeded() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("-Dlazuli.seed=" + seed);
-        return new Random(seed);
+        return new Random(TestSeed.get());
     }
 
     private String text() {

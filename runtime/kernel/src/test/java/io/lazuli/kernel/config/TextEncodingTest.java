@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.ConfigException;
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -23,9 +24,7 @@ class TextEncodingTest {
 
     @Test
     void aTextIsTheSameInEveryEncodingWithAndWithoutAMark() {
-        long seed = Long.getLong("lazuli.fuzz.seed", System.nanoTime());
-        System.out.println("-Dlazuli.fuzz.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         for (int round = 0; round < 500; round++) {
             StringBuilder text = new StringBuilder();
             random.ints(2, '\t', 0x7F).forEach(text::appendCodePoint);

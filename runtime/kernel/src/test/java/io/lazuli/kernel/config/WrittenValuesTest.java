@@ -11,6 +11,7 @@ import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigParseOptions;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Files;
@@ -28,7 +29,6 @@ import java.util.OptionalLong;
 import java.util.Random;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,15 +36,10 @@ import org.junit.jupiter.api.io.TempDir;
 /** Numbers, lengths of time, sizes and dates as people write them. */
 class WrittenValuesTest {
 
-    private static final long SEED = Long.getLong("lazuli.seed", System.nanoTime());
+    private static final long SEED = TestSeed.get();
     private static final long GIB = 1L << 30;
 
     private final Random random = new Random(SEED);
-
-    @BeforeAll
-    static void printSeed() {
-        System.out.println("-Dlazuli.seed=" + SEED);
-    }
 
     @Test
     void aNumberOfAnyCountryIsReadRightOrRefusedWithATextThatIs() {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,9 +19,7 @@ class LogFilesTest {
 
     @Test
     void pagesFromAnyOffsetGiveEveryLaterLineWhole() throws IOException {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("LogFilesTest: -Dlazuli.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         for (int round = 0; round < 20; round++) {
             StringBuilder log = new StringBuilder();
             StringBuilder expected = new StringBuilder();

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.kernel.config.Redactor;
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -21,15 +22,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 class MasterKeyFileTest {
 
-    private final long seed = Long.getLong("lazuli.seed", System.nanoTime());
-    private final Random random = new Random(seed);
+    private final Random random = new Random(TestSeed.get());
     private final MasterKey first = MasterKey.random(random);
     private final MasterKey second = MasterKey.random(random);
     private Path file;
 
     @BeforeEach
     void name(@TempDir Path directory) {
-        System.out.println("seed " + seed);
         file = directory.resolve(MasterKeyFile.NAME);
     }
 

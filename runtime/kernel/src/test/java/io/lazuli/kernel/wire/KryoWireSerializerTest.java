@@ -16,6 +16,7 @@ import io.lazuli.kernel.wire.TestCatalog.Many;
 import io.lazuli.kernel.wire.TestCatalog.Put;
 import io.lazuli.kernel.wire.TestCatalog.Text;
 import io.lazuli.kernel.wire.TestCatalog.Unregistered;
+import io.lazuli.testsupport.TestSeed;
 import java.nio.BufferOverflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -188,9 +189,7 @@ class KryoWireSerializerTest {
     /** Whatever bytes arrive: a message or a WireException, no other error, no allocation beyond what arrived. */
     @Test
     void damagedBytesAreRefusedCleanly() {
-        long seed = new Random().nextLong();
-        System.out.println("damagedBytesAreRefusedCleanly seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         byte[] good = serializer.toBinary(new Holder(List.of(new Text("text"), Map.of("k", new Many(List.of(1, 2, 3))),
                 Optional.of(Instant.EPOCH), new byte[9], new Box(new Dot()), Colour.RED)));
         int refusals = 0;

@@ -22,6 +22,7 @@ import io.lazuli.service.projects.Projects;
 import io.lazuli.service.usage.Meter;
 import io.lazuli.service.usage.Owner;
 import io.lazuli.service.usage.UsageKey;
+import io.lazuli.testsupport.TestSeed;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.time.Instant;
@@ -89,9 +90,7 @@ class ProjectBillsTest implements Projects, Deployments {
 
     @Test
     void eachRequestIsOnTheBillOfTheProjectThatHadTheDeploymentThen() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("-Dlazuli.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         Map<String, Integer> owed = new TreeMap<>();
         for (int step = 0; step < 100; step++) {
             String project = List.of("default", "shop", "wiki").get(random.nextInt(3));

@@ -9,6 +9,7 @@ import io.lazuli.meter.MeterException;
 import io.lazuli.service.usage.Meter;
 import io.lazuli.service.usage.Owner;
 import io.lazuli.service.usage.UsageKey;
+import io.lazuli.testsupport.TestSeed;
 import java.math.BigDecimal;
 import java.time.YearMonth;
 import java.util.List;
@@ -18,19 +19,13 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 class PriceSheetTest {
-    private static final long SEED = Long.getLong("lazuli.seed", System.nanoTime());
+    private static final long SEED = TestSeed.get();
     private static final String DEFAULT = PriceVersions.initial().sheets().firstEntry().getValue();
 
     private final Random random = new Random(SEED);
-
-    @BeforeAll
-    static void printSeed() {
-        System.out.println("-Dlazuli.seed=" + SEED);
-    }
 
     @Test
     void byteOrderMarkLineEndsTabsAndCaseDoNotMatter() {

@@ -15,6 +15,7 @@ import io.lazuli.storage.store.FencedException;
 import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.store.RowRange;
 import io.lazuli.storage.store.RowStore;
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
@@ -101,9 +102,7 @@ class ChartRecorderTest {
 
     @Test
     void aWrongClockCostsNoMoreOfThePastThanItsMinutes() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("-Dlazuli.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         run(20, 10);
         long rightMillis = cloud.epochMillis;
         cloud.epochMillis += TimeUnit.MINUTES.toMillis(random.nextLong(2_000, 10_000_000)) * (random.nextBoolean() ? 1 : -1);

@@ -8,6 +8,7 @@ import io.lazuli.api.ApiException;
 import io.lazuli.api.monitor.ChartApi.ChartPoint;
 import io.lazuli.api.monitor.ChartApi.ChartRange;
 import io.lazuli.monitor.load.RequestTally;
+import io.lazuli.testsupport.TestSeed;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -16,7 +17,6 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Random;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class FiguresTest {
@@ -24,13 +24,7 @@ class FiguresTest {
     private static final Subject SHOP = new Subject("shop", 1);
     private static final int ROUNDS = 200;
 
-    private final long seed = Long.getLong("lazuli.seed", System.nanoTime());
-    private final Random random = new Random(seed);
-
-    @BeforeEach
-    void printSeed() {
-        System.out.println("-Dlazuli.seed=" + seed);
-    }
+    private final Random random = new Random(TestSeed.get());
 
     @Test
     void aRowGivesBackItsFirstSeriesAndKeepsToItsLimit() {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -81,9 +82,7 @@ class IdentityFilesTest {
 
     @Test
     void aFileThatIsCutOrDamagedAnywhereIsRefusedOrStillRight() throws IOException {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("-Dlazuli.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         Identity whole = Issuer.found(List.of(), Instant.now()).issuer().issueToServer("a.test", Instant.now());
         String pem = whole.pem();
         for (int i = 0; i < 300; i++) {

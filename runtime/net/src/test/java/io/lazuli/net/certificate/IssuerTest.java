@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.kernel.NodeId;
+import io.lazuli.testsupport.TestSeed;
 import java.math.BigInteger;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -70,9 +71,7 @@ class IssuerTest {
 
     @Test
     void serialNumbersAreReadAsToolsPrintThem() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("-Dlazuli.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         for (int i = 0; i < 200; i++) {
             byte[] bytes = new byte[1 + random.nextInt(20)];
             random.nextBytes(bytes);

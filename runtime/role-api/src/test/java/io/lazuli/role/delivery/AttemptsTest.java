@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.role.RoleMessage;
 import io.lazuli.role.RoleQueue.Message;
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -35,9 +36,7 @@ class AttemptsTest {
 
     @Test
     void anyTextIsDecodedAndAnyErrorFitsBesideAMessage() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("-Dlazuli.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         for (int i = 0; i < 100; i++) {
             String any = "x" + random.ints(random.nextInt(2_000), 0, 0x12000).mapToObj(Character::toString)
                     .collect(Collectors.joining());

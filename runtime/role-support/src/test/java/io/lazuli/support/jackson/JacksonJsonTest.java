@@ -3,6 +3,7 @@ package io.lazuli.support.jackson;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lazuli.support.json.Json;
+import io.lazuli.testsupport.TestSeed;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -23,9 +24,7 @@ class JacksonJsonTest {
 
     @Test
     void theTypeOfACommandIsThatOfItsWholeObject() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("-Dlazuli.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         for (int round = 0; round < 2_000; round++) {
             String members = random.ints(random.nextInt(4), 0, MEMBERS.size()).mapToObj(MEMBERS::get)
                     .collect(Collectors.joining(",", "{", "}"));

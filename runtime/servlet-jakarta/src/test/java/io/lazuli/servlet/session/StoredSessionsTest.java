@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.servlet.WarServer;
 import io.lazuli.servlet.jakarta.Main;
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
@@ -274,9 +275,7 @@ class StoredSessionsTest {
 
     @Test
     void damagedBlobsAreNoSessions() throws IOException {
-        long seed = Long.getLong("lazuli.seed", new Random().nextLong());
-        System.out.println("seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         byte[] whole = new SessionRecord("id", 1, 2, Map.of("a", new byte[9], "b", new byte[3])).encode();
         for (int round = 0; round < 200; round++) {
             byte[] cut = Arrays.copyOf(whole, random.nextInt(whole.length));

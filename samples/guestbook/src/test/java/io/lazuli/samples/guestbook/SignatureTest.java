@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.testsupport.TestSeed;
 import java.net.URLEncoder;
 import java.util.Arrays;
 import java.util.Base64;
@@ -47,9 +48,7 @@ class SignatureTest {
 
     @Test
     void anyTextSurvivesAFormAndAnyFormIsReadOrRefused() {
-        long seed = Long.getLong("lazuli.fuzz.seed", System.nanoTime());
-        System.out.println("SignatureTest: -Dlazuli.fuzz.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         List<String> parts = List.of("&", "=", "%", "%0", "%ff", "+", "-", "a", "🙂", "\r", "&name=", "&picture=", "R0lG");
         for (int i = 0; i < 2_000; i++) {
             String text = random.ints(random.nextInt(12), 0, parts.size()).mapToObj(parts::get).collect(Collectors.joining());

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -65,7 +66,7 @@ class WordCountTest {
 
     @Test
     void theFoldEqualsAPlainCountWhateverOrderAndDuplicates() throws IOException {
-        long seed = System.nanoTime();
+        long seed = TestSeed.get();
         Random random = new Random(seed);
         Path file = Files.write(directory.resolve("text"), randomText(random));
         List<String> delivered = new ArrayList<>();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.storage.model.ChunkRun;
+import io.lazuli.testsupport.TestSeed;
 import java.util.Arrays;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -17,8 +18,7 @@ class NamedRunsTest {
 
     @Test
     void whatWasAddedIsFoundAndOtherRunsAboutAsSeldomAsPromised() {
-        long seed = System.nanoTime();
-        System.out.println("seed " + seed);
+        long seed = TestSeed.get();
         for (double rate : new double[] {0.1, 0.01, 0.001}) {
             Random random = new Random(seed);
             NamedRuns named = NamedRuns.sized(RUNS, rate, seed);

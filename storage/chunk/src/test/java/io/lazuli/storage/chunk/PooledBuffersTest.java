@@ -10,6 +10,7 @@ import com.typesafe.config.ConfigFactory;
 import io.lazuli.storage.chunk.node.ChunkSettings;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
+import io.lazuli.testsupport.TestSeed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -129,8 +130,7 @@ class PooledBuffersTest {
 
     @Test
     void whateverIsTakenAndReleasedByManyThreadsTheBoundHoldsAndAllComesBack() throws Exception {
-        long seed = System.nanoTime();
-        System.out.println("seed " + seed);
+        long seed = TestSeed.get();
         PooledBuffers buffers = open(4L * MIB, 1000, LONG_MILLIS);
         List<Thread> threads = new ArrayList<>();
         List<Throwable> failures = new ArrayList<>();

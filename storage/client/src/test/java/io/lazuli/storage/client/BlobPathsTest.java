@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import io.lazuli.security.PercentCoding;
+import io.lazuli.testsupport.TestSeed;
 import java.net.URI;
 import java.util.List;
 import java.util.Random;
@@ -22,7 +23,7 @@ class BlobPathsTest {
 
     @Test
     void anAddressNamesItsBlobAfterAClientHasNormalizedItOrIsRefused() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
+        long seed = TestSeed.get();
         Random random = new Random(seed);
         for (int i = 0; i < 5_000; i++) {
             String name =

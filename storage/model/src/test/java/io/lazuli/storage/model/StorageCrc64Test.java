@@ -3,6 +3,7 @@ package io.lazuli.storage.model;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.lazuli.testsupport.TestSeed;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
@@ -19,7 +20,7 @@ class StorageCrc64Test {
 
     @Test
     void partsGiveTheSameAsTheWholeInBuffersOfAnyKind() {
-        long seed = System.nanoTime();
+        long seed = TestSeed.get();
         Random random = new Random(seed);
         byte[] whole = new byte[100_000];
         random.nextBytes(whole);

@@ -53,6 +53,7 @@ import io.lazuli.storage.partition.transfer.RangeImport;
 import io.lazuli.storage.partition.transfer.Slice;
 import io.lazuli.storage.store.MemoryRowStore;
 import io.lazuli.storage.store.Row;
+import io.lazuli.testsupport.TestSeed;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Arrays;
@@ -157,7 +158,7 @@ class BlobUpkeepTest {
     @Test
     void noBytesThatABlobHasAreEverCollectedAndThoseThatNoneHasAreAtLast() throws Exception {
         container("busy");
-        long seed = System.nanoTime();
+        long seed = TestSeed.get();
         CountDownLatch writers = new CountDownLatch(2);
         ConcurrentHashMap<String, Throwable> failures = new ConcurrentHashMap<>();
         for (int writer = 0; writer < 2; writer++) {

@@ -31,6 +31,7 @@ import io.lazuli.storage.partition.blob.NewContent;
 import io.lazuli.storage.partition.blob.service.MemoryChunkStore;
 import io.lazuli.storage.partition.table.TableService;
 import io.lazuli.storage.store.MemoryRowStore;
+import io.lazuli.testsupport.TestSeed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +57,7 @@ import org.junit.jupiter.api.Test;
 class ChangeLogTest {
 
     private static final String ACCOUNT = "devstoreaccount1";
-    private static final long SEED = Long.getLong("lazuli.seed", System.nanoTime());
+    private static final long SEED = TestSeed.get();
     private static final Duration PATIENCE = Duration.ofMinutes(2);
     private static final BlobDraft DRAFT = new BlobDraft(BlobHeaders.NONE, Map.of(), null, null, null, false);
     private static final int NAMES = 120;
@@ -85,7 +86,6 @@ class ChangeLogTest {
 
     @BeforeAll
     static void start() {
-        System.out.println("ChangeLogTest: -Dlazuli.seed=" + SEED);
         cluster = new OneNodeCluster("""
                 lazuli.partition.blob { report-interval = 100ms, tick-interval = 20ms, min-restart-backoff = 10ms }
                 lazuli.partition.container-directory { check-interval = 20ms, reads-interval = 50ms, split-bytes = 64 KiB,

@@ -21,6 +21,7 @@ import io.lazuli.storage.store.Row;
 import io.lazuli.storage.store.RowBatch;
 import io.lazuli.storage.store.RowPage;
 import io.lazuli.storage.store.RowStore;
+import io.lazuli.testsupport.TestSeed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -53,7 +54,7 @@ class RangeExportPropertyTest {
     /** A transaction that gave both entities of a PartitionKey its index. Moments are numbers of commits. */
     private record Write(String partitionKey, int acknowledged) {}
 
-    private final long seed = Long.getLong("lazuli.seed", System.nanoTime());
+    private final long seed = TestSeed.get();
     private final Random random = new Random(seed);
     private final MemoryRowStore store = new MemoryRowStore();
     private final List<Write> writes = new ArrayList<>();
@@ -63,7 +64,6 @@ class RangeExportPropertyTest {
 
     @Test
     void exportOfCheckpointsOfAnyMomentsLosesNothingOrSaysThatItIsNotWhole() {
-        System.out.println("seed " + seed);
         live();
         List<RowBatch> commits = store.commits();
         int end = commits.size();

@@ -17,6 +17,7 @@ import io.lazuli.storage.store.keeper.Retirement;
 import io.lazuli.storage.store.raft.RaftGroup.RaftPeer;
 import io.lazuli.storage.store.rows.RowStateMachine;
 import io.lazuli.storage.store.upgrade.FormatRow;
+import io.lazuli.testsupport.TestSeed;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -95,7 +96,7 @@ class FormatsTest {
 
     @Test
     void aDamagedEntryIsReadOrRefusedButNeverBreaksTheReader() throws Exception {
-        long seed = System.nanoTime();
+        long seed = TestSeed.get();
         Random random = new Random(seed);
         byte[] entry = Golden.read("entry-v1");
         for (int i = 0; i < 20_000; i++) {

@@ -1,5 +1,6 @@
 package io.lazuli.storage.workflow;
 
+import io.lazuli.testsupport.TestSeed;
 import java.util.SplittableRandom;
 
 /** The randomness of property tests. */
@@ -9,8 +10,6 @@ public final class Seeds {
 
     /** Prints its seed, and takes that of {@code -Dlazuli.seed}. */
     public static SplittableRandom random() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("seed " + seed);
-        return new SplittableRandom(seed);
+        return new SplittableRandom(TestSeed.get());
     }
 }

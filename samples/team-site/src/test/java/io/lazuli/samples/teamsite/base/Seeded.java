@@ -1,5 +1,6 @@
 package io.lazuli.samples.teamsite.base;
 
+import io.lazuli.testsupport.TestSeed;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -14,9 +15,7 @@ public final class Seeded {
     private Seeded() {}
 
     public static Random random() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("-Dlazuli.seed=" + seed);
-        return new Random(seed);
+        return new Random(TestSeed.get());
     }
 
     /** Up to 30 characters that have caused trouble somewhere. */

@@ -6,6 +6,7 @@ import io.lazuli.kernel.pacing.ByteRate;
 import io.lazuli.storage.chunk.BucketDigest;
 import io.lazuli.storage.chunk.ChunkId;
 import io.lazuli.storage.chunk.local.LocalChunks;
+import io.lazuli.testsupport.TestSeed;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -36,9 +37,7 @@ class ComparisonTest {
 
     @Test
     void theDifferenceOfOrderedPagesIsThatOfSets() {
-        long seed = System.nanoTime();
-        System.out.println("seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         for (int round = 0; round < 200; round++) {
             TreeSet<ChunkId> all = ids(random, random.nextInt(40));
             TreeSet<ChunkId> without = ids(random, random.nextInt(40));

@@ -1,5 +1,6 @@
 package io.lazuli.storage.chunk.local;
 
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -60,8 +61,6 @@ public enum ChunkFile {
 
     /** Prints the seed, which {@code -Dlazuli.seed} sets. */
     public static Random random() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("seed " + seed);
-        return new Random(seed);
+        return new Random(TestSeed.get());
     }
 }

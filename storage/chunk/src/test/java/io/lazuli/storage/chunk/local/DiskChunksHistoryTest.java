@@ -17,6 +17,7 @@ import io.lazuli.storage.chunk.ChunkMissingException;
 import io.lazuli.storage.chunk.NamedRuns;
 import io.lazuli.storage.chunk.Slices;
 import io.lazuli.storage.model.ChunkRun;
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -62,7 +63,7 @@ class DiskChunksHistoryTest {
 
     @Test
     void whateverHappensWhatWasAcknowledgedIsThere() throws Exception {
-        long seed = System.nanoTime();
+        long seed = TestSeed.get();
         for (int history = 0; history < HISTORIES; history++) {
             try {
                 run(seed + history);

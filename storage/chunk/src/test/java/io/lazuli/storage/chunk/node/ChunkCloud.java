@@ -17,6 +17,7 @@ import io.lazuli.storage.chunk.replication.StorageNodes.Site;
 import io.lazuli.storage.model.ChunkRun;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.store.LeaderBoard.Replicas;
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -212,9 +213,7 @@ final class ChunkCloud implements AutoCloseable {
     }
 
     static Random random() {
-        long seed = System.nanoTime();
-        System.out.println("seed " + seed);
-        return new Random(seed);
+        return new Random(TestSeed.get());
     }
 
     static <T> T await(CompletionStage<T> stage) throws Exception {

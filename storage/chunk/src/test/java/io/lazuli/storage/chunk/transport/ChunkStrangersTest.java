@@ -26,6 +26,7 @@ import io.lazuli.storage.chunk.PooledBuffers;
 import io.lazuli.storage.chunk.SharedBuffer;
 import io.lazuli.storage.chunk.Slices;
 import io.lazuli.storage.model.ChunkRun;
+import io.lazuli.testsupport.TestSeed;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -191,9 +192,7 @@ class ChunkStrangersTest {
 
     @Test
     void garbageIsDisconnected() throws Exception {
-        long seed = System.nanoTime();
-        System.out.println("seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         for (int i = 0; i < 20; i++) {
             byte[] garbage = new byte[1 + random.nextInt(2_000)];
             random.nextBytes(garbage);

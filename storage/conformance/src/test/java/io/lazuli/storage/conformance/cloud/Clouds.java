@@ -2,6 +2,7 @@ package io.lazuli.storage.conformance.cloud;
 
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.LongForm;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 

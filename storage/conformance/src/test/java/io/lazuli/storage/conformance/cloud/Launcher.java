@@ -2,6 +2,7 @@ package io.lazuli.storage.conformance.cloud;
 
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.testing.Output;
+import io.lazuli.testsupport.LongForm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Output;
+import io.lazuli.testsupport.LongForm;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -19,6 +19,7 @@ import com.azure.storage.queue.models.QueueMessageItem;
 import io.lazuli.kernel.files.FileDigest;
 import io.lazuli.storage.conformance.workflow.RawHub;
 import io.lazuli.testing.Await;
+import io.lazuli.testsupport.LongForm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;

@@ -1,5 +1,6 @@
 package io.lazuli.storage.conformance.cloud;
 
+import io.lazuli.testsupport.LongForm;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**

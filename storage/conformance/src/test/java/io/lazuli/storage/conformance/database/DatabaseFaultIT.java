@@ -10,7 +10,6 @@ import io.lazuli.database.engine.NeedsPostgres;
 import io.lazuli.database.model.DatabaseStatus.Health;
 import io.lazuli.storage.conformance.cloud.Launcher;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
-import io.lazuli.storage.conformance.cloud.LongForm;
 import io.lazuli.storage.conformance.cloud.MachineCloud;
 import io.lazuli.storage.conformance.cloud.NamespaceNetwork;
 import io.lazuli.storage.conformance.cloud.NodeNetwork;
@@ -19,6 +18,7 @@ import io.lazuli.storage.conformance.cloud.SharedCloud;
 import io.lazuli.storage.conformance.database.DatabaseFaultRun.Outcome;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.DatabaseProcesses;
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -117,7 +117,7 @@ class DatabaseFaultIT {
     @Test
     @Tag("long")
     void noAcknowledgedCommitIsLostWhateverHappensToAMachine() throws IOException {
-        Random random = new Random(LongForm.seed());
+        Random random = new Random(TestSeed.get());
         Map<DatabaseFault, Integer> plan = DatabaseFault.plan(System.getProperty("lazuli.fault.database", FULL_PLAN));
         Queue<DatabaseFault> due = new ArrayDeque<>();
         for (DatabaseFault fault : plan.keySet()) {
@@ -151,7 +151,7 @@ class DatabaseFaultIT {
     @Test
     @Tag("long")
     void eachSecondAroundAFaultIsRestoredExactlyAlsoIfTheRestoringNodeDies() throws IOException, SQLException {
-        Random random = new Random(LongForm.seed());
+        Random random = new Random(TestSeed.get());
         List<DatabaseFault> faults = DatabaseFault.plan(System.getProperty("lazuli.fault.database", RESTORE_PLAN)).entrySet()
                 .stream().filter(runs -> runs.getKey().obstacle().isEmpty())
                 .flatMap(runs -> Collections.nCopies(runs.getValue(), runs.getKey()).stream()).toList();

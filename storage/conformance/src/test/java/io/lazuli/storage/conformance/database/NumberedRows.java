@@ -2,8 +2,8 @@ package io.lazuli.storage.conformance.database;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.lazuli.storage.conformance.cloud.LongForm;
 import io.lazuli.testing.Await;
+import io.lazuli.testsupport.LongForm;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;

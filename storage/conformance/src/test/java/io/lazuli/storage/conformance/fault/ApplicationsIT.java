@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.storage.conformance.cloud.Clouds;
-import io.lazuli.storage.conformance.cloud.LongForm;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Call;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Operation;
 import io.lazuli.storage.conformance.war.ShopWar;
@@ -12,6 +11,7 @@ import io.lazuli.storage.conformance.war.SoapClient;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.Output;
+import io.lazuli.testsupport.LongForm;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
 import java.io.InputStream;

@@ -38,10 +38,11 @@ import io.lazuli.storage.client.StorageClient;
 import io.lazuli.storage.client.StorageRequest;
 import io.lazuli.storage.conformance.cloud.ChangeCursor;
 import io.lazuli.storage.conformance.cloud.Clouds;
-import io.lazuli.storage.conformance.cloud.LongForm;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.CommandLine;
+import io.lazuli.testsupport.LongForm;
+import io.lazuli.testsupport.TestSeed;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -206,7 +207,7 @@ class BlobChangesIT {
 
     @Test
     void noChangeIsMissedOrOutOfOrderWhileRangesSplitMoveAndMergeAndANodeIsKilled() throws Exception {
-        Writer writer = new Writer(create("moving"), new Random(LongForm.seed()), new HashMap<>());
+        Writer writer = new Writer(create("moving"), new Random(TestSeed.get()), new HashMap<>());
         String first = page(Query.now("/moving", "")).cursor();
         AtomicBoolean ended = new AtomicBoolean();
         FutureTask<List<Change>> follower = new FutureTask<>(() -> follow("/moving", first, ended::get));

@@ -12,7 +12,7 @@ import com.azure.storage.common.StorageSharedKeyCredential;
 import com.azure.storage.common.policy.RequestRetryOptions;
 import com.azure.storage.common.policy.RetryPolicyType;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
-import io.lazuli.storage.conformance.cloud.LongForm;
+import io.lazuli.testsupport.LongForm;
 import java.io.InputStream;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,11 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.lazuli.storage.conformance.cloud.LongForm;
 import io.lazuli.storage.conformance.cloud.MachineCloud;
 import io.lazuli.storage.conformance.cloud.PowerDisk;
 import io.lazuli.storage.conformance.fault.DamagedFile.Case;
 import io.lazuli.storage.conformance.fault.DamagedFile.Damage;
+import io.lazuli.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

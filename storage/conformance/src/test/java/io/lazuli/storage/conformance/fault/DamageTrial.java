@@ -8,11 +8,11 @@ import io.lazuli.security.AccountSas;
 import io.lazuli.security.SigningKey;
 import io.lazuli.storage.conformance.cloud.Launcher;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
-import io.lazuli.storage.conformance.cloud.LongForm;
 import io.lazuli.storage.conformance.cloud.MachineCloud;
 import io.lazuli.storage.conformance.cloud.NodeNetwork;
 import io.lazuli.storage.conformance.cloud.PowerDisk;
 import io.lazuli.storage.conformance.fault.DamagedFile.Damage;
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -59,7 +59,7 @@ final class DamageTrial {
     }
 
     private DamageTrial(MachineCloud cloud) throws IOException {
-        this.random = new Random(LongForm.seed());
+        this.random = new Random(TestSeed.get());
         this.cloud = cloud;
         cloud.form(false);
         await("the cloud is whole", cloud::isWhole);

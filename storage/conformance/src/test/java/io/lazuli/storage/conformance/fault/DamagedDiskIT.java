@@ -3,7 +3,7 @@ package io.lazuli.storage.conformance.fault;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.storage.conformance.cloud.LongForm;
+import io.lazuli.testsupport.LongForm;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.storage.conformance.cloud.Clouds;
-import io.lazuli.storage.conformance.cloud.LongForm;
 import io.lazuli.storage.conformance.state.TestPackage;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
+import io.lazuli.testsupport.LongForm;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;

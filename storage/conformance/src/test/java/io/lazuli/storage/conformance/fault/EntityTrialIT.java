@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
-import io.lazuli.storage.conformance.cloud.LongForm;
 import io.lazuli.storage.conformance.cloud.MachineCloud;
 import io.lazuli.storage.conformance.cloud.NamespaceNetwork;
 import io.lazuli.storage.conformance.cloud.NodeNetwork;
@@ -13,6 +12,7 @@ import io.lazuli.storage.conformance.fault.LedgerLoad.Plan;
 import io.lazuli.storage.conformance.state.TestPackage;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.LongForm;
 import io.vertx.core.Context;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.lazuli.storage.conformance.cloud.Launcher;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
-import io.lazuli.storage.conformance.cloud.LongForm;
+import io.lazuli.testsupport.LongForm;
 import java.io.IOException;
 import java.io.Writer;
 import java.lang.management.ManagementFactory;

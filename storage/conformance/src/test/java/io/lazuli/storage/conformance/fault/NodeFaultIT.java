@@ -3,9 +3,10 @@ package io.lazuli.storage.conformance.fault;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
-import io.lazuli.storage.conformance.cloud.LongForm;
 import io.lazuli.storage.conformance.cloud.SharedCloud;
 import io.lazuli.testing.Await;
+import io.lazuli.testsupport.LongForm;
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,7 +56,7 @@ class NodeFaultIT {
             }
             TableSplitFire table = new TableSplitFire(cloud);
             traffics.add(table);
-            traffics.add(new BlobTraffic(cloud, "faults", BLOB_PAIRS, blobSizes(), BLOB_TRAFFIC_TIMES * MAX_BLOB_BYTES, LongForm.seed(), BLOB_TRY_TIMEOUT));
+            traffics.add(new BlobTraffic(cloud, "faults", BLOB_PAIRS, blobSizes(), BLOB_TRAFFIC_TIMES * MAX_BLOB_BYTES, TestSeed.get(), BLOB_TRY_TIMEOUT));
             traffics.forEach(Traffic::start);
             List<String> nodes = cloud.nodeIds();
             suffer("kill -9 and flipped bytes", true, cloud, nodes.get(1), traffics, (one, node) -> {

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lazuli.storage.conformance.cloud.Clouds;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
-import io.lazuli.storage.conformance.cloud.LongForm;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
+import io.lazuli.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;

@@ -3,9 +3,9 @@ package io.lazuli.storage.conformance.fault;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lazuli.storage.conformance.cloud.Clouds;
-import io.lazuli.storage.conformance.cloud.LongForm;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
+import io.lazuli.testsupport.LongForm;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

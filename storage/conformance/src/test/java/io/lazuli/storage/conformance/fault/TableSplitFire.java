@@ -2,7 +2,7 @@ package io.lazuli.storage.conformance.fault;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
-import io.lazuli.storage.conformance.cloud.LongForm;
+import io.lazuli.testsupport.LongForm;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.UncheckedIOException;

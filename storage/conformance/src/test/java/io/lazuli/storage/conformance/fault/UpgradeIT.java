@@ -6,8 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
-import io.lazuli.storage.conformance.cloud.LongForm;
 import io.lazuli.testing.Output;
+import io.lazuli.testsupport.LongForm;
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,7 @@ class UpgradeIT {
         try (LazuliCloud cloud = LazuliCloud.start(NODES)) {
             cloud.keepLogs();
             traffics.add(new QueueTraffic(cloud, "upgrade", VISIBILITY_TIMEOUT, REST));
-            long seed = LongForm.seed();
+            long seed = TestSeed.get();
             traffics.add(new BlobTraffic(cloud, "upgrade", 1, BLOB_SIZES, MAX_BLOB_BYTES, seed, BLOB_TRY_TIMEOUT));
             traffics.forEach(Traffic::start);
             Traffic.awaitService(traffics);

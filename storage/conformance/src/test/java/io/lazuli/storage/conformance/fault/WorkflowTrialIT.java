@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
-import io.lazuli.storage.conformance.cloud.LongForm;
 import io.lazuli.storage.conformance.cloud.MachineCloud;
 import io.lazuli.storage.conformance.cloud.NodeNetwork;
 import io.lazuli.storage.conformance.cloud.SystemCommands;
@@ -14,6 +13,8 @@ import io.lazuli.storage.conformance.workflow.RawHub;
 import io.lazuli.storage.workflow.proto.Nothing;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.LongForm;
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -51,7 +52,7 @@ class WorkflowTrialIT {
     private static final String NODE_OPTIONS =
             "-XX:TieredStopAtLevel=1 -Dlazuli.host.role-host.jvm-options.0=-XX:TieredStopAtLevel=1 -D" + ONE_GROUP;
 
-    private final Random random = new Random(LongForm.seed());
+    private final Random random = new Random(TestSeed.get());
     private final long beganNanos = System.nanoTime();
     private final List<String> ids = new ArrayList<>();
     @AutoClose

@@ -5,10 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.azure.storage.blob.models.BlobStorageException;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
-import io.lazuli.storage.conformance.cloud.LongForm;
 import io.lazuli.storage.conformance.cloud.SharedCloud;
 import io.lazuli.storage.conformance.sync.ContentLedger.Stored;
 import io.lazuli.testing.Await;
+import io.lazuli.testsupport.LongForm;
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -52,7 +53,7 @@ class SyncFaultIT {
     /** Conflicts make ever more files, so above this number more are deleted. */
     private static final int MANY_FILES = 120;
 
-    private final SplittableRandom plan = new SplittableRandom(LongForm.seed());
+    private final SplittableRandom plan = new SplittableRandom(TestSeed.get());
     private final ContentLedger ledger = new ContentLedger();
     private final List<Device> devices = new ArrayList<>();
     private LazuliCloud cloud;

@@ -24,6 +24,7 @@ import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.FilePayload;
 import com.microsoft.playwright.options.RequestOptions;
 import io.lazuli.storage.client.FileBlobs;
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.file.Files;
@@ -180,8 +181,7 @@ abstract class BlobTests extends ConsoleTests {
 
     @Test
     void aFileOfSeveralBlocksSurvivesALostRequestAndAChangeOfView(@TempDir Path directory) throws IOException {
-        long seed = Long.getLong("seed", System.nanoTime());
-        System.out.println("-Dseed=" + seed);
+        long seed = TestSeed.get();
         byte[] bytes = new byte[2 * BLOCK_BYTES + 17];
         new Random(seed).nextBytes(bytes);
         Path file = Files.write(directory.resolve("large.bin"), bytes);

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.AriaRole;
-import io.lazuli.storage.conformance.cloud.LongForm;
+import io.lazuli.testsupport.LongForm;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
 import java.util.List;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.FilePayload;
+import io.lazuli.testsupport.TestSeed;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -188,7 +189,7 @@ abstract class DeploymentTests extends ConsoleTests {
 
     @Test
     void theDigestOfAFileIsItsSha256() throws NoSuchAlgorithmException {
-        long seed = Long.getLong("seed", System.nanoTime());
+        long seed = TestSeed.get();
         Random random = new Random(seed);
         open("/deployments");
         for (int length : List.of(0, 55, 56, 63, 64, random.nextInt(1_000), (2 << 20) + random.nextInt(1_000))) {

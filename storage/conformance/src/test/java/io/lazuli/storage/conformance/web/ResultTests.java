@@ -2,6 +2,7 @@ package io.lazuli.storage.conformance.web;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.lazuli.testsupport.TestSeed;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -90,7 +91,7 @@ abstract class ResultTests extends ConsoleTests {
     }
 
     private void assertHolds(String script) {
-        int seed = Math.floorMod(Long.getLong("lazuli.seed", System.nanoTime()), Integer.MAX_VALUE - 1);
+        int seed = Math.floorMod(TestSeed.get(), Integer.MAX_VALUE - 1);
         page.navigate(origin + "/console/theme.js");
         assertEquals(List.of(), page.evaluate("async seed => { seed++;" + MODULES + script + "return wrong.slice(0, 5); }", seed),
                 "seed " + seed);

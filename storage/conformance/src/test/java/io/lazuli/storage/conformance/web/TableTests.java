@@ -17,6 +17,7 @@ import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.FilePayload;
 import com.microsoft.playwright.options.RequestOptions;
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.Charset;
@@ -24,7 +25,6 @@ import java.nio.file.Files;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -49,8 +49,7 @@ abstract class TableTests extends ConsoleTests {
 
     @Test
     void csvKeepsRandomEntitiesAndReadsFilesAsPeopleSaveThem() throws IOException {
-        long seed = Long.getLong("lazuli.seed", ThreadLocalRandom.current().nextInt());
-        System.out.println("CSV properties: -Dlazuli.seed=" + seed);
+        long seed = TestSeed.get();
         open(TABLES);
         try (InputStream script = TableTests.class.getResourceAsStream("csv-properties.js")) {
             assertEquals(List.of(), page.evaluate(new String(script.readAllBytes(), UTF_8), (int) seed), "seed " + seed);

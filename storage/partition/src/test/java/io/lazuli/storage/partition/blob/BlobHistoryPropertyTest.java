@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.storage.partition.blob.BlobCommand.Delete.DeleteSnapshots;
 import io.lazuli.storage.partition.properties.BlobKind;
+import io.lazuli.testsupport.TestSeed;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -69,7 +70,7 @@ class BlobHistoryPropertyTest {
 
     @Test
     void everyStateIsReadAsItWasWritten() {
-        long seed = new Random().nextLong();
+        long seed = TestSeed.get();
         for (int i = 0; i < HISTORIES; i++) {
             new BlobHistoryPropertyTest().history(seed + i);
         }
@@ -77,7 +78,7 @@ class BlobHistoryPropertyTest {
 
     @Test
     void containerThatKeepsVersionsHasWhatWasReplacedOrDeletedForThirtyDays() {
-        long seed = Long.getLong("lazuli.seed", new Random().nextLong());
+        long seed = TestSeed.get();
         for (int i = 0; i < HISTORIES; i++) {
             BlobHistoryPropertyTest test = new BlobHistoryPropertyTest();
             test.driver.switches = ContainerSwitch.KEEPS_VERSIONS.bit();

@@ -9,6 +9,7 @@ import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.partition.GoldenFile;
 import io.lazuli.storage.store.Row;
 import io.lazuli.storage.store.RowOp;
+import io.lazuli.testsupport.TestSeed;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -19,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Cursors and pages over logs in memory. */
 class ChangeCursorTest {
 
-    private static final long SEED = Long.getLong("lazuli.seed", System.nanoTime());
+    private static final long SEED = TestSeed.get();
 
     /** A log with its entries; it is immutable, so an older state can go on in another way. */
     private record Log(LogHead head, List<LogEntry> entries) {

@@ -9,6 +9,7 @@ import io.lazuli.storage.model.ChunkRun;
 import io.lazuli.storage.partition.blob.BlobCommand.SettlePages;
 import io.lazuli.storage.partition.blob.BlobCommand.SettlePages.Settled;
 import io.lazuli.storage.partition.blob.BlobContent.Pages;
+import io.lazuli.testsupport.TestSeed;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -35,7 +36,7 @@ class PageResizingPropertyTest {
     private static final int ROWS_AT_A_TIME = 2;
 
     private final BlobDriver driver = new BlobDriver();
-    private final long seed = new Random().nextLong();
+    private final long seed = TestSeed.get();
     private final Random random = new Random(seed);
     private final TreeMap<Long, long[]> snapshots = new TreeMap<>();
     private long[] model = new long[MAX_PAGES];

@@ -11,6 +11,7 @@ import io.lazuli.storage.partition.directory.RangePlan.Move;
 import io.lazuli.storage.partition.directory.RangePlan.RangeView;
 import io.lazuli.storage.partition.directory.RangePlan.Split;
 import io.lazuli.storage.partition.directory.RangePlan.TableView;
+import io.lazuli.testsupport.TestSeed;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -196,7 +197,7 @@ class RangePlanTest {
     /** Random tables, whose load does not change, come to rest: every range small enough, groups even, and nothing decided any more. */
     @Test
     void decisionsComeToAnEnd() {
-        long seed = System.nanoTime();
+        long seed = TestSeed.get();
         Random random = new Random(seed);
         for (int round = 0; round < 200; round++) {
             int groups = 1 + random.nextInt(4);

@@ -7,6 +7,7 @@ import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.partition.queue.QueueModel.Message;
 import io.lazuli.storage.partition.queue.QueueService.MessageDraft;
 import io.lazuli.storage.partition.queue.QueueService.QueueMessage;
+import io.lazuli.testsupport.TestSeed;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ class QueueStatePropertyTest {
 
     @Test
     void answersAsTheModelDoes() {
-        long firstSeed = System.nanoTime();
+        long firstSeed = TestSeed.get();
         for (int run = 0; run < RUNS; run++) {
             long seed = firstSeed + run;
             try {

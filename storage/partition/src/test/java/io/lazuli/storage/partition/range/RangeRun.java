@@ -12,6 +12,7 @@ import io.lazuli.storage.store.Row;
 import io.lazuli.storage.store.RowOp;
 import io.lazuli.storage.store.RowPage;
 import io.lazuli.storage.store.RowRange;
+import io.lazuli.testsupport.TestSeed;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,7 +45,7 @@ abstract class RangeRun<V> {
 
     /** Of some hundreds of runs some come to the end of a move. */
     static void many(int runs, Maker maker) {
-        long firstSeed = System.nanoTime();
+        long firstSeed = TestSeed.get();
         int moved = 0;
         for (int run = 0; run < runs; run++) {
             long seed = firstSeed + run;

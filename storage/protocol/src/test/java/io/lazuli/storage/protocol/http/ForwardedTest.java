@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.kernel.AddressRange;
 import io.lazuli.security.AccountSas;
+import io.lazuli.testsupport.TestSeed;
 import io.vertx.core.MultiMap;
 import java.io.IOException;
 import java.util.List;
@@ -62,9 +63,7 @@ class ForwardedTest extends BlobEdgeFixture {
 
     @Test
     void whatAClientPutsBeforeTheEntriesOfAProxyChangesNothing() {
-        long seed = Long.getLong("lazuli.fuzz.seed", System.nanoTime());
-        System.out.println("-Dlazuli.fuzz.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         List<String> parts = List.of("10.0.0.1", "https", ",", ":", "::", "[", "]", "%", "999", ".", "f", "$");
         for (int i = 0; i < 2000; i++) {
             String text = random.ints(random.nextInt(7), 0, parts.size()).mapToObj(parts::get).collect(Collectors.joining());

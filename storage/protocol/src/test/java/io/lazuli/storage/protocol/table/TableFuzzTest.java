@@ -7,6 +7,7 @@ import io.lazuli.kernel.Clock;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.security.ConnectionString;
 import io.lazuli.storage.protocol.conformance.TableFuzz;
+import io.lazuli.testsupport.TestSeed;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -17,8 +18,7 @@ class TableFuzzTest {
 
     @Test
     void mutatedRequestsAreAnsweredAndChangeNothingElse() throws Exception {
-        long seed = Long.getLong("lazuli.fuzz.seed", System.nanoTime());
-        System.out.println("seed " + seed);
+        long seed = TestSeed.get();
         try (FakeTableServer server = new FakeTableServer(0, Clock.system(), Integer.MAX_VALUE)) {
             TableFuzz fuzz = new TableFuzz(
                     ConnectionString.endpoint(ConfiguredAccounts.DEVELOPMENT_ACCOUNT, "127.0.0.1", server.port()), ConfiguredAccounts.DEVELOPMENT_KEY, seed);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.lazuli.testsupport.TestSeed;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Random;
@@ -82,7 +83,7 @@ class XmlTest {
 
     @Test
     void randomBytesNeverBreakTheParser() {
-        long seed = System.nanoTime();
+        long seed = TestSeed.get();
         Random random = new Random(seed);
         byte[] good = utf8("<?xml version='1.0'?><a b='c'>x&amp;y<![CDATA[z]]><!-- d --><e/>é</a>");
         for (int round = 0; round < 20_000; round++) {

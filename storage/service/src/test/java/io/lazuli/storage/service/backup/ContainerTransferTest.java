@@ -41,6 +41,7 @@ import io.lazuli.storage.partition.properties.AccessPolicy;
 import io.lazuli.storage.partition.properties.BlobKind;
 import io.lazuli.storage.partition.properties.LifecycleRule;
 import io.lazuli.storage.partition.properties.LifecycleRule.Ages;
+import io.lazuli.testsupport.TestSeed;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -63,7 +64,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Containers go through JSON text into another account, on the real storage of one node. Nobody writes during an export. */
 class ContainerTransferTest {
 
-    private static final long SEED = Long.getLong("lazuli.fuzz.seed", System.nanoTime());
+    private static final long SEED = TestSeed.get();
     private static final String SOURCE = "source";
     private static final String TARGET = "target";
     private static final BlobDraft DRAFT = new BlobDraft(BlobHeaders.NONE, Map.of(), null, null, null, false);
@@ -79,7 +80,6 @@ class ContainerTransferTest {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws IOException {
-        System.out.println("lazuli.fuzz.seed=" + SEED);
         stack = new StorageStack(directory.resolve("node"), Clock.system(), Optional.empty());
         blobs = stack.services.blobs();
         transfer = new ContainerTransfer(stack.services.containerImport(), stack.services.blobs(), stack.stores,

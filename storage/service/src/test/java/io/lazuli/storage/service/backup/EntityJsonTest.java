@@ -14,6 +14,7 @@ import io.lazuli.storage.partition.table.EdmValue;
 import io.lazuli.storage.partition.table.EntityKey;
 import io.lazuli.storage.partition.table.EntityProperties;
 import io.lazuli.storage.partition.table.StoredEntity;
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,7 +36,7 @@ class EntityJsonTest {
 
     @Test
     void everyTypeAndValueAndTheirOrderComeBack() throws IOException {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
+        long seed = TestSeed.get();
         Random random = new Random(seed);
         for (int run = 0; run < 500; run++) {
             Map<String, EdmValue> properties = new LinkedHashMap<>();

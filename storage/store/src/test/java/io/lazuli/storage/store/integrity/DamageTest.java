@@ -15,7 +15,6 @@ import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.store.Claim;
 import io.lazuli.storage.store.CloudReport;
-import io.lazuli.storage.store.FaultPlan;
 import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.store.RowBatch;
 import io.lazuli.storage.store.RowOp;
@@ -37,6 +36,8 @@ import io.lazuli.storage.store.replica.ReplicaHome;
 import io.lazuli.storage.store.rows.RocksResources;
 import io.lazuli.storage.store.rows.RowDatabase;
 import io.lazuli.storage.store.rows.RowStateMachine;
+import io.lazuli.testsupport.LongForm;
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.ByteBuffer;
@@ -82,7 +83,7 @@ class DamageTest {
 
     @TempDir
     Path root;
-    private final Random random = new Random(FaultPlan.seed(DamageTest.class));
+    private final Random random = new Random(TestSeed.get());
     private final List<byte[]> acknowledged = new ArrayList<>();
     private final Map<Integer, Integer> ports = new TreeMap<>();
     private TestCloud cloud;
@@ -176,7 +177,7 @@ class DamageTest {
         assertTrue(kinds.containsAll(SHORT_PLAN.keySet()), kinds.toString());
         Collections.shuffle(kinds, random);
         // The long form takes each kind with each damage.
-        boolean all = FaultPlan.isLong();
+        boolean all = LongForm.isOn();
         for (String kind : all ? kinds : kinds.stream().filter(SHORT_PLAN::containsKey).toList()) {
             for (Damage damage : all ? List.of(Damage.values()) : List.of(SHORT_PLAN.get(kind))) {
                 writeAroundSnapshots();

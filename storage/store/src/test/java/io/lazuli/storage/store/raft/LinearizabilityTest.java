@@ -4,8 +4,8 @@ import static io.lazuli.storage.store.raft.RaftCluster.get;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.storage.store.FaultPlan;
 import io.lazuli.storage.store.raft.RaftCluster.Replica;
+import io.lazuli.testsupport.TestSeed;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -38,7 +38,7 @@ class LinearizabilityTest {
     /** Failure modes come and go while entries stream in; afterwards each entry's answer must match what was applied. */
     @Test
     void whatIsAcknowledgedIsAppliedOnceAndWhatIsRefusedNever() throws Exception {
-        Random random = new Random(FaultPlan.seed(LinearizabilityTest.class));
+        Random random = new Random(TestSeed.get());
         try (RaftCluster cluster = new RaftCluster(directory, "election-timeout = 300ms").startTogether(3)) {
             cluster.leader();
             Map<String, Outcome> outcomes = new ConcurrentHashMap<>();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.kernel.files.DamagedFileException;
 import io.lazuli.storage.store.raft.StoredLog.Position;
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -40,7 +41,7 @@ class MarkFileTest {
 
     @Test
     void aLoweredMarkNeverComesBackWhateverAPowerCutDoesToTheLiveSlot() throws IOException {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
+        long seed = TestSeed.get();
         Random random = new Random(seed);
         Path file = raft.resolve(MarkFile.NAME);
         Path cut = Files.createDirectory(raft.resolve("cut"));

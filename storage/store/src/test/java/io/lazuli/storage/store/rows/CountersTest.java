@@ -11,6 +11,7 @@ import io.lazuli.storage.store.RowOp;
 import io.lazuli.storage.store.TestSettings;
 import io.lazuli.storage.store.format.EntryFormat;
 import io.lazuli.storage.store.format.PartitionPrefix;
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -81,9 +82,7 @@ class CountersTest {
 
     @Test
     void sumsDoNotDependOnWhenTheDatabaseIsWritten() {
-        long seed = Long.getLong("lazuli.seed", System.nanoTime());
-        System.out.println("-Dlazuli.seed=" + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         long[] expected = new long[KEYS];
         for (int sequence = 1; sequence < 2_000; sequence++) {
             int key = random.nextInt(KEYS);

@@ -16,6 +16,7 @@ import io.lazuli.storage.store.TestSettings;
 import io.lazuli.storage.store.format.EntryFormat;
 import io.lazuli.storage.store.format.ItemResult;
 import io.lazuli.storage.store.format.PartitionPrefix;
+import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -181,9 +182,7 @@ class RowStateMachineTest {
 
     @Test
     void aCrashAtAnyMomentLeavesAPrefixOfTheLogAndReplayMakesItWhole() throws Exception {
-        long seed = System.nanoTime();
-        System.out.println("seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         List<ByteBuffer> log = new ArrayList<>();
         log.add(entry(EntryFormat.claim(P), EntryFormat.claim(Q)));
         long sequence = 0;

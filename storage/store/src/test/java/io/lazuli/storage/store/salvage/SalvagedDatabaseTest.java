@@ -3,6 +3,7 @@ package io.lazuli.storage.store.salvage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.testsupport.TestSeed;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,12 +26,10 @@ class SalvagedDatabaseTest {
 
     private static final int KEYS = 3_000;
 
-    private final long seed = Long.getLong("seed", System.nanoTime());
-    private final Random random = new Random(seed);
+    private final Random random = new Random(TestSeed.get());
 
     @Test
     void everyKeyOutsideTheNamedRangesIsRightWhateverHappensToAFile(@TempDir Path root) throws Exception {
-        System.out.println("-Dseed=" + seed);
         for (int format = 5; format <= 6; format++) {
             Path directory = root.resolve("format-" + format);
             Map<String, Integer> written = write(directory, format);

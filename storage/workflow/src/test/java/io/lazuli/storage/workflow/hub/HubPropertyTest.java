@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lazuli.kernel.Blocking;
 import io.lazuli.storage.workflow.Events;
-import io.lazuli.storage.workflow.Seeds;
 import io.lazuli.storage.workflow.WorkflowLimits;
 import io.lazuli.storage.workflow.proto.Action;
 import io.lazuli.storage.workflow.proto.Child;
@@ -23,6 +22,7 @@ import io.lazuli.storage.workflow.proto.TerminateRequest;
 import io.lazuli.storage.workflow.proto.Timer;
 import io.lazuli.storage.workflow.rows.History;
 import io.lazuli.storage.workflow.rows.HubRows;
+import io.lazuli.testsupport.TestSeed;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,7 +30,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -44,10 +46,16 @@ class HubPropertyTest {
     private static final int SIGNALS_PER_EXECUTION = 3;
     private static final int MAX_STEPS = 200_000;
 
-    private final SplittableRandom random = Seeds.random();
-    private final SimulatedHub hub = new SimulatedHub(random);
+    private SplittableRandom random;
+    private SimulatedHub hub;
     private final List<Command.Builder> answers = new ArrayList<>();
     private final Map<String, Integer> sent = new HashMap<>();
+
+    @BeforeEach
+    void seed(RepetitionInfo repetition) {
+        random = new SplittableRandom(TestSeed.get() + repetition.getCurrentRepetition());
+        hub = new SimulatedHub(random);
+    }
 
     @RepeatedTest(10)
     void eachSignalIsSeenOnceAndInOrderAndAPurgeLeavesNoRow() {

@@ -14,6 +14,7 @@ import io.lazuli.storage.partition.blob.BlobState;
 import io.lazuli.storage.partition.blob.TagExpressions;
 import io.lazuli.storage.store.MemoryRowStore;
 import io.lazuli.storage.store.RowOp;
+import io.lazuli.testsupport.TestSeed;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -48,7 +49,7 @@ class BlobListsTest {
     @Test
     void listsAreThoseOfANaiveModel() {
         for (int round = 0; round < 30; round++) {
-            long seed = System.nanoTime();
+            long seed = TestSeed.get();
             Random random = new Random(seed);
             TreeMap<String, Model> model = new TreeMap<>((a, b) -> Arrays.compareUnsigned(
                     a.getBytes(StandardCharsets.UTF_8), b.getBytes(StandardCharsets.UTF_8)));

@@ -14,6 +14,7 @@ import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.partition.blob.BlobService.Received;
 import io.lazuli.storage.partition.blob.NewContent;
+import io.lazuli.testsupport.TestSeed;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
@@ -59,7 +60,7 @@ class ContentTransferTest {
 
     @Test
     void whatIsUploadedInAnyPartsIsReadBackFromAnyPlace() throws Exception {
-        long seed = System.nanoTime();
+        long seed = TestSeed.get();
         Random random = new Random(seed);
         int[] sizes = {0, 1, 512, NewContent.MAX_INLINE_BYTES, NewContent.MAX_INLINE_BYTES + 1, ContentUpload.FIRST_BUFFER_BYTES,
             ContentUpload.FIRST_BUFFER_BYTES + 1, CHUNK - 1, CHUNK, CHUNK + 1, 2 * CHUNK, 3 * CHUNK + 17, 5 * CHUNK};
@@ -95,7 +96,7 @@ class ContentTransferTest {
 
     @Test
     void contentOfManyPiecesOfEverySortIsReadInOrderFromAnyPlace() {
-        long seed = System.nanoTime();
+        long seed = TestSeed.get();
         Random random = new Random(seed);
         MemoryChunkStore chunks = new MemoryChunkStore(THREADS, random);
         ByteArrayOutputStream whole = new ByteArrayOutputStream();
@@ -129,7 +130,7 @@ class ContentTransferTest {
 
     @Test
     void transfersThatFailOrAreGivenUpLeaveNoMemoryBehind() throws Exception {
-        long seed = System.nanoTime();
+        long seed = TestSeed.get();
         Random random = new Random(seed);
         for (int i = 0; i < 100; i++) {
             byte[] content = new byte[random.nextInt(4 * CHUNK)];

@@ -13,6 +13,7 @@ import io.lazuli.storage.protocol.multipart.HttpAnswer;
 import io.lazuli.storage.protocol.multipart.HttpPart;
 import io.lazuli.storage.protocol.multipart.Multipart;
 import io.lazuli.storage.protocol.table.Mutations;
+import io.lazuli.testsupport.TestSeed;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -232,9 +233,7 @@ class BatchTest {
 
     @Test
     void mutatedBatchesAreReadOrRefusedByTheProtocol() {
-        long seed = System.nanoTime();
-        System.out.println("BatchTest seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         byte[] original = bytes(PUBLISHED.replace("\n", "\r\n"));
         int refused = 0;
         for (int i = 0; i < 20_000; i++) {

@@ -12,6 +12,7 @@ import io.lazuli.storage.partition.table.EntityKey;
 import io.lazuli.storage.partition.table.StoredEntity;
 import io.lazuli.storage.protocol.table.Mutations;
 import io.lazuli.storage.protocol.table.format.DateTimes;
+import io.lazuli.testsupport.TestSeed;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -150,9 +151,7 @@ class FilterTest {
 
     @Test
     void mutatedFiltersAreUnderstoodOrRefusedByTheProtocol() {
-        long seed = System.nanoTime();
-        System.out.println("FilterTest seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         byte[] original = ("not (PartitionKey eq 'O''Brien' and RowKey ge 'r') or Age le -1.5e3 and Since lt datetime'2008-07-10T00:00:00Z' "
                 + "or Code ne guid'a455c695-df98-5678-aaaa-81d3367e5a34' and Bytes eq X'01ff' or IsActive or Long gt 5L").getBytes(StandardCharsets.UTF_8);
         FilterParser.parse(new String(original, StandardCharsets.UTF_8));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.storage.partition.table.EdmValue;
 import io.lazuli.storage.partition.table.EntityKey;
 import io.lazuli.storage.partition.table.StoredEntity;
+import io.lazuli.testsupport.TestSeed;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -85,8 +86,7 @@ class KeyRangesTest {
 
     @Test
     void noMatchIsEverOutsideOfTheRanges() {
-        long seed = System.nanoTime();
-        System.out.println("KeyRangesTest seed " + seed);
+        long seed = TestSeed.get();
         Random random = new Random(seed);
         int matches = 0;
         int skipped = 0;
@@ -111,8 +111,7 @@ class KeyRangesTest {
 
     @Test
     void filtersOfKeysAloneInOnePartitionKeyReadNothingInVain() {
-        long seed = System.nanoTime();
-        System.out.println("KeyRangesTest seed " + seed);
+        long seed = TestSeed.get();
         Random random = new Random(seed);
         for (int i = 0; i < 2_000; i++) {
             List<Filter> rows = new ArrayList<>();

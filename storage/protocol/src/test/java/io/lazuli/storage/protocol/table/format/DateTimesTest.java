@@ -7,6 +7,7 @@ import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.partition.format.Ticks;
 import io.lazuli.storage.partition.table.EntityWrite;
+import io.lazuli.testsupport.TestSeed;
 import java.time.Instant;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -53,9 +54,7 @@ class DateTimesTest {
 
     @Test
     void anyTimeReadsBackExactlyAndAgreesWithTheJdk() {
-        long seed = System.nanoTime();
-        System.out.println("DateTimesTest seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         for (int i = 0; i < 10_000; i++) {
             long ticks = random.nextLong(DateTimes.MIN_TICKS, DateTimes.MAX_TICKS + 1);
             String text = DateTimes.format(ticks);

@@ -11,6 +11,7 @@ import io.lazuli.storage.partition.table.EdmValue;
 import io.lazuli.storage.partition.table.EntityKey;
 import io.lazuli.storage.protocol.table.Mutations;
 import io.lazuli.storage.protocol.table.format.DateTimes;
+import io.lazuli.testsupport.TestSeed;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -227,9 +228,7 @@ class EntityReaderTest {
 
     @Test
     void mutatedBodiesAreReadOrRefusedByTheProtocol() {
-        long seed = System.nanoTime();
-        System.out.println("EntityReaderTest seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         byte[] original = PUBLISHED.getBytes(StandardCharsets.UTF_8);
         int refused = 0;
         for (int i = 0; i < 20_000; i++) {

@@ -11,6 +11,7 @@ import io.lazuli.storage.partition.table.EntityProperties;
 import io.lazuli.storage.partition.table.StoredEntity;
 import io.lazuli.storage.protocol.table.format.DateTimes;
 import io.lazuli.storage.protocol.table.format.Projection;
+import io.lazuli.testsupport.TestSeed;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -132,9 +133,7 @@ class EntityWriterTest {
 
     @Test
     void anyEntityReadsBackExactly() {
-        long seed = System.nanoTime();
-        System.out.println("EntityWriterTest seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         for (int i = 0; i < 2_000; i++) {
             StoredEntity entity = entity(new EntityKey(text(random, false), text(random, false)), properties(random));
             for (MetadataLevel level : List.of(MetadataLevel.MINIMAL, MetadataLevel.FULL)) {

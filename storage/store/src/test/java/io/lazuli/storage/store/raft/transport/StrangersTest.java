@@ -16,6 +16,7 @@ import com.alipay.sofa.jraft.util.Endpoint;
 import com.google.protobuf.ByteString;
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.testsupport.TestSeed;
 import io.vertx.core.buffer.Buffer;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -98,9 +99,7 @@ class StrangersTest {
 
     @Test
     void garbageIsDisconnected() throws Exception {
-        long seed = System.nanoTime();
-        System.out.println("seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         for (int i = 0; i < 20; i++) {
             byte[] garbage = new byte[1 + random.nextInt(2_000)];
             random.nextBytes(garbage);
@@ -283,9 +282,7 @@ class StrangersTest {
 
     @Test
     void framesAreCutTheSameHoweverTheirBytesArrive() throws Exception {
-        long seed = System.nanoTime();
-        System.out.println("seed " + seed);
-        Random random = new Random(seed);
+        Random random = new Random(TestSeed.get());
         Buffer stream = Buffer.buffer();
         for (int i = 0; i < 50; i++) {
             byte[] text = new byte[random.nextInt(300)];

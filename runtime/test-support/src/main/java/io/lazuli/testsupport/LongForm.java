@@ -1,9 +1,7 @@
-package io.lazuli.storage.conformance.cloud;
+package io.lazuli.testsupport;
 
 /** Tells a test whether to run its long form, as {@code mvn verify -Plong} does, or its short one with a fixed plan. */
 public final class LongForm {
-
-    private static final long SHORT_FORM_SEED = 1;
 
     private LongForm() {}
 
@@ -14,12 +12,5 @@ public final class LongForm {
     /** The value for the form that runs. */
     public static <T> T choose(T inShortForm, T inLongForm) {
         return isOn() ? inLongForm : inShortForm;
-    }
-
-    /** Prints and returns {@code lazuli.seed}. Without it, only the long form has a new seed in each run. */
-    public static long seed() {
-        long seed = Long.getLong("lazuli.seed", choose(SHORT_FORM_SEED, System.nanoTime()));
-        System.out.println("seed " + seed);
-        return seed;
     }
 }
