@@ -1,5 +1,7 @@
 package io.lazuli.gateway;
 
+import static java.util.concurrent.TimeUnit.MILLISECONDS;
+
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.kernel.Clock;
@@ -16,6 +18,7 @@ import io.lazuli.net.tls.TlsMode;
 import io.lazuli.net.tls.TlsSettings;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
+import io.vertx.core.internal.VertxInternal;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.file.Path;
@@ -30,6 +33,7 @@ import javax.net.ssl.SSLSocket;
 final class SecureWay {
 
     private static final String LOOPBACK = GatewayFixture.LOOPBACK;
+    private static final long QUIET_MILLIS = 100;
 
     private final GatewayFixture fixture;
     private final TlsMode mode;
@@ -74,7 +78,9 @@ final class SecureWay {
         return LOOPBACK + ":" + relayPort;
     }
 
+    /** Without a quiet period, a loop that is running tasks may end and leave its connections open. */
     void killRelay() {
+        ((VertxInternal) relayLoops).nettyEventLoopGroup().shutdownGracefully(QUIET_MILLIS, Wire.PATIENCE_MILLIS, MILLISECONDS);
         relayLoops.close().await();
     }
 
