@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lazuli.kernel.Blocking;
 import io.lazuli.storage.workflow.Events;
+import io.lazuli.storage.workflow.Seeds;
 import io.lazuli.storage.workflow.WorkflowLimits;
 import io.lazuli.storage.workflow.proto.Action;
 import io.lazuli.storage.workflow.proto.Child;
@@ -22,7 +23,6 @@ import io.lazuli.storage.workflow.proto.TerminateRequest;
 import io.lazuli.storage.workflow.proto.Timer;
 import io.lazuli.storage.workflow.rows.History;
 import io.lazuli.storage.workflow.rows.HubRows;
-import io.lazuli.testsupport.TestSeed;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -30,7 +30,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
@@ -46,19 +45,15 @@ class HubPropertyTest {
     private static final int SIGNALS_PER_EXECUTION = 3;
     private static final int MAX_STEPS = 200_000;
 
-    private SplittableRandom random;
-    private SimulatedHub hub;
+    private SplittableRandom random = Seeds.random();
+    private SimulatedHub hub = new SimulatedHub(random);
     private final List<Command.Builder> answers = new ArrayList<>();
     private final Map<String, Integer> sent = new HashMap<>();
 
-    @BeforeEach
-    void seed(RepetitionInfo repetition) {
-        random = new SplittableRandom(TestSeed.get() + repetition.getCurrentRepetition());
-        hub = new SimulatedHub(random);
-    }
-
     @RepeatedTest(10)
-    void eachSignalIsSeenOnceAndInOrderAndAPurgeLeavesNoRow() {
+    void eachSignalIsSeenOnceAndInOrderAndAPurgeLeavesNoRow(RepetitionInfo repetition) {
+        random = new SplittableRandom(random.nextLong() + repetition.getCurrentRepetition());
+        hub = new SimulatedHub(random);
         IDS.forEach(id -> assertEquals(HubReply.CHANGED, hub.apply(start(id, "counter", "0"))));
         for (int step = 0; step < MAX_STEPS && IDS.stream().anyMatch(id -> hub.workflow(id).isOpen()); step++) {
             step();
