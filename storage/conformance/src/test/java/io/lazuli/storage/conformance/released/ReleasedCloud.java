@@ -37,7 +37,7 @@ final class ReleasedCloud {
 
     static void extract(String name, Path data) throws IOException, InterruptedException {
         Path archive = file(name);
-        Process tar = new ProcessBuilder("tar", "-xzf", archive.toString(), "--strip-components=1", "-C", data.toString())
+        Process tar = new ProcessBuilder("tar", "-xf", archive.toString(), "--strip-components=1", "-C", data.toString())
                 .inheritIO().start();
         if (!tar.waitFor(UNPACK_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
             tar.destroyForcibly();

@@ -9,12 +9,16 @@ import io.lazuli.storage.conformance.cloud.LazuliCloud;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.Output;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * is in them, and runs role packages that were compiled against them. It also restores their backups. The files are in
  * {@code src/test/resources/released}.
  */
+@Tag(Area.PROMISES)
 class ReleasedCloudIT {
 
     private static final long WHOLE_TIMEOUT_MILLIS = 300_000;
@@ -41,7 +46,7 @@ class ReleasedCloudIT {
             queues.check("lines", "orders", "totals");
             awaitInstances(cloud);
             OffsetDateTime lineLeft = leaveLine(queues);
-            checkBlobsTableAndAccounts(cloud);
+            checkBlobsTableAndAccounts(cloud, "docs");
             runRolePackage(cloud, queues, ReleasedCloud.file("word-count-78f5267.jar"));
             checkSettings(lineLeft, queues.awaitCounts("totals"));
             update(cloud);
@@ -54,30 +59,63 @@ class ReleasedCloudIT {
         try (LazuliCloud cloud = ReleasedCloud.unpack("format-7-three-nodes-killed.tar.gz")) {
             cloud.keepLogs();
             start(cloud);
-            checkContentOfFormat7(cloud);
+            checkStorageAndRoles(cloud, "docs");
             cloud.deleteLogs();
         }
     }
 
     @Test
     void aBackupOfFormat7BringsAllOfItsCloudBack(@TempDir Path backup) throws IOException, InterruptedException {
-        ReleasedCloud.extract("backup-of-format-7.tar.gz", backup);
         try (Cloud cloud = TestCloud.start(1)) {
             cloud.keepLogs();
-            // The development account exists already, and would keep its settings without --replace.
-            cloud.command(Map.of("LAZULI_BACKUP_PASSPHRASE", "a passphrase for the sample"),
-                    "restore", backup.toString(), "--replace");
-            cloud.command("start", "guestbook", "store", "nightly");
-            checkContentOfFormat7(cloud);
+            restore(cloud, "backup-of-format-7.tar.gz", backup);
+            checkStorageAndRoles(cloud, "docs");
             deployAgain(cloud, "guestbook", "guestbook-11d8dcef.jar");
             deployAgain(cloud, "store", "cart-11d8dcef.jar");
             cloud.deleteLogs();
         }
     }
 
-    private static void checkContentOfFormat7(Cloud cloud) throws IOException {
+    @Test
+    @Needs({Prerequisite.BUBBLEWRAP, Prerequisite.NODE_JS, Prerequisite.POSTGRESQL_15, Prerequisite.XZ})
+    void aCloudOfFormat17ServesAllThatIsInItAndRunsItsRoles(@TempDir Path home) throws IOException, InterruptedException {
+        try (LazuliCloud cloud = ReleasedCloud.unpack("format-17-three-nodes-killed.tar.xz")) {
+            cloud.keepLogs();
+            start(cloud);
+            checkStorageAndRoles(cloud, "docs", "papers");
+            new SampleServices(cloud).check(home);
+            cloud.deleteLogs();
+        }
+    }
+
+    @Test
+    @Needs({Prerequisite.BUBBLEWRAP, Prerequisite.NODE_JS, Prerequisite.POSTGRESQL_15})
+    void aBackupOfFormat17BringsAllOfItsCloudBack(@TempDir Path backup, @TempDir Path home)
+            throws IOException, InterruptedException {
+        try (Cloud cloud = TestCloud.start(1)) {
+            cloud.keepLogs();
+            restore(cloud, "backup-of-format-17.tar.gz", backup);
+            cloud.command("start", "order");
+            cloud.command("start", "greeter", "--project", "sales");
+            cloud.command("workflow", "hub", "resume", "--deployment", "order");
+            checkStorageAndRoles(cloud, "docs", "papers");
+            new SampleServices(cloud).check(home);
+            deployAgain(cloud, "order", "order-d80eaf68.jar");
+            cloud.deleteLogs();
+        }
+    }
+
+    private static void restore(Cloud cloud, String archive, Path backup) throws IOException, InterruptedException {
+        ReleasedCloud.extract(archive, backup);
+        // The development account exists already, and would keep its settings without --replace.
+        cloud.command(Map.of("LAZULI_BACKUP_PASSPHRASE", "a passphrase for the sample"),
+                "restore", backup.toString(), "--replace");
+        cloud.command("start", "guestbook", "store", "nightly");
+    }
+
+    private static void checkStorageAndRoles(Cloud cloud, String... containers) throws IOException {
         new SampleQueues(cloud.connectionString(cloud.nodeIds().getLast())).check("guestbook", "lines", "orders", "totals");
-        checkBlobsTableAndAccounts(cloud);
+        checkBlobsTableAndAccounts(cloud, containers);
         new SampleRuntime(cloud).check();
     }
 
@@ -105,9 +143,9 @@ class ReleasedCloudIT {
         assertTrue(updated.path("overridden").toString().contains("counter.settings.visibility-seconds"), updated.toString());
     }
 
-    private static void checkBlobsTableAndAccounts(Cloud cloud) {
+    private static void checkBlobsTableAndAccounts(Cloud cloud, String... containers) {
         List<String> nodes = cloud.nodeIds();
-        new SampleBlobs(cloud.connectionString(nodes.getFirst())).check();
+        new SampleBlobs(cloud.connectionString(nodes.getFirst())).check(List.of(containers));
         new SampleTable(cloud.connectionString(nodes.get(nodes.size() / 2))).check();
         String accounts = cloud.command("account", "list").text();
         assertTrue(accounts.lines().anyMatch(line -> line.startsWith("shop ") && line.contains("active")), accounts);

@@ -1,21 +1,43 @@
 package io.lazuli.storage.conformance.released;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import com.azure.core.http.HttpClient;
 import com.azure.core.http.jdk.httpclient.JdkHttpClientBuilder;
 import com.azure.storage.common.policy.RequestRetryOptions;
 import com.azure.storage.common.policy.RetryPolicyType;
 import io.lazuli.testing.Await;
+import io.lazuli.testing.Cloud;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Duration;
+import java.time.OffsetDateTime;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 
 /** What all checks of the sample content share; {@code js/sample.mjs} writes that content and is its specification. */
 final class Sample {
 
     private static final int TRY_TIMEOUT_SECONDS = 30;
+    /** So that nothing ends while it is looked at. */
+    private static final Duration MARGIN = Duration.ofHours(1);
 
     private Sample() {}
+
+    /** Whether something that expires is still there. If not, this prints that it is not checked. */
+    static boolean lasts(String what, OffsetDateTime written, Duration time) {
+        boolean lasts = OffsetDateTime.now().isBefore(written.plus(time).minus(MARGIN));
+        if (!lasts) {
+            System.out.println("No longer checked, " + time.toDays() + " days after " + written + ": " + what);
+        }
+        return lasts;
+    }
+
+    static void assertSays(Cloud cloud, String text, String... command) {
+        String said = cloud.command(command).text();
+        assertTrue(said.contains(text), () -> List.of(command) + " lacks '" + text + "': " + said);
+    }
 
     static HttpClient http() {
         return new JdkHttpClientBuilder().build();

@@ -30,7 +30,6 @@ import com.azure.storage.blob.models.PageRangeItem;
 import com.azure.storage.blob.models.PublicAccessType;
 import com.azure.storage.blob.specialized.BlobLeaseClientBuilder;
 import java.time.Duration;
-import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -45,8 +44,6 @@ import java.util.stream.IntStream;
 final class SampleBlobs {
 
     private static final Duration UNCOMMITTED_LASTS = Duration.ofDays(7);
-    /** So that nothing ends while it is looked at. */
-    private static final Duration MARGIN = Duration.ofHours(1);
     private static final int LARGE_BYTES = 300_000;
     private static final int LARGE_BLOCK_BYTES = 100_000;
     private static final int STAGED_BYTES = 70_000;
@@ -62,16 +59,21 @@ final class SampleBlobs {
         docs = service.getBlobContainerClient("docs");
     }
 
-    /** Brings the deleted blob back, commits the staged block, ends the lease. */
-    void check() {
+    /**
+     * Brings the deleted blob back, commits the staged block, ends the lease.
+     *
+     * @param containers the names of all containers
+     */
+    void check(List<String> containers) {
         BlobServiceProperties settings = service.getProperties();
         checkSettings(settings);
-        assertEquals(List.of("docs"), service.listBlobContainers().stream().map(BlobContainerItem::getName).toList());
+        assertEquals(containers, service.listBlobContainers().stream().map(BlobContainerItem::getName).toList());
         BlobContainerProperties container = docs.getProperties();
         assertEquals(PublicAccessType.BLOB, container.getBlobPublicAccess());
         assertEquals(Map.of("project", "Blau"), lowerCase(container.getMetadata()));
-        boolean staged = lasts("staged", container.getLastModified(), UNCOMMITTED_LASTS);
-        boolean gone = lasts("gone", container.getLastModified(), Duration.ofDays(settings.getDeleteRetentionPolicy().getDays()));
+        boolean staged = Sample.lasts("the blob 'staged'", container.getLastModified(), UNCOMMITTED_LASTS);
+        boolean gone = Sample.lasts("the blob 'gone'", container.getLastModified(),
+                Duration.ofDays(settings.getDeleteRetentionPolicy().getDays()));
         checkNames(staged, gone);
         checkBlockBlobs();
         checkAppendBlob();
@@ -84,15 +86,6 @@ final class SampleBlobs {
             docs.getBlobClient("gone").getBlockBlobClient().undelete();
             assertEquals("deleted but kept", text(docs.getBlobClient("gone")));
         }
-    }
-
-    private static boolean lasts(String blob, OffsetDateTime written, Duration time) {
-        boolean lasts = OffsetDateTime.now().isBefore(written.plus(time).minus(MARGIN));
-        if (!lasts) {
-            System.out.println("blob '" + blob + "' of " + written + " had to last " + time.toDays()
-                    + " days and is not looked at any more");
-        }
-        return lasts;
     }
 
     private static void checkSettings(BlobServiceProperties settings) {

@@ -1,7 +1,7 @@
 package io.lazuli.storage.conformance.released;
 
+import static io.lazuli.storage.conformance.released.Sample.assertSays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.testing.Cloud;
@@ -15,10 +15,10 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
-import java.util.List;
+import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 
-/** What the cloud of format 7 keeps beside storage. The README of the resources lists it. */
+/** What the clouds from format 7 on keep beside storage. The README of the resources lists it. */
 final class SampleRuntime {
 
     /** One of each role of {@code guestbook}, two of {@code store/cart} and one of {@code store/web}. */
@@ -34,24 +34,20 @@ final class SampleRuntime {
 
     /** Runs a job and signs the guestbook. */
     void check() throws IOException {
-        assertSays("5368709120", "account", "quota", "shop", "--json");
-        assertSays("0.07", "prices", "--on", "2030-02-01");
-        assertSays("deployment/store", "tag");
-        assertSays("4711", "budget", "list", "--json");
-        assertSays("0 3 1 1 *", "jobs", "nightly");
-        assertSays("paused is stopped", "ps", "paused");
+        assertSays(cloud, "5368709120", "account", "quota", "shop", "--json");
+        assertSays(cloud, "0.07", "prices", "--on", "2030-02-01");
+        assertSays(cloud, "deployment/store", "tag");
+        assertSays(cloud, "4711", "budget", "list", "--json");
+        assertSays(cloud, "0 3 1 1 *", "jobs", "nightly");
+        assertSays(cloud, "paused is stopped", "ps", "paused");
         // The run of a first of January that the cloud has missed may be in the way.
         Sample.await("the job has run with its setting",
                 () -> cloud.run("run", "nightly/report").text().contains("report for Łódź"));
-        Sample.await("all instances are ready", () -> cloud.command("ps", "--json").json().path("instances")
-                .findValuesAsText("state").stream().filter("Ready"::equals).count() == INSTANCES);
+        Sample.await("all instances are ready", () -> Stream.of("guestbook", "store")
+                .flatMap(name -> cloud.command("ps", name, "--json").json().path("instances").findValuesAsText("state").stream())
+                .filter("Ready"::equals).count() == INSTANCES);
         checkCarts();
         checkGuestbook();
-    }
-
-    private void assertSays(String text, String... command) {
-        String said = cloud.command(command).text();
-        assertTrue(said.contains(text), () -> List.of(command) + " lacks '" + text + "': " + said);
     }
 
     private void checkCarts() {
