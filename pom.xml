@@ -97,9 +97,11 @@
     <lazuli.test.patience>-Dpekko.actor.testkit.typed.single-expect-default=60s -Dpekko.actor.testkit.typed.default-timeout=60s -Dpekko.actor.testkit.typed.system-shutdown-default=60s -Dpekko.actor.testkit.typed.filter-leeway=60s -Dpekko.test.single-expect-default=60s -Dpekko.test.default-timeout=60s</lazuli.test.patience>
     <!-- RocksDB, Netty and Kryo use native memory or internal access that newer JDKs warn about. -->
     <lazuli.test.jvm>--enable-native-access=ALL-UNNAMED -Xmx1g -XX:MaxDirectMemorySize=3g -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:+IgnoreUnrecognizedVMOptions --sun-misc-unsafe-memory-access=allow ${lazuli.test.patience}</lazuli.test.jvm>
-    <!-- The tag of the tests that do not run. -->
-    <lazuli.test.left-out>long</lazuli.test.left-out>
-    <!-- JUnit's mode for the classes of integration tests. -->
+    <!-- JUnit's expression for the tags of the tests that run. System tests have a tag; the class Area lists them. -->
+    <lazuli.test.tags>none()</lazuli.test.tags>
+    <!-- Where the tests of this build note what they have skipped. -->
+    <lazuli.test.skipped>${maven.multiModuleProjectDirectory}/target/skipped-tests/${maven.build.timestamp}</lazuli.test.skipped>
+    <!-- JUnit's mode for the classes that start clouds. -->
     <lazuli.test.class-mode>concurrent</lazuli.test.class-mode>
   </properties>
 
@@ -243,9 +245,15 @@
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-deploy-plugin</artifactId><version>3.1.4</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-site-plugin</artifactId><version>3.21.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.5.3</version>
-          <configuration><argLine>${lazuli.test.jvm}</argLine><trimStackTrace>false</trimStackTrace><excludedGroups>${lazuli.test.left-out}</excludedGroups></configuration></plugin>
+          <configuration>
+            <argLine>${lazuli.test.jvm}</argLine><trimStackTrace>false</trimStackTrace><groups>${lazuli.test.tags}</groups>
+            <systemPropertyVariables><lazuli.test.skipped>${lazuli.test.skipped}</lazuli.test.skipped></systemPropertyVariables>
+          </configuration></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId><version>3.5.3</version>
-          <configuration><argLine>${lazuli.test.jvm}</argLine><trimStackTrace>false</trimStackTrace><excludedGroups>${lazuli.test.left-out}</excludedGroups></configuration></plugin>
+          <configuration>
+            <argLine>${lazuli.test.jvm}</argLine><trimStackTrace>false</trimStackTrace><groups>${lazuli.test.tags}</groups>
+            <systemPropertyVariables><lazuli.test.skipped>${lazuli.test.skipped}</lazuli.test.skipped></systemPropertyVariables>
+          </configuration></plugin>
       </plugins>
     </pluginManagement>
     <plugins>
@@ -279,12 +287,17 @@
       <activation><property><name>!lazuli.without-team-site</name></property></activation>
       <modules><module>samples/team-site</module></modules>
     </profile>
-    <!-- Adds the tests with the tag "long", and runs the long forms of the others. Classes take turns, since some measure. -->
+    <!-- Adds the system tests, in their short forms. -->
+    <profile>
+      <id>all</id>
+      <properties><lazuli.test.tags>!long</lazuli.test.tags></properties>
+    </profile>
+    <!-- Runs every test, and the long forms. Classes take turns, since some measure. -->
     <profile>
       <id>long</id>
       <activation><property><name>lazuli.fault.long</name></property></activation>
       <properties>
-        <lazuli.test.left-out/>
+        <lazuli.test.tags/>
         <lazuli.test.class-mode>same_thread</lazuli.test.class-mode>
       </properties>
       <build><pluginManagement><plugins>
@@ -294,11 +307,22 @@
           <configuration><systemPropertyVariables><lazuli.fault.long>true</lazuli.fault.long></systemPropertyVariables></configuration></plugin>
       </plugins></pluginManagement></build>
     </profile>
-    <!-- All tests of a class that -Dit.test names run, whatever their tags. -->
+    <!-- The tests that -Dtest or -Dit.test names run, whatever their tags. A profile has only one condition, so there are two. -->
     <profile>
       <id>named-tests</id>
+      <activation><property><name>test</name></property></activation>
+      <build><pluginManagement><plugins>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
+          <configuration><groups>any() | none()</groups></configuration></plugin>
+      </plugins></pluginManagement></build>
+    </profile>
+    <profile>
+      <id>named-integration-tests</id>
       <activation><property><name>it.test</name></property></activation>
-      <properties><lazuli.test.left-out/></properties>
+      <build><pluginManagement><plugins>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>
+          <configuration><groups>any() | none()</groups></configuration></plugin>
+      </plugins></pluginManagement></build>
     </profile>
   </profiles>
 </project>

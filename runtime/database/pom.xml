@@ -24,12 +24,12 @@
 
   <build>
     <plugins>
-      <!-- Tests of the modules above have the same condition. -->
+      <!-- Tests of the modules above find PostgreSQL in the same way. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId>
         <executions><execution>
           <goals><goal>test-jar</goal></goals>
-          <configuration><includes><include>**/NeedsPostgres*.class</include></includes></configuration>
+          <configuration><includes><include>**/TestPostgres*.class</include></includes></configuration>
         </execution></executions>
       </plugin>
     </plugins>

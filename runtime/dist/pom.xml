@@ -17,6 +17,7 @@
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-node</artifactId><version>${project.version}</version>
       <type>pom</type><scope>provided</scope>
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-test-support</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <properties>
@@ -57,7 +58,7 @@
   <profiles>
     <profile>
       <id>dist</id>
-      <properties><lazuli.packages.skip>false</lazuli.packages.skip><lazuli.test.left-out/></properties>
+      <properties><lazuli.packages.skip>false</lazuli.packages.skip><lazuli.test.tags/></properties>
     </profile>
     <profile>
       <id>long</id>

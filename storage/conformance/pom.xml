@@ -107,6 +107,24 @@
           </configuration>
         </execution></executions>
       </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId>
+        <configuration><systemPropertyVariables>
+          <junit.jupiter.execution.parallel.mode.classes.default>${lazuli.test.class-mode}</junit.jupiter.execution.parallel.mode.classes.default>
+        </systemPropertyVariables></configuration>
+      </plugin>
+      <!-- This module's tests are the last of a build, so it lists the skipped tests of all modules. -->
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId><artifactId>maven-antrun-plugin</artifactId><version>3.1.0</version>
+        <executions><execution>
+          <id>skipped-tests</id>
+          <phase>post-integration-test</phase>
+          <goals><goal>run</goal></goals>
+          <configuration><target>
+            <concat><fileset dir="${lazuli.test.skipped}" erroronmissingdir="false"/></concat>
+          </target></configuration>
+        </execution></executions>
+      </plugin>
       <!-- Tests named *IT start real clouds from the distribution, which is there from the package phase on. -->
       <plugin>
         <groupId>org.apache.maven.plugins</groupId><artifactId>maven-failsafe-plugin</artifactId>

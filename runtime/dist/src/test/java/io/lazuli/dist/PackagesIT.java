@@ -2,8 +2,10 @@ package io.lazuli.dist;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -18,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Uses the packages from a shell, as people do. The steps are in {@code src/test/sh}. */
 @Tag("long")
+@Tag(Area.COMMANDS)
 class PackagesIT {
     private static final long MAX_MINUTES = 30;
 
@@ -30,28 +33,21 @@ class PackagesIT {
     }
 
     @Test
+    @Needs({Prerequisite.NAMESPACES, Prerequisite.DEBOOTSTRAP})
     void theDebianPackageRunsACloudAndKeepsItsDataUntilAPurge() throws Exception {
-        assumeRootWith("dpkg-deb", "debootstrap", "ip");
         check("debian", "*.deb");
     }
 
     @Test
+    @Needs({Prerequisite.NAMESPACES, Prerequisite.DNSMASQ, Prerequisite.CURL})
     void podsFindEachOtherAtNewAddresses() throws Exception {
-        assumeRootWith("dnsmasq", "curl", "ip");
         check("pods", "*.tar.gz");
     }
 
     @Test
+    @Needs({Prerequisite.NAMESPACES, Prerequisite.DNSMASQ, Prerequisite.CURL})
     void podsDoSoWithTlsAndTakeRenewedCertificates() throws Exception {
-        assumeRootWith("dnsmasq", "curl", "ip");
         check("pods", "*.tar.gz", "tls");
-    }
-
-    private void assumeRootWith(String... programs) throws Exception {
-        assumeTrue(run("sh", "-c", "unshare --net --pid --mount-proc --fork true") == 0, "needs root, to make namespaces");
-        for (String program : programs) {
-            assumeTrue(run("sh", "-c", "command -v " + program) == 0, "needs " + program);
-        }
     }
 
     private void check(String script, String packageGlob, String... more) throws Exception {

@@ -3,7 +3,6 @@ package io.lazuli.gateway;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lazuli.net.listen.ChannelListener;
 import io.netty.channel.Channel;
@@ -18,6 +17,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 class ListeningTest extends GatewayFixture {
 
@@ -32,8 +33,8 @@ class ListeningTest extends GatewayFixture {
     }
 
     @Test
+    @EnabledOnOs(value = OS.LINUX, disabledReason = "only Linux has the native transport")
     void theSharedPortAnswersWhileAnyGatewayLives() throws Exception {
-        assumeTrue(System.getProperty("os.name").equals("Linux"), "only Linux has the native transport");
         port = reservePort();
         Gateway one = node("one", port, port);
         for (Gateway each : List.of(one, node("two", reservePort(), port))) {

@@ -1,23 +1,28 @@
 package io.lazuli.gateway;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.lazuli.net.tls.TlsMode;
+import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A gateway that requires TLS, with a relay before its instances. */
+@Tag(Area.TLS)
 class RequiredTlsTest extends GatewayFixture {
 
     @BeforeEach
@@ -80,7 +85,7 @@ class RequiredTlsTest extends GatewayFixture {
         if (end.equals("close")) {
             assertEquals("", client.chunk());
         } else {
-            assertThrows(IOException.class, client::chunk);
+            assertFalse(assertThrows(IOException.class, client::chunk) instanceof SocketTimeoutException);
         }
     }
 

@@ -3,79 +3,178 @@ package io.lazuli.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.lazuli.testsupport.Area;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Every test runs in {@code mvn verify} or in {@code mvn verify -Plong}. This reads the sources and poms of all modules. */
+/**
+ * Every test runs in {@code mvn verify}, among the promises, or in one area. This reads the sources and poms of all modules.
+ */
 class EveryTestRunsTest {
 
     private static final Path ROOT = Path.of("../..");
     /** It tests a cloud that a person names. */
-    private static final String OF_GIVEN_ENDPOINT = "GivenEndpointConformanceTest.java";
+    private static final String OF_GIVEN_ENDPOINT = "GivenEndpointConformanceTest";
+    /** These start a cloud in {@code mvn verify}. */
+    private static final Set<String> CLOUDS_OF_VERIFY =
+            Set.of("DeclarationsTest", "RunningServicesTest", "RightsTest", "TutorialIT", "DemoIT");
+    private static final String PROMISES = "PROMISES";
     private static final Pattern HAS_TESTS = annotation("Test|ParameterizedTest|RepeatedTest|TestFactory|ArchTest|Nested");
     /** A condition on the operating system is allowed: it says what a test needs. */
     private static final Pattern GATE =
             annotation("Disabled|ArchIgnore|(En|Dis)abledIf(SystemPropert(y|ies)|EnvironmentVariables?)?");
     private static final Pattern ASSUMED_PROPERTY =
             Pattern.compile("\\bassum\\w+\\([^;]*(\"lazuli\\.|Boolean\\.getBoolean|System\\.getenv\\(\"LAZULI)");
+    /** Such a test would be skipped also in CI, and no list would name it. */
+    private static final Pattern UNLISTED_SKIP = Pattern.compile("Assumptions\\.(assumeTrue|assumingThat|abort)\\b");
+    /** Any tag takes a test out of {@code mvn verify}. */
+    private static final Pattern OTHER_TAG = Pattern.compile("^\\s*@Tags?\\((?!Area\\.|\"long\")", Pattern.MULTILINE);
+    private static final Pattern UNFIXED_SEED = Pattern.compile(
+            "(?i:seed) = .*(System\\.(nanoTime|currentTimeMillis)|Random\\(\\)|Random\\.current)|Random\\(System\\.");
     private static final Pattern ABSTRACT = Pattern.compile("^(public )?(abstract class|interface) ", Pattern.MULTILINE);
-    private static final Pattern LEAVES_OUT = Pattern.compile("<(exclude>[^<]*(Test|IT)\\b|skipTests>|skipITs>|excludesFile>)");
+    private static final Pattern LEAVES_OUT =
+            Pattern.compile("<(exclude>[^<]*(Test|IT)\\b|skipTests>|skipITs>|excludesFile>|excludedGroups>)");
+
+    private static final Map<Path, List<TestSource>> SOURCES_BY_MODULE = new HashMap<>();
 
     private static Pattern annotation(String names) {
         return Pattern.compile("^\\s*@([a-z.]+\\.)?(" + names + ")\\b", Pattern.MULTILINE);
+    }
+
+    @BeforeAll
+    static void readSources() throws IOException {
+        for (Path module : modulesWithTests()) {
+            List<TestSource> sources = new ArrayList<>();
+            for (Path file : files(module)) {
+                sources.add(new TestSource(file.getFileName().toString().replace(".java", ""), Files.readString(file)));
+            }
+            SOURCES_BY_MODULE.put(module, sources);
+        }
+        assertFalse(SOURCES_BY_MODULE.isEmpty());
     }
 
     @Test
     void noTestIsLeftOutOfBothForms() throws IOException {
         String rootPom = Files.readString(ROOT.resolve("pom.xml"));
         List<String> problems = new ArrayList<>();
-        List<Path> modules = modulesWithTests();
-        for (Path module : modules) {
-            String pom = Files.readString(module.resolve("pom.xml"));
+        for (Path module : SOURCES_BY_MODULE.keySet()) {
+            String pom = pomOf(module);
             if (!rootPom.contains("<module>" + ROOT.relativize(module) + "</module>")) {
                 problems.add(module + " is not a module of the build");
             }
             if (LEAVES_OUT.matcher(rootPom + pom).find()) {
-                problems.add(module + " leaves tests out by its pom; give them the tag 'long' instead");
+                problems.add(module + " leaves tests out by its pom; give them the tag of an area instead");
             }
-            for (Path source : sources(module)) {
-                String name = source.getFileName().toString();
-                if (!name.equals(OF_GIVEN_ENDPOINT) && !runs(name, Files.readString(source), pom)) {
-                    problems.add(source + " is switched off, or the build does not look for a class of its name there");
+            if ((rootPom + pom).contains("rerunFailingTestsCount")) {
+                problems.add(module + " gives tests a second try");
+            }
+            for (TestSource source : SOURCES_BY_MODULE.get(module)) {
+                if (!source.name().equals(OF_GIVEN_ENDPOINT) && !runs(source, pom)) {
+                    problems.add(source.name() + " of " + module + " is switched off, is skipped without @Needs,"
+                            + " has a tag but no area, or the build does not look for a class of its name there");
                 }
             }
         }
-        assertFalse(modules.isEmpty());
         assertEquals(List.of(), problems);
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            ATest.java  | true  | @Test
-            ATest.java  | true  | @EnabledOnOs(OS.LINUX)
-            ATest.java  | false | @Disabled
-            ATest.java  | false | @EnabledIfSystemProperty(named = "a", matches = "b")
-            AIT.java    | false | @Test
-            ACheck.java | false | @Test
+            ATest  | true  | @Test
+            ATest  | true  | @EnabledOnOs(OS.LINUX)
+            ATest  | true  | @Tag(Area.STORE)
+            ATest  | true  | @Tag("long")
+            ATest  | false | @Tag("slow")
+            ATest  | false | @Disabled
+            ATest  | false | @EnabledIfSystemProperty(named = "a", matches = "b")
+            AIT    | false | @Test
+            ACheck | false | @Test
             """)
-    void whatWouldNotRunIsNoticed(String name, boolean runs, String source) {
-        assertEquals(runs, runs(name, source, "<project/>"));
+    void whatWouldNotRunIsNoticed(String name, boolean runs, String text) {
+        assertEquals(runs, runs(new TestSource(name, text), "<project/>"));
     }
 
-    private static boolean runs(String name, String source, String pom) {
-        if (GATE.matcher(source).find() || ASSUMED_PROPERTY.matcher(source).find()) {
+    @Test
+    void eachTestWithACloudIsAPromiseOrInAnArea() throws IOException {
+        Set<String> untagged = new TreeSet<>();
+        for (Path module : SOURCES_BY_MODULE.keySet()) {
+            // Classes of other modules only share their names with the clouds.
+            if (pomOf(module).contains("<artifactId>lazuli-testing</artifactId>")) {
+                TestSource.withCloud(SOURCES_BY_MODULE.get(module)).stream().filter(source -> source.areasOfClass().isEmpty())
+                        .forEach(source -> untagged.add(source.name()));
+            }
+        }
+        assertEquals(new TreeSet<>(CLOUDS_OF_VERIFY), untagged, "the classes with a cloud and without @Tag(Area.…)");
+    }
+
+    @Test
+    void aCloudBehindHelpersIsNoticed() {
+        TestSource indirect = new TestSource("ATest", "Office office;");
+
+        assertEquals(List.of(indirect), TestSource.withCloud(List.of(indirect, new TestSource("Office", "Clouds.start(3);"),
+                new TestSource("Clouds", "TestCloud.start(nodes);"), new TestSource("BTest", "/** Unlike TestCloud. */"))));
+    }
+
+    @Test
+    void noClassIsInTwoAreas() {
+        assertEquals(List.of(), sources().filter(source -> source.areasOfClass().size() > 1
+                || source.areas().stream().filter(area -> !area.equals(PROMISES)).count() > 1).map(TestSource::name).toList());
+    }
+
+    @Test
+    void eachAreaHasTestsAndTheManualListsItAndEachPromise() throws IOException, IllegalAccessException {
+        Set<String> declared = new TreeSet<>();
+        for (Field area : Area.class.getFields()) {
+            assertEquals(area.getName().toLowerCase(Locale.ROOT), area.get(null));
+            declared.add(area.getName());
+        }
+        assertEquals(declared, sources().flatMap(source -> source.areas().stream()).collect(Collectors.toSet()));
+
+        String manual = Files.readString(ROOT.resolve("runtime/docs/contributing.md"));
+        assertEquals(List.of(), Stream.concat(declared.stream().map(area -> area.toLowerCase(Locale.ROOT)),
+                sources().filter(source -> source.areas().contains(PROMISES)).map(TestSource::name))
+                .filter(name -> !manual.contains("`" + name + "`")).toList(), "what contributing.md lacks");
+    }
+
+    @Test
+    void seedsComeFromTestSeed() {
+        assertEquals(List.of(), sources().filter(source -> UNFIXED_SEED.matcher(source.text()).find()).map(TestSource::name)
+                .toList());
+    }
+
+    private static boolean runs(TestSource source, String pom) {
+        String text = source.text();
+        if (GATE.matcher(text).find() || ASSUMED_PROPERTY.matcher(text).find() || UNLISTED_SKIP.matcher(text).find()
+                || (OTHER_TAG.matcher(text).find() && source.areasOfClass().isEmpty())) {
             return false;
         }
-        return !HAS_TESTS.matcher(source).find() || ABSTRACT.matcher(source).find() || name.endsWith("Test.java")
-                || (name.endsWith("IT.java") && pom.contains("maven-failsafe-plugin"));
+        return !HAS_TESTS.matcher(text).find() || ABSTRACT.matcher(text).find() || source.name().endsWith("Test")
+                || (source.name().endsWith("IT") && pom.contains("maven-failsafe-plugin"));
+    }
+
+    private static Stream<TestSource> sources() {
+        return SOURCES_BY_MODULE.values().stream().flatMap(List::stream);
+    }
+
+    private static String pomOf(Path module) throws IOException {
+        return Files.readString(module.resolve("pom.xml"));
     }
 
     private static List<Path> modulesWithTests() throws IOException {
@@ -84,7 +183,7 @@ class EveryTestRunsTest {
         }
     }
 
-    private static List<Path> sources(Path module) throws IOException {
+    private static List<Path> files(Path module) throws IOException {
         try (Stream<Path> files = Files.walk(tests(module))) {
             return files.filter(file -> file.toString().endsWith(".java")).toList();
         }

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,6 +35,7 @@ class IgnoreRuleTest {
 
     /** Each case is a folder with its own rules, below a top that has some too. */
     @Test
+    @Needs(Prerequisite.GIT)
     void theSameFilesStayOutAsWithGit() throws Exception {
         Random random = Folders.seeded();
         List<String> items = new ArrayList<>(List.of(".lazuliignore=c.d\n"));

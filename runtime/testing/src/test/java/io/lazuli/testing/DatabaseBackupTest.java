@@ -6,10 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.api.database.DatabaseApi;
 import io.lazuli.database.copy.CopyRecord;
-import io.lazuli.database.engine.NeedsPostgres;
 import io.lazuli.database.engine.StoppedCopy;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.node.recover.RecoverCommand;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -27,13 +29,15 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Backup, restore and recovery of the database shop. Each test goes on with the cloud that the one before has left. */
-@NeedsPostgres
+@Needs(Prerequisite.POSTGRESQL)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag(Area.QUERIES)
 class DatabaseBackupTest {
 
     private static final String NODE = "node-1";

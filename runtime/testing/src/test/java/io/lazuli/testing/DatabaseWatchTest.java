@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.api.access.AccessApi;
-import io.lazuli.database.engine.NeedsPostgres;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -15,9 +17,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-@NeedsPostgres
+@Needs(Prerequisite.POSTGRESQL)
+@Tag(Area.DATABASES)
 class DatabaseWatchTest {
 
     private static final Path MONITORING = Path.of("../../conf/monitoring");

@@ -8,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.api.ApiJson;
 import io.lazuli.database.catalog.Catalog;
-import io.lazuli.database.engine.NeedsPostgres;
 import io.lazuli.fabric.account.Account;
 import io.lazuli.fabric.account.AccountService;
 import io.lazuli.kernel.Blocking;
@@ -17,6 +16,8 @@ import io.lazuli.service.Descriptor;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.documents.Documents;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -25,9 +26,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The life of a master key in a cloud that began without one. */
+@Tag(Area.ACCESS)
 class MasterKeyTest {
 
     private volatile AccountService accounts;
@@ -55,7 +58,7 @@ class MasterKeyTest {
             cloud.command("account", "create", "early");
             JsonNode early = keysOf(cloud, "early");
             assertFalse(setSecret(cloud).path("encrypted").asBoolean());
-            Optional<String> password = NeedsPostgres.Condition.isMet("the master key of passwords")
+            Optional<String> password = Prerequisite.POSTGRESQL.isMetFor("the master key of passwords")
                     ? Optional.of(cloud.command("database", "create", "shop", "--json").json().path("password").asText())
                     : Optional.empty();
 

@@ -4,18 +4,23 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a deploy says of programs before they start, and what they find in a sandbox. */
+@Tag(Area.COMMANDS)
 class ProgramsTest {
 
     @AutoClose
@@ -59,6 +64,7 @@ class ProgramsTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
+    @Needs(Prerequisite.BUBBLEWRAP)
     void aSandboxGetsAnOverlayButNoProgramThatItDoesNotShow(@TempDir Path outside) throws IOException {
         cloud.command("project", "create", "boxed");
         Path hidden = Files.copy(script("look", "#!/bin/sh\necho $(stat -fc %T .) $(cat 1); echo changed > 1\n"),

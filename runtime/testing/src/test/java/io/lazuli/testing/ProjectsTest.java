@@ -8,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.api.project.ProjectApi;
 import io.lazuli.kernel.files.FileDigest;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -24,12 +27,14 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Teams that share a cloud, through the command line. The roles are small shell programs. */
+@Tag(Area.ACCESS)
 class ProjectsTest {
 
     private static final String SCRIPT = """
@@ -87,6 +92,7 @@ class ProjectsTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
+    @Needs(Prerequisite.BUBBLEWRAP)
     void aSandboxThatIsTurnedOnReachesWhatRuns() throws IOException {
         cloud.command("project", "create", "later", "--no-sandbox");
         cloud.command("deploy", worker, "--name", "boxed", "--project", "later",
@@ -172,6 +178,7 @@ class ProjectsTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
+    @Needs(Prerequisite.BUBBLEWRAP)
     void aRestoreNeverTakesASandboxAway() {
         String backups = files.resolve("before-the-sandbox").toString();
         cloud.command("project", "create", "fenced", "--no-sandbox", "--max-instances", "3");

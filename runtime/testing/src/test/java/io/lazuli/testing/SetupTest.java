@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +21,7 @@ import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -26,6 +30,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** What {@code deploy} does for a package with a setup.conf. The class gives the command line samples of its own. */
 @Isolated
+@Tag(Area.OFFICE)
 class SetupTest {
 
     private static final String HOME_PROPERTY = "lazuli.home";
@@ -60,6 +65,7 @@ class SetupTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
+    @Needs(Prerequisite.BUBBLEWRAP)
     void oneCommandGivesASampleItsProjectItsRightsAndAnInvitedOwner() {
         Output first = cloud.command("deploy", SAMPLE, "--project", "office");
 

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.typesafe.config.Config;
 import io.lazuli.cluster.joining.JoinCheck;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -24,10 +25,12 @@ import org.apache.pekko.cluster.typed.Cluster;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** All tests share one cloud of three nodes, and each finds it whole. */
+@Tag(Area.STORE)
 class TestCloudTest {
 
     /** Too large for a row, so its bytes go to the chunk store. */

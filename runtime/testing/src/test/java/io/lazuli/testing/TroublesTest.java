@@ -7,16 +7,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.role.QueueRole;
 import io.lazuli.role.RoleContext;
 import io.lazuli.role.RoleMessage;
+import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A job and a queue role fail while every instance is Ready. */
+@Tag(Area.COMMANDS)
 class TroublesTest {
 
     private static final String SERVICE = """

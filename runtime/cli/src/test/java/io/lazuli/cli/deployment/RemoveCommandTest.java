@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.cli.Main;
 import io.lazuli.cli.StubAdmin;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,6 +30,9 @@ class RemoveCommandTest {
         "false, n, --no-wait, false, true"})
     void onlyATerminalIsAskedBeforeStateIsDeleted(boolean terminal, String answer, String option, boolean asks, boolean removes)
             throws IOException, InterruptedException {
+        if (terminal) {
+            Prerequisite.PYTHON.assume();
+        }
         try (StubAdmin cloud = new StubAdmin()) {
             cloud.answers("DELETE /deployments/shop?state=delete", 202, "{}");
             if (!option.equals("--yes")) {

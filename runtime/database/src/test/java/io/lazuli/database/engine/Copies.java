@@ -156,7 +156,7 @@ final class Copies {
     }
 
     static int majorVersion() {
-        return NeedsPostgres.Condition.INSTALLED.majorVersions().getLast();
+        return TestPostgres.INSTALLED.majorVersions().getLast();
     }
 
     /** @param settings below {@code lazuli.database} */

@@ -9,6 +9,8 @@ import io.lazuli.database.model.EngineOffer;
 import io.lazuli.database.model.Server;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,18 +40,18 @@ class EnginesTest {
     }
 
     @Test
-    @NeedsPostgres
+    @Needs(Prerequisite.POSTGRESQL)
     void laterInstallationIsNoticed() throws Exception {
         Files.setPosixFilePermissions(directory, PosixFilePermissions.fromString("rwx--x--x"));
         Engines engines = Copies.engines(directory, true, "bin-dir = \"" + directory + "\"");
         assertEquals(List.of(), engines.offer().majorVersions());
         Files.createSymbolicLink(directory.resolve("postgres"),
-                NeedsPostgres.Condition.INSTALLED.program(Copies.majorVersion(), "postgres").orElseThrow());
+                TestPostgres.INSTALLED.program(Copies.majorVersion(), "postgres").orElseThrow());
         assertEquals(List.of(Copies.majorVersion()), engines.offer().majorVersions());
     }
 
     @Test
-    @NeedsPostgres
+    @Needs(Prerequisite.POSTGRESQL)
     void privateDirectoryStaysPrivateAndStopsOnlyRootInProduction() throws Exception {
         boolean root = Files.getAttribute(directory, "unix:uid").equals(0);
         EngineOffer production = Copies.engines(directory, false, "user = nobody").offer();

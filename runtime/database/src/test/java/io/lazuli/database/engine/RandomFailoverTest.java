@@ -6,6 +6,9 @@ import io.lazuli.database.model.Server;
 import io.lazuli.database.model.Server.Kinship;
 import io.lazuli.database.model.Upstream;
 import io.lazuli.database.model.WalPosition;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -25,7 +28,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Three real servers fail over again and again while clients write. Some primaries die before anybody has caught up. */
 @Tag("long")
-@NeedsPostgres
+@Needs(Prerequisite.POSTGRESQL)
+@Tag(Area.DATABASES)
 class RandomFailoverTest {
 
     private static final int ROUNDS = 30;

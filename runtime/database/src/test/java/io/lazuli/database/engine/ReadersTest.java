@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.lazuli.database.model.ReaderLogin;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -16,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The standby's installation cannot load {@code pg_stat_statements}. */
-@NeedsPostgres
+@Needs(Prerequisite.POSTGRESQL)
 class ReadersTest {
 
     private static Copies copies;
@@ -41,7 +43,7 @@ class ReadersTest {
     }
 
     private static Path withoutStatistics(Path directory) throws Exception {
-        Path real = NeedsPostgres.Condition.INSTALLED.program(Copies.majorVersion(), "postgres").orElseThrow();
+        Path real = TestPostgres.INSTALLED.program(Copies.majorVersion(), "postgres").orElseThrow();
         Path bin = Files.createDirectory(directory.resolve("bin"));
         Files.createFile(bin.resolve(ServerConfig.STATISTICS));
         for (String name : List.of("postgres", "initdb", "pg_basebackup", "pg_rewind", "pg_controldata")) {

@@ -10,6 +10,9 @@ import io.lazuli.database.model.Server.Kinship;
 import io.lazuli.database.model.Server.Standbys;
 import io.lazuli.database.model.Upstream;
 import io.lazuli.database.model.WalPosition;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,11 +25,13 @@ import java.util.concurrent.FutureTask;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two real servers. Each test begins with a primary and a synchronous standby, and an empty table {@code t}. */
-@NeedsPostgres
+@Needs(Prerequisite.POSTGRESQL)
+@Tag(Area.DATABASES)
 class ReplicationTest {
 
     private static final String SMALL_WAL = "wal { max-size = 128 MiB, max-kept-for-standby = 48 MiB, min-kept = 32 MiB }";

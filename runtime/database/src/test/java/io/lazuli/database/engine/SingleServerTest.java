@@ -10,6 +10,9 @@ import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.Room;
 import io.lazuli.database.model.Server.DamagedException;
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -33,11 +36,13 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One real primary without standbys. */
-@NeedsPostgres
+@Needs(Prerequisite.POSTGRESQL)
+@Tag(Area.DATABASES)
 class SingleServerTest {
 
     private static final String GROW =
@@ -107,7 +112,7 @@ class SingleServerTest {
     }
 
     private static void client(Path directory, String name, String... arguments) throws Exception {
-        Path program = NeedsPostgres.Condition.INSTALLED.program(Copies.majorVersion(), name).orElseThrow();
+        Path program = TestPostgres.INSTALLED.program(Copies.majorVersion(), name).orElseThrow();
         List<String> command = new ArrayList<>(List.of(program.toString(), "--dbname=" + Copies.DATABASE));
         command.addAll(List.of(arguments));
         ProcessBuilder builder = Child.builder(command, directory);

@@ -8,11 +8,14 @@ import io.lazuli.database.model.Definition.NodeOrders;
 import io.lazuli.database.model.Room;
 import io.lazuli.database.plan.Planner;
 import io.lazuli.database.plan.Report;
+import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.LongForm;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(Area.DATABASES)
 class SimulationTest {
 
     private static final int RUNS = LongForm.choose(60, 2_000);

@@ -26,6 +26,7 @@ import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.service.keys.SecretValues;
+import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -53,10 +54,12 @@ import org.apache.pekko.persistence.testkit.PersistenceTestKitPlugin;
 import org.apache.pekko.persistence.testkit.PersistenceTestKitSnapshotPlugin;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The fabric as a node wires it, on a real cluster of one node with sharding and singleton, and a node agent that runs nothing. */
+@Tag(Area.ROLES)
 class FabricServiceTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(120);

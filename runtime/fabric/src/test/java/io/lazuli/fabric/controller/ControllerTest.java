@@ -39,6 +39,7 @@ import io.lazuli.host.NodeAgentProtocol.Assign;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.ManualClock;
+import io.lazuli.testsupport.Area;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -53,9 +54,11 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.persistence.testkit.PersistenceTestKitPlugin;
 import org.apache.pekko.persistence.testkit.PersistenceTestKitSnapshotPlugin;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The controller among fake node agents; deployments and the controller's own memory are real, on a journal in memory. */
+@Tag(Area.ROLES)
 class ControllerTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

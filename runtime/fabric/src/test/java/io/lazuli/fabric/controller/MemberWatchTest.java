@@ -8,6 +8,7 @@ import io.lazuli.fabric.api.Samples;
 import io.lazuli.fabric.controller.Controller.MembersChanged;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.kernel.MemberFacts;
+import io.lazuli.testsupport.Area;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,9 +25,11 @@ import org.apache.pekko.cluster.typed.Down;
 import org.apache.pekko.cluster.typed.Join;
 import org.apache.pekko.cluster.typed.Leave;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Real clusters of two nodes in one JVM. */
+@Tag(Area.ROLES)
 class MemberWatchTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(120);

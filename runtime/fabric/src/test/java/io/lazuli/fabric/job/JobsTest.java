@@ -19,6 +19,7 @@ import io.lazuli.host.RunResult.State;
 import io.lazuli.host.ScaleRule;
 import io.lazuli.host.Sizing;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
@@ -30,8 +31,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import org.apache.pekko.persistence.testkit.ProcessingSuccess;
 import org.apache.pekko.persistence.testkit.StorageFailure;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag(Area.ROLES)
 class JobsTest extends JobCloud {
 
     private static final JobOptions NIGHTLY = new JobOptions("30 2 * * *", "Europe/Berlin", 1, false, 0);

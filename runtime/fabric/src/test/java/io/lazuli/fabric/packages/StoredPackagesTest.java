@@ -51,6 +51,7 @@ import io.lazuli.storage.protocol.http.HttpEdgeSettings;
 import io.lazuli.storage.store.RowBatch;
 import io.lazuli.storage.store.RowOp;
 import io.lazuli.storage.store.RowStore;
+import io.lazuli.testsupport.Area;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.io.InputStream;
@@ -81,6 +82,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -88,6 +90,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Packages on the real store, chunk store and blob service, with a storage node and a mere compute node. */
+@Tag(Area.ROLES)
 class StoredPackagesTest {
 
     private static final Duration PATIENCE = Duration.ofMinutes(3);

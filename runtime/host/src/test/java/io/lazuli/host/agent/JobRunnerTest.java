@@ -19,6 +19,7 @@ import io.lazuli.host.RunResult;
 import io.lazuli.host.RunResult.State;
 import io.lazuli.host.Tenancy;
 import io.lazuli.host.packages.RoleJarBuilder;
+import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,12 +29,14 @@ import java.util.function.Predicate;
 import org.apache.pekko.Done;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Runs of classes and programs below a real agent. */
+@Tag(Area.ROLES)
 class JobRunnerTest extends AgentFixture {
 
     private static final String SLEEPER = "echo begun; while :; do sleep 1; done";

@@ -16,6 +16,7 @@ import io.lazuli.host.NodeReport;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.packages.RoleJarBuilder;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,12 +27,14 @@ import org.apache.pekko.actor.PoisonPill;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.javadsl.Adapter;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A node agent with real packages, class loaders and role-host processes. */
+@Tag(Area.ROLES)
 class NodeAgentTest extends AgentFixture {
 
     @TempDir
@@ -64,7 +67,7 @@ class NodeAgentTest extends AgentFixture {
         worker(builder, "Lingering", "", "while (true) { try { Thread.sleep(100_000); } catch (InterruptedException e) { } }");
         worker(builder, "Exiting", once("System.exit(3);"), "");
         worker(builder, "Hungry", once("java.util.List<byte[]> all = new java.util.ArrayList<>(); while (true) all.add(new byte[1 << 20]);"), "");
-        worker(builder, "Frozen", once("new ProcessBuilder(\"kill\", \"-STOP\", Long.toString(ProcessHandle.current().pid())).start().waitFor();"), "");
+        worker(builder, "Frozen", once("new ProcessBuilder(\"sh\", \"-c\", \"kill -STOP \" + ProcessHandle.current().pid()).start().waitFor();"), "");
         worker(builder, "Telling", """
                 System.out.println("setting " + c.setting("greeting") + " peers " + c.peers() + " connection " + c.storageConnectionString());
                 Thread t = new Thread(() -> System.err.println("from a thread of its own"));

@@ -18,6 +18,8 @@ import io.lazuli.host.StorageAccess;
 import io.lazuli.host.Supplies;
 import io.lazuli.host.Tenancy;
 import io.lazuli.host.packages.RoleJarBuilder;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -37,8 +39,9 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The code of a project below a real agent: its sandbox, account, secrets and files. It needs bubblewrap. */
+/** The code of a project below a real agent: its sandbox, account, secrets and files. */
 @EnabledOnOs(OS.LINUX)
+@Needs(Prerequisite.BUBBLEWRAP)
 class ProjectCodeTest extends AgentFixture {
 
     private static final String KEY = "shop/main/0";
@@ -124,6 +127,7 @@ class ProjectCodeTest extends AgentFixture {
     }
 
     @Test
+    @Needs(Prerequisite.PERL)
     void aServerBelowAScriptIsReadyAndHasItsStopTimeout() throws Exception {
         assign(1, spec(RoleKind.WEB, Isolation.PROCESS, List.of("sh", "-c", "perl server.pl; echo"), Map.of()));
         long pid = await(KEY, status -> status.state() == InstanceState.READY).pid();

@@ -2,7 +2,6 @@ package io.lazuli.host.agent;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lazuli.host.CopyId;
 import io.lazuli.host.InstanceKey;
@@ -20,6 +19,9 @@ import io.lazuli.host.ScaleRule;
 import io.lazuli.host.Sizing;
 import io.lazuli.host.Tenancy;
 import io.lazuli.host.packages.RoleJarBuilder;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -29,6 +31,7 @@ import java.util.Map;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -39,6 +42,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Real processes that leak and spin below a real agent. The cases with cgroups are skipped where the test may make none. */
 @EnabledOnOs(OS.LINUX)
+@Needs(Prerequisite.PERL)
+@Tag(Area.ROLES)
 class ResourceLimitsTest extends AgentFixture {
 
     private static final String KEY = "shop/main/0";
@@ -78,6 +83,9 @@ class ResourceLimitsTest extends AgentFixture {
     @ParameterizedTest
     @CsvSource({"on, false", "on, true", "off, false", "off, true"})
     void aProgramWhoseChildLeaksIsKilledAloneAndItsStatusNamesTheLimit(String cgroups, boolean sandbox) throws Exception {
+        if (sandbox) {
+            Prerequisite.BUBBLEWRAP.assume();
+        }
         InstanceSpec neighbour = program("shop/calm/0", new Resources(32, 0), "exec sleep 600");
         long calm = startWith(cgroups, neighbour);
 
@@ -167,7 +175,10 @@ class ResourceLimitsTest extends AgentFixture {
         restartWith("room { sample-interval = 100 ms, memory = 1 GiB, cgroups = " + cgroups + " }");
         assign(1, specs);
         long pid = await(specs[0].key().toString(), status -> status.state() == InstanceState.READY).pid();
-        assumeTrue(cgroups.equals("off") || use().limitProblem().isEmpty(), use().limitProblem());
+        if (cgroups.equals("on") && !use().limitProblem().isEmpty()) {
+            System.out.println(use().limitProblem());
+            Prerequisite.CGROUPS.abort();
+        }
         return pid;
     }
 

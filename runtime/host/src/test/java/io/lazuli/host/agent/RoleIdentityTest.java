@@ -27,6 +27,8 @@ import io.lazuli.host.packages.RoleJarBuilder;
 import io.lazuli.role.CloudService;
 import io.lazuli.security.identity.IdentityException;
 import io.lazuli.security.identity.ManagedIdentities;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -166,6 +168,7 @@ class RoleIdentityTest extends AgentFixture {
     }
 
     @Test
+    @Needs(Prerequisite.BUBBLEWRAP)
     void theInstancesOfASandboxedRoleHostShareItsSecretAndNoLogShowsIt() throws Exception {
         assign(1, managed(0, true), managed(1, true));
         for (String instance : List.of(KEY, "shop/main/1")) {

@@ -21,6 +21,7 @@ import io.lazuli.host.WebOptions;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.RoleJarBuilder;
 import io.lazuli.host.site.StaticSite;
+import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -32,12 +33,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Web instances, health checks, heartbeats and start timeouts on a node agent with real processes. */
+@Tag(Area.ROLES)
 class WebAndHealthTest extends AgentFixture {
 
     private static final String KEY = "d/web/0";
@@ -195,9 +198,9 @@ class WebAndHealthTest extends AgentFixture {
     void aSuspendedRoleHostIsTakenOutThoughItsPortAccepts() throws Exception {
         assign(1, web(KEY, "Plain", Isolation.SERVICE, RoleOptions.NONE));
         long pid = awaitState(KEY, InstanceState.READY).pid();
-        new ProcessBuilder("kill", "-STOP", Long.toString(pid)).start().waitFor();
+        new ProcessBuilder("sh", "-c", "kill -STOP " + pid).start().waitFor();
         await(KEY, status -> status.state() == InstanceState.UNHEALTHY && status.lastError().endsWith("no sign of life"));
-        new ProcessBuilder("kill", "-CONT", Long.toString(pid)).start().waitFor();
+        new ProcessBuilder("sh", "-c", "kill -CONT " + pid).start().waitFor();
         assertEquals(pid, awaitState(KEY, InstanceState.READY).pid());
     }
 

@@ -5,18 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.host.exit.ExitingJvm.Plan;
 import io.lazuli.host.packages.RoleJarBuilder;
+import io.lazuli.testsupport.Area;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Who is blamed for the end of a process, with real processes that end. */
+@Tag(Area.ROLES)
 class ExitWatchTest {
 
     private static final long PATIENCE_SECONDS = 120;

@@ -8,6 +8,7 @@ import io.lazuli.host.Isolation;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.packages.InvalidPackageException.Code;
 import io.lazuli.packing.PackingLimits;
+import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.RandomAccessFile;
@@ -20,12 +21,14 @@ import java.util.stream.Stream;
 import java.util.zip.Deflater;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
+@Tag(Area.ROLES)
 class RolePackageTest {
 
     private static final String COUNTER = """

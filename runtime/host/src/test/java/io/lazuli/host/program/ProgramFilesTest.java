@@ -21,6 +21,8 @@ import io.lazuli.host.packages.RoleJarBuilder;
 import io.lazuli.host.packages.RoleJars;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.packing.Packer;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -82,6 +84,7 @@ class ProgramFilesTest {
 
     @Test
     @EnabledOnOs(OS.LINUX)
+    @Needs(Prerequisite.USER_NAMESPACES)
     void inAnOverlayAUserKeepsItsIdAndPidAndGainsNoCapability() throws Exception {
         Overlay overlay = new Overlay(directory.resolve("tree"), directory.resolve("run"), directory.resolve("work"));
         int own = (Integer) Files.getAttribute(directory, "unix:uid");

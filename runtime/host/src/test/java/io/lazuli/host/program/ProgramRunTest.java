@@ -3,7 +3,6 @@ package io.lazuli.host.program;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.RoleEnvironment;
@@ -16,6 +15,8 @@ import io.lazuli.host.link.LinkAddress;
 import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.packages.PackageTrees;
 import io.lazuli.host.packages.RoleJars;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -31,6 +32,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -114,8 +117,8 @@ class ProgramRunTest {
     }
 
     @Test
+    @Needs(Prerequisite.PYTHON)
     void pythonFindsItsScriptAndIsLoggedAtOnce() throws IOException {
-        assumeTrue(Executables.search("python3", directory, System.getenv("PATH")).isPresent(), "no python3");
         start("python3", "app.py");
         awaitLog("OUT unbuffered");
     }
@@ -179,8 +182,8 @@ class ProgramRunTest {
     }
 
     @Test
+    @EnabledOnOs(OS.LINUX)
     void neitherAnotherPortNorAStrangerMakesAProgramReady() throws IOException {
-        assumeTrue(machine.hasProc(), "no /proc");
         listen().close();
         settings = Map.of("MODE", "astray");
         start(OWN_JAR);
@@ -206,9 +209,9 @@ class ProgramRunTest {
     }
 
     private Machine withoutProcAndSetsid() throws IOException {
+        Prerequisite.PERL.assume();
         for (String tool : List.of("perl", "env", "cat")) {
             Optional<String> found = Executables.search(tool, directory, machine.toolPath());
-            assumeTrue(found.isPresent(), "no " + tool);
             Path script = Files.writeString(directory.resolve(tool), "#!/bin/sh\nexec " + found.orElseThrow() + " \"$@\"\n");
             assertTrue(script.toFile().setExecutable(true));
         }

@@ -22,6 +22,7 @@ import io.lazuli.storage.store.MemoryRowStore;
 import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.store.RowPage;
 import io.lazuli.storage.store.RowRange;
+import io.lazuli.testsupport.Area;
 import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
@@ -30,9 +31,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The copies of two nodes, and the keys in them. */
+@Tag(Area.ACCESS)
 class DirectoryLeaseTest {
 
     private static final long DAY_MILLIS = TimeUnit.DAYS.toMillis(1);

@@ -16,6 +16,7 @@ import io.lazuli.kernel.wire.TestCatalog.Many;
 import io.lazuli.kernel.wire.TestCatalog.Put;
 import io.lazuli.kernel.wire.TestCatalog.Text;
 import io.lazuli.kernel.wire.TestCatalog.Unregistered;
+import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.TestSeed;
 import java.nio.BufferOverflowException;
 import java.nio.ByteBuffer;
@@ -44,6 +45,7 @@ import org.apache.pekko.serialization.Serialization;
 import org.apache.pekko.serialization.SerializationExtension;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -188,6 +190,7 @@ class KryoWireSerializerTest {
 
     /** Whatever bytes arrive: a message or a WireException, no other error, no allocation beyond what arrived. */
     @Test
+    @Tag(Area.STORE)
     void damagedBytesAreRefusedCleanly() {
         Random random = new Random(TestSeed.get());
         byte[] good = serializer.toBinary(new Holder(List.of(new Text("text"), Map.of("k", new Many(List.of(1, 2, 3))),

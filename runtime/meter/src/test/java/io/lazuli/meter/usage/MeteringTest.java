@@ -28,6 +28,7 @@ import io.lazuli.storage.store.Counters;
 import io.lazuli.storage.store.RowBatch;
 import io.lazuli.storage.store.RowStore;
 import io.lazuli.storage.store.StoreUnavailableException;
+import io.lazuli.testsupport.Area;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
@@ -51,12 +52,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Metering and quotas behind the real front ends, partitions and store. Each test has an account of its own. */
+@Tag(Area.STORAGE)
 class MeteringTest {
 
     private static final SigningKey KEY = SigningKey.ofBase64(Base64.getEncoder().encodeToString(new byte[64]));

@@ -24,6 +24,7 @@ import io.lazuli.storage.partition.StorageStack;
 import io.lazuli.storage.partition.queue.QueueService;
 import io.lazuli.storage.protocol.http.HttpEdgeSettings;
 import io.lazuli.storage.protocol.queue.QueueFrontEnd;
+import io.lazuli.testsupport.Area;
 import io.netty.handler.codec.http.DefaultHttpHeaders;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.vertx.core.Vertx;
@@ -50,12 +51,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Monitoring around the real storage layers of one node. */
 @Timeout(300)
+@Tag(Area.STORAGE)
 class MonitoringTest {
 
     private static final String HOST = "127.0.0.1";

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -22,6 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The files are those that {@code openssl} writes. */
+@Needs(Prerequisite.OPENSSL)
 class IdentityFilesTest {
 
     @TempDir

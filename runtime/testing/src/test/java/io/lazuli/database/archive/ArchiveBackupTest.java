@@ -8,13 +8,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.api.database.ArchiveApi;
 import io.lazuli.database.copy.CopyRecord;
-import io.lazuli.database.engine.NeedsPostgres;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.storage.partition.Partitions;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,13 +27,15 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The archive of the database shop in backups and warnings. Each test goes on with the cloud that the one before has left. */
-@NeedsPostgres
+@Needs(Prerequisite.POSTGRESQL)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag(Area.QUERIES)
 class ArchiveBackupTest {
 
     private static final String NODE = "node-1";

@@ -9,6 +9,7 @@ import io.lazuli.api.Endpoint;
 import io.lazuli.api.access.AccessApi;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -17,11 +18,13 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** A revocation reaches all nodes of a real cloud, also one that cannot hear of it. */
 @Timeout(600)
+@Tag(Area.ACCESS)
 class CutOffTokenTest {
 
     private static final String ADMIN = "the-admin-token-of-this-test";

@@ -19,6 +19,7 @@ import io.lazuli.testing.Await;
 import io.lazuli.testing.Output;
 import io.lazuli.testing.TestCloud;
 import io.lazuli.testing.tls.SecureCloud;
+import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -37,12 +38,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Users, groups and clients as principals of grants, and as callers of the management API by {@code lazuli login}. */
 @Timeout(300)
+@Tag(Area.ACCESS)
 class SignedInTest {
 
     private static final String NODE = "node-1";

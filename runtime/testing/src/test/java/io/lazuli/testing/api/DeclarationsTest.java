@@ -16,7 +16,7 @@ import io.lazuli.api.Permission;
 import io.lazuli.api.identity.DeviceApi;
 import io.lazuli.api.server.ServerApi;
 import io.lazuli.net.listen.Listeners;
-import io.lazuli.testing.TestCloud;
+import io.lazuli.testing.services.ContractNode;
 import io.swagger.v3.oas.models.SpecVersion;
 import io.swagger.v3.parser.OpenAPIV3Parser;
 import io.swagger.v3.parser.core.models.ParseOptions;
@@ -38,10 +38,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** What the endpoints declare is true, and the OpenAPI document says the same. */
+@ExtendWith(ContractNode.class)
+@ResourceLock(ContractNode.LOCK)
+@Order(1)
 class DeclarationsTest {
 
     private static final SchemaRegistry SCHEMAS = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_2020_12);
@@ -78,12 +84,11 @@ class DeclarationsTest {
     /** If this fails after a service has got routes, add them to {@link ScriptedCloud}. */
     @Test
     void aRealNodeServesTheSameEndpoints() {
-        try (TestCloud real = TestCloud.start(1)) {
-            JsonNode served = ApiJson.tree(real.http(real.nodeIds().getFirst(), "GET", ServerApi.OPENAPI.path(), "").body());
-            assertEquals(document.get("paths").propertyStream().map(Map.Entry::getKey).toList(),
-                    served.get("paths").propertyStream().map(Map.Entry::getKey).toList());
-            assertEquals(document, served);
-        }
+        JsonNode served = ApiJson.tree(ContractNode.cloud().http("node-1", "GET", ServerApi.OPENAPI.path(), "").body());
+        served.withObjectProperty("paths").remove(ContractNode.TOY_ROUTE);
+        assertEquals(document.get("paths").propertyStream().map(Map.Entry::getKey).toList(),
+                served.get("paths").propertyStream().map(Map.Entry::getKey).toList());
+        assertEquals(document, served);
     }
 
     @Test

@@ -4,11 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.api.ApiJson;
-import io.lazuli.database.engine.NeedsPostgres;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
 import io.lazuli.testing.api.Right.Column;
+import io.lazuli.testing.services.ContractNode;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,15 +36,22 @@ import java.util.concurrent.Executors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Walks every route of a real node with every kind of token, against the table {@code rights.txt}. */
+@ExtendWith(ContractNode.class)
+@ResourceLock(ContractNode.LOCK)
+@Order(3)
 class RightsTest {
 
-    private static final String ADMIN = "the-token-of-the-administrator";
+    private static final String ADMIN = ContractNode.ADMIN_TOKEN;
     private static final String NODE = "node-1";
     /** Each is in the names of all things of one project. Those with taupe are the default project's. */
     private static final List<String> COLORS = List.of("crimson", "indigo", "taupe");
@@ -69,7 +78,6 @@ class RightsTest {
     /** A node takes only 8 scrapes, or requests for bills, at once. */
     @AutoClose
     private static final ExecutorService SENDERS = Executors.newFixedThreadPool(3);
-    @AutoClose
     private static TestCloud cloud;
     private static String address;
     private static String digest;
@@ -91,12 +99,12 @@ class RightsTest {
 
     @BeforeAll
     static void start(@TempDir Path packages) throws IOException {
-        cloud = TestCloud.start(1, "lazuli.admin.token = " + ADMIN, "lazuli.store.max-groups = 1");
+        cloud = ContractNode.cloud();
         address = cloud.adminEndpoint(NODE);
         for (String color : COLORS) {
             furnish(color, packages.resolve(color + ".zip"));
         }
-        hasDatabase = NeedsPostgres.Condition.isMet("the rights on a database");
+        hasDatabase = Prerequisite.POSTGRESQL.isMetFor("the rights on a database");
         if (hasDatabase) {
             cloud.command("database", "create", "crimsondb", "--project", "crimson");
         }
@@ -124,10 +132,17 @@ class RightsTest {
         }
     }
 
+    /** The walk has told the node that it stops. */
+    @AfterAll
+    static void discardTheNode() {
+        ContractNode.discard();
+    }
+
     @Test
     void everyRouteHasARowAndEveryRowARoute() throws IOException {
         List<Right> table = Right.table();
         List<String[]> routes = must("GET", "/openapi.json", "").get("paths").propertyStream()
+                .filter(path -> !path.getKey().equals(ContractNode.TOY_ROUTE))
                 .flatMap(path -> path.getValue().propertyStream().map(method -> new String[] {method.getKey(), path.getKey()}))
                 .toList();
 
@@ -185,13 +200,30 @@ class RightsTest {
         for (String list : LISTS) {
             String named = list + (list.contains("?") ? "&" : "?") + "project=";
 
-            assertEquals(List.of("indigo"), colorsIn(send(team, "GET", list, "")), list);
+            assertEquals(List.of("indigo"), colorsIn(withoutEchoes(send(team, "GET", list, ""))), list);
             // The switch of the console needs all projects.
             assertEquals(list.endsWith("/projects") ? COLORS : List.of("indigo"),
-                    colorsIn(send(tokenOf("owner of cloud"), "GET", named + "indigo", "")), list);
+                    colorsIn(withoutEchoes(send(tokenOf("owner of cloud"), "GET", named + "indigo", ""))), list);
             Reply foreign = send(team, "GET", named + "default", "");
             assertTrue(!foreign.body().contains("taupe"), list + ": " + foreign);
         }
+    }
+
+    /**
+     * A project's audit log has the paths for which its own tokens were refused, and the walk has named another project in them.
+     * Which of them are stored singly depends on when the log's minute ends.
+     */
+    private static Reply withoutEchoes(Reply reply) {
+        if (!reply.body().startsWith("{\"entries\":")) {
+            return reply;
+        }
+        JsonNode page = ApiJson.tree(reply.body());
+        for (JsonNode entry : page.get("entries")) {
+            if (entry.path("principal").asText().startsWith("token/indigo") && entry.path("outcome").asText().equals("refused")) {
+                ((ObjectNode) entry).remove(List.of("target", "resource"));
+            }
+        }
+        return new Reply(reply.status(), page.toString());
     }
 
     private static String tokenOf(String holder) {

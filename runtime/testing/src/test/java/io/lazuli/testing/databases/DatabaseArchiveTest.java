@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.api.database.ArchiveApi;
 import io.lazuli.api.database.DatabaseApi;
 import io.lazuli.database.archive.ArchiveStore;
-import io.lazuli.database.engine.NeedsPostgres;
 import io.lazuli.database.engine.Seed;
 import io.lazuli.database.model.Definition;
 import io.lazuli.kernel.Blocking;
@@ -23,6 +22,9 @@ import io.lazuli.storage.partition.blob.BlobService;
 import io.lazuli.storage.partition.blob.BlobTarget;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,12 +40,14 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 
 /** The archive of the database shop, on one node. Each test goes on with the cloud that the one before has left. */
-@NeedsPostgres
+@Needs(Prerequisite.POSTGRESQL)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag(Area.QUERIES)
 class DatabaseArchiveTest {
 
     private static final String NODE = "node-1";

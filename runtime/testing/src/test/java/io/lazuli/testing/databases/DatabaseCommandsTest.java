@@ -11,10 +11,13 @@ import io.lazuli.api.database.DatabaseApi;
 import io.lazuli.cli.Main;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.database.engine.Installations;
-import io.lazuli.database.engine.NeedsPostgres;
+import io.lazuli.database.engine.TestPostgres;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Output;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -30,13 +33,15 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code lazuli database} on a cloud of three nodes, which gets PostgreSQL while it runs. */
-@NeedsPostgres
+@Needs(Prerequisite.POSTGRESQL)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag(Area.DATABASES)
 class DatabaseCommandsTest {
 
     @AutoClose
@@ -49,7 +54,7 @@ class DatabaseCommandsTest {
         cloud = TestCloud.start(3, "lazuli.store.max-groups = 1", "lazuli.database.bin-dir = \"" + programs + "\"");
         cloud.command("project", "create", "blue", "--no-sandbox");
         assertRefused("On node-1, node-2, node-3: PostgreSQL", "database", "create", "shop");
-        Installations installed = NeedsPostgres.Condition.INSTALLED;
+        Installations installed = TestPostgres.INSTALLED;
         Path server = installed.program(installed.majorVersions().getLast(), "postgres").orElseThrow();
         Files.createDirectory(programs);
         for (String name : List.of("psql", "postgres")) {

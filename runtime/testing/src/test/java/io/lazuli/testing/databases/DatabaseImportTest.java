@@ -6,9 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.database.engine.Installations;
-import io.lazuli.database.engine.NeedsPostgres;
+import io.lazuli.database.engine.TestPostgres;
 import io.lazuli.testing.Output;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.Charset;
@@ -28,13 +31,15 @@ import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code lazuli database import} and {@code export}, from the database {@code old} to the database {@code shop}. */
-@NeedsPostgres
+@Needs(Prerequisite.POSTGRESQL)
+@Tag(Area.QUERIES)
 class DatabaseImportTest {
 
     private static final String CONTENT = """
@@ -63,7 +68,7 @@ class DatabaseImportTest {
         oldUrl = login.path("url").asText();
         old = DriverManager.getConnection(login.path("jdbcUrl").asText());
         shop = DriverManager.getConnection(create("shop").path("jdbcUrl").asText());
-        Installations installed = NeedsPostgres.Condition.INSTALLED;
+        Installations installed = TestPostgres.INSTALLED;
         pgDump = installed.program(installed.majorVersions().getLast(), "pg_dump").orElseThrow();
         ask(old, """
                 create extension citext;

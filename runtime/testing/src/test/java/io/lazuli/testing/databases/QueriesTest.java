@@ -18,8 +18,10 @@ import io.lazuli.api.database.QueryApi.Table;
 import io.lazuli.api.database.QueryApi.TableColumn;
 import io.lazuli.api.database.QueryApi.TableColumns;
 import io.lazuli.api.database.QueryApi.Tables;
-import io.lazuli.database.engine.NeedsPostgres;
 import io.lazuli.testing.Await;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -28,10 +30,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The routes for queries on a cloud of three nodes, of which each runs two queries of a project at once. */
-@NeedsPostgres
+@Needs(Prerequisite.POSTGRESQL)
+@Tag(Area.QUERIES)
 class QueriesTest {
 
     private static final String TEN_MILLION = "select generate_series(1, 10000000) as n, 'some text' as t";

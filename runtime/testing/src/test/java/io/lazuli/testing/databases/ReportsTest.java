@@ -7,10 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.api.identity.IssuerApi;
-import io.lazuli.database.engine.NeedsPostgres;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Output;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -27,13 +29,15 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code lazuli report} on the database shop of the project blue. The last test deletes that database. */
-@NeedsPostgres
+@Needs(Prerequisite.POSTGRESQL)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag(Area.QUERIES)
 class ReportsTest {
 
     private static final String SALES =

@@ -10,7 +10,6 @@ import io.lazuli.api.Download;
 import io.lazuli.api.database.QueryApi.Format;
 import io.lazuli.api.database.QueryApi.Parameter;
 import io.lazuli.api.database.QueryApi.Query;
-import io.lazuli.database.engine.NeedsPostgres;
 import io.lazuli.database.model.DatabaseException;
 import io.lazuli.database.query.Queries;
 import io.lazuli.database.routes.DatabaseOperations.Named;
@@ -18,6 +17,9 @@ import io.lazuli.service.Descriptor;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.testing.Await;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.net.Socket;
 import java.net.URI;
@@ -26,10 +28,12 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A database with a single copy, whose queries have little time. So what must succeed is repeated. */
-@NeedsPostgres
+@Needs(Prerequisite.POSTGRESQL)
+@Tag(Area.QUERIES)
 class SingleCopyQueriesTest {
 
     @AutoClose

@@ -28,6 +28,7 @@ import io.lazuli.service.ServiceContext;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -40,9 +41,11 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Passwords are made through one node, and checked by another. */
+@Tag(Area.ACCESS)
 class DevicePasswordsTest {
 
     private static final String PASSWORD = "correct horse battery";

@@ -20,6 +20,7 @@ import io.lazuli.service.keys.Keyring;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
 import io.lazuli.testing.secrets.Traces;
+import io.lazuli.testsupport.Area;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,10 +36,12 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Identities that the command line has made, on their way through a backup into a new cloud. */
+@Tag(Area.ACCESS)
 class IdentityBackupTest {
 
     private static final String NODE = "node-1";

@@ -36,6 +36,7 @@ import io.lazuli.service.ServiceContext;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
@@ -53,9 +54,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The issuer of one node, as browsers and OAuth clients speak to it. */
+@Tag(Area.ACCESS)
 class IssuerTest {
 
     private static final String PASSWORD = "grüne Äpfel & 100% Birnen";

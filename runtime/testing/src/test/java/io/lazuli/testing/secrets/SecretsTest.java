@@ -16,6 +16,7 @@ import io.lazuli.role.WorkerRole;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Output;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -31,13 +32,17 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.slf4j.LoggerFactory;
 
 /** The life of one secret in a cloud, whose roles print it. The steps share the cloud and build on each other. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Isolated("It reads the log and the processes of the whole JVM.")
+@Tag(Area.ACCESS)
 class SecretsTest {
 
     /** Every value of the secret begins with it. */

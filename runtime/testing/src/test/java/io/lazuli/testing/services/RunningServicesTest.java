@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.database.catalog.Catalog;
-import io.lazuli.database.engine.NeedsPostgres;
 import io.lazuli.fabric.service.blobs.CloudBlobFeeds;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.node.Services;
@@ -30,6 +29,8 @@ import io.lazuli.testing.Await;
 import io.lazuli.testing.RoleJar;
 import io.lazuli.testing.TestCloud;
 import io.lazuli.testing.webdav.Dav;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -46,23 +47,27 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** What the services of a real node store, held against what they declare. The node has the {@link ToyService} too. */
+@ExtendWith(ContractNode.class)
+@ResourceLock(ContractNode.LOCK)
+@Order(2)
 class RunningServicesTest {
 
     /** In all names and contents that must go with their owner. */
     private static final String DOOMED = "doomed";
     private static final String DOOMED_ACCOUNT = "leaving";
 
-    private static final ToyService TOY = new ToyService();
+    private static final ToyService TOY = ContractNode.TOY;
     private static final List<RowKind> KINDS = Stream.concat(Services.all().stream(), Stream.of(TOY))
             .flatMap(service -> service.describe().rows().stream()).toList();
 
-    @AutoClose
     private static TestCloud cloud;
 
     public static final class Reader implements QueueRole {
@@ -72,8 +77,7 @@ class RunningServicesTest {
 
     @BeforeAll
     static void start() {
-        // A new cloud deletes no account's data for the time of one lease.
-        cloud = TestCloud.startWith(() -> List.of(TOY), 1, "lazuli.store.max-groups = 1", "lazuli.fabric.accounts.lease = 15s");
+        cloud = ContractNode.cloud();
     }
 
     @Test
@@ -133,7 +137,7 @@ class RunningServicesTest {
     }
 
     @Test
-    @NeedsPostgres
+    @Needs(Prerequisite.POSTGRESQL)
     void allThatADatabaseStoresIsDeclaredAndItsEntryGoesWithIt() {
         cloud.command("database", "create", "ledger");
         cloud.command("report", "save", "ledger", "one", "select 1");

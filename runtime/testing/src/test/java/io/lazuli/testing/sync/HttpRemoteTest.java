@@ -26,6 +26,7 @@ import io.lazuli.sync.remote.HttpRemote;
 import io.lazuli.sync.remote.Place;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -48,6 +49,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
@@ -55,6 +57,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What travels between sync and a real blob service. */
 @Timeout(300)
+@Tag(Area.STORAGE)
 class HttpRemoteTest {
 
     private static final int MIB = 1 << 20;

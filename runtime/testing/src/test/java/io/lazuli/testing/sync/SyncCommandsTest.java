@@ -14,6 +14,7 @@ import io.lazuli.testing.Cloud;
 import io.lazuli.testing.Output;
 import io.lazuli.testing.TestCloud;
 import io.lazuli.testing.access.Person;
+import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** {@code lazuli sync} and its commands, as their users meet them. */
 @Timeout(300)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag(Area.PROMISES)
 class SyncCommandsTest {
 
     private static final String TOKEN = "the-token-of-the-administrator";

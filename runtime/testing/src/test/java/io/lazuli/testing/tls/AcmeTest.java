@@ -9,6 +9,9 @@ import io.lazuli.net.certificate.KeyStores;
 import io.lazuli.net.client.Trust;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -31,10 +34,13 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Against Pebble, the test server of Let's Encrypt. It and its DNS server listen on loopback, and every name leads there. */
+@Needs(Prerequisite.PEBBLE)
+@Tag(Area.TLS)
 class AcmeTest {
 
     private static final String HOST = SecureCloud.HOST;

@@ -24,6 +24,7 @@ import io.lazuli.net.tls.TlsChannel;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.net.NetSocketInternal;
 import java.io.ByteArrayOutputStream;
@@ -53,12 +54,14 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Three nodes with TLS required everywhere, and who else comes to their ports. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag(Area.PROMISES)
 class NodeStrangersTest {
 
     private static final String HOST = SecureCloud.HOST;

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -16,13 +19,16 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the code of a project reaches in a cloud with a token and TLS between its nodes. It needs bubblewrap. */
+/** What the code of a project reaches in a cloud with a token and TLS between its nodes. */
 @EnabledOnOs(OS.LINUX)
+@Needs(Prerequisite.BUBBLEWRAP)
+@Tag(Area.PROMISES)
 class SandboxTest {
 
     private static final String CONF = """

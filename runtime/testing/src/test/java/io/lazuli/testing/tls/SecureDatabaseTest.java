@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.api.database.DatabaseApi;
 import io.lazuli.cli.admin.AdminClient;
-import io.lazuli.database.engine.NeedsPostgres;
 import io.lazuli.database.proxy.DatabaseEdge;
 import io.lazuli.database.proxy.DatabaseEndpoint;
 import io.lazuli.kernel.Asking;
@@ -19,6 +18,9 @@ import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -45,13 +47,15 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A database of three copies, where clients and nodes must speak TLS. Another program has the shared port for reading. */
-@NeedsPostgres
+@Needs(Prerequisite.POSTGRESQL)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag(Area.DATABASES)
 class SecureDatabaseTest {
 
     private static final String HOST = SecureCloud.HOST;

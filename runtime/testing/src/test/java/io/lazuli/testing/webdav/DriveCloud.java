@@ -28,6 +28,8 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 /** The one cloud of the tests of WebDAV that need no other. It ends with the last of them. */
 final class DriveCloud implements Service, AutoCloseable {
 
+    /** Its classes take turns. */
+    static final String LOCK = "the cloud of the drives";
     static final String ACCOUNT = Cloud.ACCOUNT;
 
     final TestCloud cloud = TestCloud.startWith(() -> List.of(this), 1, "lazuli.store.max-groups = 1");

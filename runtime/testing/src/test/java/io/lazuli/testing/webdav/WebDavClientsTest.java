@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.storage.client.FileBlobs;
+import io.lazuli.testsupport.Area;
 import java.io.ByteArrayInputStream;
 import java.net.http.HttpRequest.BodyPublisher;
 import java.net.http.HttpRequest.BodyPublishers;
@@ -14,11 +15,15 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** The requests with which programs that do not run here mount a drive and save a file. */
 @ExtendWith(DriveCloud.Shared.class)
+@ResourceLock(DriveCloud.LOCK)
+@Tag(Area.STORAGE)
 class WebDavClientsTest {
 
     private static final String WINDOWS_TIMES = """

@@ -24,6 +24,7 @@ import io.lazuli.storage.partition.properties.BlobKind;
 import io.lazuli.storage.protocol.http.HttpEdge;
 import io.lazuli.storage.protocol.http.HttpEdgeSettings;
 import io.lazuli.storage.webdav.DavServer;
+import io.lazuli.testsupport.Area;
 import io.vertx.core.Vertx;
 import java.lang.reflect.Proxy;
 import java.util.Arrays;
@@ -39,11 +40,15 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** A second server on the node, whose storage fails or is changed at chosen moments. */
 @ExtendWith(DriveCloud.Shared.class)
+@ResourceLock(DriveCloud.LOCK)
+@Tag(Area.STORAGE)
 class WebDavFaultsTest {
 
     private static final BlobDraft PLAIN = new BlobDraft(BlobHeaders.NONE, Map.of(), null, null, null, false);
@@ -206,7 +211,7 @@ class WebDavFaultsTest {
     @Test
     void aFolderBeyondTheLimitIsRefusedWhole() {
         Dav dav = account.inNew("huge");
-        IntStream.range(0, 251).parallel().forEach(number -> shared.put("huge", "dir/" + number, "", Map.of()));
+        IntStream.range(0, 251).forEach(number -> shared.put("huge", "dir/" + number, "", Map.of()));
         // Each page is the first one, so the folder has no end.
         before = (call, arguments) -> {
             if (call.equals("list") && arguments.get(2) instanceof BlobQuery query) {

@@ -12,6 +12,7 @@ import io.lazuli.storage.partition.blob.BlobService;
 import io.lazuli.storage.partition.blob.BlobService.BlobQuery;
 import io.lazuli.storage.partition.blob.ContainerCommand;
 import io.lazuli.testing.Await;
+import io.lazuli.testsupport.Area;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -23,11 +24,15 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Files, folders, names, rights and limits. */
 @ExtendWith(DriveCloud.Shared.class)
+@ResourceLock(DriveCloud.LOCK)
+@Tag(Area.STORAGE)
 class WebDavFilesTest {
 
     private static final String ACCOUNT = DriveCloud.ACCOUNT;
@@ -95,7 +100,7 @@ class WebDavFilesTest {
     void aLongFolderIsListedInPartsAndMovedWhole(DriveCloud shared) {
         Dav dav = shared.ann.inNew("long");
         List<String> names = IntStream.range(0, 300).mapToObj(number -> "%03d".formatted(number)).toList();
-        names.parallelStream().forEach(name -> shared.put("long", "old/" + name, name, Map.of()));
+        names.forEach(name -> shared.put("long", "old/" + name, name, Map.of()));
         dav.transfer(201, "MOVE", "old/", "new/");
 
         HttpResponse<String> all = dav.expect(207, "PROPFIND", "new/", "", "Depth", "1");

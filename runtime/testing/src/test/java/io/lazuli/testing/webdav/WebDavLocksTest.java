@@ -13,6 +13,7 @@ import io.lazuli.storage.partition.blob.LeaseState;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,12 +21,16 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Locks, and the leases that they hold. */
 @ExtendWith(DriveCloud.Shared.class)
+@ResourceLock(DriveCloud.LOCK)
+@Tag(Area.STORAGE)
 class WebDavLocksTest {
 
     private static final String FOREIGN_LEASE = "11111111-2222-3333-4444-555555555555";

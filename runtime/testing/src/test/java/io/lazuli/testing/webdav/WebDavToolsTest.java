@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.testing.Await;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,18 +21,23 @@ import java.util.Random;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Real programs against the server. */
 @ExtendWith(DriveCloud.Shared.class)
+@ResourceLock(DriveCloud.LOCK)
+@Tag(Area.PROMISES)
 class WebDavToolsTest {
 
     @TempDir
     private Path files;
 
     @Test
+    @Needs(Prerequisite.LITMUS)
     void litmusPassesItsSuitesWithoutAWarning(DriveCloud shared) throws IOException, InterruptedException {
         Dav dav = shared.ann.inNew("litmus");
         String report = run(Map.of("TESTS", "basic copymove props locks http"), "litmus", "-k", dav.base(), dav.user(),
@@ -39,6 +47,7 @@ class WebDavToolsTest {
     }
 
     @Test
+    @Needs(Prerequisite.RCLONE)
     void rcloneMirrorsATreeWithItsTimesMovesItAndRemovesIt(DriveCloud shared) throws IOException, InterruptedException {
         Dav dav = shared.ann.inNew("rclone");
         Map<String, String> remote = Map.of("RCLONE_CONFIG_DAV_TYPE", "webdav", "RCLONE_CONFIG_DAV_URL", dav.base(),

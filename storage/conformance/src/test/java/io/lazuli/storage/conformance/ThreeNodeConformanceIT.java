@@ -7,11 +7,13 @@ import io.lazuli.storage.protocol.conformance.BlobServiceConformance;
 import io.lazuli.storage.protocol.conformance.QueueServiceConformance;
 import io.lazuli.storage.protocol.conformance.TableServiceConformance;
 import io.lazuli.testing.Cloud;
+import io.lazuli.testsupport.Area;
 import java.net.URI;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -20,6 +22,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * The cases of all services, side by side, against one real cloud of three nodes; each group of cases talks to the next node, because any
  * must do.
  */
+@Tag(Area.PROMISES)
 class ThreeNodeConformanceIT {
 
     private static final int NODES = 3;

@@ -14,6 +14,7 @@ import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.store.disk.LeadershipBan;
 import io.lazuli.storage.store.replica.Replica;
+import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -29,6 +30,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +39,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Nodes come, stop and return while somebody writes: every commit succeeds, in order, and nothing acknowledged is missing. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag(Area.STORE)
 class CloudFaultsTest {
 
     private static final int IN_FLIGHT = 16;

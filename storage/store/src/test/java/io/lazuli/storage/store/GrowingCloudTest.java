@@ -13,6 +13,7 @@ import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.store.keeper.Retirement;
+import io.lazuli.testsupport.Area;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -21,6 +22,7 @@ import java.util.concurrent.CompletionException;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Replicas move to nodes that join, with real Raft. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag(Area.STORE)
 class GrowingCloudTest {
 
     private static final int GROUPS = 3;

@@ -10,6 +10,7 @@ import io.lazuli.storage.store.checkpoint.ChunkHolds;
 import io.lazuli.storage.store.local.StoreNode;
 import io.lazuli.storage.store.replica.Replica;
 import io.lazuli.storage.store.routing.RoutedRowStore;
+import io.lazuli.testsupport.Area;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,10 +19,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The contract over one replica without consensus, and what the store does when that replica misbehaves. */
+@Tag(Area.STORE)
 class SoloRowStoreTest extends RowStoreContract {
 
     @TempDir

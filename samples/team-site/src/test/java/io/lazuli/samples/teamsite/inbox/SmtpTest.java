@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.samples.teamsite.base.Settings;
 import io.lazuli.samples.teamsite.base.TestCertificate;
+import io.lazuli.testsupport.Area;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -22,11 +23,13 @@ import java.util.Map;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.springframework.mail.MailException;
 
 /** Each mail goes to a server of this test, on the loopback interface. */
+@Tag(Area.OFFICE)
 class SmtpTest {
 
     private static final String PASSWORD = "Grüße für 5 €";

@@ -10,6 +10,7 @@ import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.lazuli.samples.teamsite.base.Refusal;
 import io.lazuli.samples.teamsite.base.TestCertificate;
+import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -28,10 +29,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each call goes to a server of this test, on the loopback interface. */
+@Tag(Area.OFFICE)
 class WebhooksTest {
 
     /** The example of Standard Webhooks. */

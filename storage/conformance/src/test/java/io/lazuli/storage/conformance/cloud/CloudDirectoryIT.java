@@ -9,6 +9,7 @@ import io.lazuli.cli.local.LocalNode;
 import io.lazuli.kernel.files.MirroredFile;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Output;
+import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.Test;
  * of the directory: with the shipped launcher and real processes.
  */
 @Order(4)
+@Tag(Area.RECOVERY)
 class CloudDirectoryIT {
 
     private static final long PATIENCE_SECONDS = 120;

@@ -11,6 +11,7 @@ import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.cli.local.LocalNode;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Output;
+import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -26,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
  * character set matter, commands go through the shipped launcher.
  */
 @Order(1)
+@Tag(Area.COMMANDS)
 class CommandLineIT {
 
     @Test

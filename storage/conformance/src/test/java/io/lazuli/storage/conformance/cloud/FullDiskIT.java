@@ -20,6 +20,9 @@ import io.lazuli.storage.workflow.proto.WorkItem;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,9 +33,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A full disk stops writes, not the cloud: nodes on small file systems of their own. */
+@Needs(Prerequisite.MOUNTS)
+@Tag(Area.RECOVERY)
 class FullDiskIT {
 
     private static final int DISK_MIB = 240;

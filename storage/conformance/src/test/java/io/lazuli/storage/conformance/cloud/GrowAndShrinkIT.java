@@ -6,13 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.testing.Cloud;
+import io.lazuli.testsupport.Area;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A fourth node takes its share of the data, and one of the first three can then be taken out. */
+@Tag(Area.RECOVERY)
 class GrowAndShrinkIT {
 
     private static final int GROUPS = 3;

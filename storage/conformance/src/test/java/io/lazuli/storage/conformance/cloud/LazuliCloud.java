@@ -236,7 +236,7 @@ public final class LazuliCloud implements Cloud {
 
     private static void signal(String name, long pid) {
         try {
-            SystemCommands.run("kill", "-" + name, Long.toString(pid));
+            SystemCommands.signal(name, pid);
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

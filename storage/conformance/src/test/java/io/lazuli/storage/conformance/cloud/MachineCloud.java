@@ -213,12 +213,12 @@ public final class MachineCloud implements AutoCloseable {
 
     /** SIGSTOP: the process stands still, its connections stay open. */
     public void pause(String id) throws IOException {
-        SystemCommands.run("kill", "-STOP", Long.toString(nodes.get(id).process.pid()));
+        SystemCommands.signal("STOP", nodes.get(id).process.pid());
     }
 
     /** SIGCONT. */
     public void resume(String id) throws IOException {
-        SystemCommands.run("kill", "-CONT", Long.toString(nodes.get(id).process.pid()));
+        SystemCommands.signal("CONT", nodes.get(id).process.pid());
     }
 
     /** All packets from and to this node are lost, until {@link #joinAgain}. The cloud must have a {@link NamespaceNetwork}. */

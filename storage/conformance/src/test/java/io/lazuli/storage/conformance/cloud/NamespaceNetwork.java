@@ -2,14 +2,11 @@ package io.lazuli.storage.conformance.cloud;
 
 import io.lazuli.cli.local.PortPlan;
 import java.io.IOException;
-import java.net.NetworkInterface;
-import java.net.SocketException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
@@ -32,28 +29,6 @@ public final class NamespaceNetwork implements NodeNetwork {
 
     private NamespaceNetwork(int nodes) {
         this.nodes = nodes;
-    }
-
-    /** Why such a network cannot be made here; empty if it can. */
-    public static Optional<String> obstacle() {
-        try {
-            if (!NetworkInterface.networkInterfaces().allMatch(NamespaceNetwork::isLoopback)) {
-                return Optional.of("The test needs a network namespace where nobody else is: "
-                        + "unshare --net sh -c 'ip link set lo up; mvn -o …'");
-            }
-            NamespaceNetwork.create(1).close();
-            return Optional.empty();
-        } catch (IOException e) {
-            return Optional.of("Network namespaces need root on Linux, and the command ip: " + e.getMessage());
-        }
-    }
-
-    private static boolean isLoopback(NetworkInterface one) {
-        try {
-            return one.isLoopback();
-        } catch (SocketException e) {
-            return false;
-        }
     }
 
     /** @throws IOException if that is not allowed; nothing is left then */

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Output;
+import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.LongForm;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -23,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
  * before, and stops the whole cloud afterwards.
  */
 @Order(3)
+@Tag(Area.COMMANDS)
 class NodeExitIT {
 
     private static final String FAULTY = "faulty/worker/0";

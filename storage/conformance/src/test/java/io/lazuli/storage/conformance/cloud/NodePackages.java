@@ -1,9 +1,7 @@
 package io.lazuli.storage.conformance.cloud;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lazuli.testing.Await;
 import java.io.IOException;
@@ -16,13 +14,8 @@ public final class NodePackages {
 
     private NodePackages() {}
 
-    /** Returns the folder as an absolute path. Without Node.js or npm it skips the test, except in CI. */
+    /** Returns the folder as an absolute path. */
     public static Path installed(Path folder, String onePackage) throws IOException, InterruptedException {
-        if (run(folder, "sh", "-c", "command -v node >/dev/null && command -v npm >/dev/null") != 0) {
-            assertNotEquals("true", System.getenv("CI"), "Node.js and npm are missing");
-            System.out.println("the tests in " + folder + " are skipped, because Node.js or npm is missing");
-            assumeTrue(false);
-        }
         if (!Files.isDirectory(folder.resolve("node_modules").resolve(onePackage))) {
             assertEquals(0, run(folder, "npm", "install", "--no-audit", "--no-fund", "--no-package-lock"), "npm has failed");
         }

@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Optional;
 
 /**
  * A disk that can lose its power: an ext4 in an image file. What was not synced is gone then, as on a real one, where
@@ -26,16 +25,6 @@ public final class PowerDisk implements AutoCloseable {
     private PowerDisk(Path image, Path root) {
         this.image = image;
         this.root = root;
-    }
-
-    /** Why there can be no such disk here; empty if it can. */
-    public static Optional<String> obstacle() {
-        try (PowerDisk disk = mount()) {
-            disk.cutPower();
-            return Optional.empty();
-        } catch (IOException e) {
-            return Optional.of("Power cuts need root on Linux, loop devices, mkfs.ext4 and python3: " + e.getMessage());
-        }
     }
 
     public static PowerDisk mount() throws IOException {

@@ -19,6 +19,7 @@ import com.azure.storage.queue.models.QueueMessageItem;
 import io.lazuli.kernel.files.FileDigest;
 import io.lazuli.storage.conformance.workflow.RawHub;
 import io.lazuli.testing.Await;
+import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.LongForm;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -39,12 +40,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two of three disks are lost, one after the other and under load. The third makes a new cloud: with the shipped launcher. */
 @Order(12)
+@Tag(Area.RECOVERY)
 class RecoverIT {
 
     private static final long PATIENCE_MILLIS = 600_000;

@@ -1,7 +1,5 @@
 package io.lazuli.storage.conformance.cloud;
 
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
-
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
@@ -9,9 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
-/**
- * A small file system of a test's own, in memory. Needs the right to mount; where that is missing, the test is skipped.
- */
+/** A small file system of a test's own, in memory. It needs the right to mount. */
 public final class SmallDisk implements AutoCloseable {
 
     private static final int BLOCK_BYTES = 4 << 10;
@@ -30,7 +26,7 @@ public final class SmallDisk implements AutoCloseable {
         String said = new String(mount.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         if (mount.waitFor() != 0) {
             Files.delete(root);
-            assumeTrue(false, "no file system can be mounted here: " + said.strip());
+            throw new IOException("no file system can be mounted here: " + said.strip());
         }
         return new SmallDisk(root);
     }

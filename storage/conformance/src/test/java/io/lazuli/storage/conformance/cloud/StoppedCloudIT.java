@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.cli.local.Processes;
+import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,11 +20,13 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** One cloud of three real nodes comes back from a power cut, from damaged small files, and at other addresses. */
 @Order(5)
+@Tag(Area.RECOVERY)
 class StoppedCloudIT {
 
     private static final long PATIENCE_MILLIS = 180_000;

@@ -3,6 +3,8 @@ package io.lazuli.storage.conformance.cloud;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 
 /** Short commands of the operating system, for networks and file systems of a test's own. */
 public final class SystemCommands {
@@ -12,6 +14,11 @@ public final class SystemCommands {
     /** Returns what the command wrote. @throws IOException with that text if it failed */
     public static String run(String... line) throws IOException {
         return run(List.of(line));
+    }
+
+    /** Sends a signal, such as {@code STOP}. A minimal system has {@code kill} only in its shell. */
+    public static void signal(String name, long... pids) throws IOException {
+        run("sh", "-c", "kill -s " + name + LongStream.of(pids).mapToObj(pid -> " " + pid).collect(Collectors.joining()));
     }
 
     static String run(List<String> line) throws IOException {

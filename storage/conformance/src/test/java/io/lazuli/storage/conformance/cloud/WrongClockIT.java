@@ -2,7 +2,6 @@ package io.lazuli.storage.conformance.cloud;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.azure.core.http.jdk.httpclient.JdkHttpClientBuilder;
 import com.azure.storage.queue.QueueClient;
@@ -12,6 +11,8 @@ import com.azure.storage.queue.models.QueueMessageItem;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,12 +21,13 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Nodes whose clock is a month ahead: by the test's clock, or in the long form by Debian's {@code faketime}. */
+@Tag(Area.RECOVERY)
 class WrongClockIT {
 
     private static final String LIBRARY = "libfaketimeMT.so.1";
@@ -117,9 +119,10 @@ class WrongClockIT {
     }
 
     private static Path library() {
-        Optional<Path> found = Stream.ofNullable(new File("/usr/lib").listFiles()).flatMap(Stream::of)
-                .map(directory -> directory.toPath().resolve("faketime").resolve(LIBRARY)).filter(Files::exists).findAny();
-        return found.orElseGet(() -> abort(LIBRARY + " is missing; Debian's package faketime has it"));
+        Prerequisite.FAKETIME.assume();
+        return Stream.ofNullable(new File("/usr/lib").listFiles()).flatMap(Stream::of)
+                .map(directory -> directory.toPath().resolve("faketime").resolve(LIBRARY)).filter(Files::exists).findAny()
+                .orElseThrow();
     }
 
     private static QueueClient client(String connection, String name) {

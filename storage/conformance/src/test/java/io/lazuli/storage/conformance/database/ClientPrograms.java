@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.database.engine.Installations;
-import io.lazuli.database.engine.NeedsPostgres;
+import io.lazuli.database.engine.TestPostgres;
 import io.lazuli.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,7 +17,7 @@ import java.util.stream.Stream;
 record ClientPrograms(Path directory) {
 
     static String ofPostgres(String name) {
-        Installations installed = NeedsPostgres.Condition.INSTALLED;
+        Installations installed = TestPostgres.INSTALLED;
         return installed.program(Collections.max(installed.majorVersions()), name).orElseThrow().toString();
     }
 

@@ -10,9 +10,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.lazuli.database.engine.NeedsPostgres;
+import io.lazuli.database.engine.TestPostgres;
 import io.lazuli.database.model.DatabaseStatus.Health;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,10 +46,11 @@ import org.postgresql.PGConnection;
  * The ways in which replicated PostgreSQL is known to lose commits or to get stuck. The servers are real, and their nodes run in
  * this JVM. Each case leaves the database whole for the next, and can also run alone.
  */
-@NeedsPostgres
+@Needs(Prerequisite.POSTGRESQL)
 @EnabledOnOs(OS.LINUX)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag(Area.DATABASES)
 class DatabaseCasesIT {
 
     private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
@@ -388,10 +392,10 @@ class DatabaseCasesIT {
     }
 
     private static int majorVersion() {
-        return NeedsPostgres.Condition.INSTALLED.majorVersions().getLast();
+        return TestPostgres.INSTALLED.majorVersions().getLast();
     }
 
     private static Path installed() {
-        return NeedsPostgres.Condition.INSTALLED.program(majorVersion(), "postgres").orElseThrow().getParent();
+        return TestPostgres.INSTALLED.program(majorVersion(), "postgres").orElseThrow().getParent();
     }
 }

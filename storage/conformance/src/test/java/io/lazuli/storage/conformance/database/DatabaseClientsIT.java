@@ -4,13 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.database.engine.NeedsPostgres;
 import io.lazuli.role.RoleContext;
 import io.lazuli.role.RoleDatabase;
 import io.lazuli.role.WorkerRole;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Output;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -27,11 +29,13 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Frameworks, drivers and tools use a database with nothing but what their deployment gives them. */
-@NeedsPostgres
+@Needs(Prerequisite.POSTGRESQL)
+@Tag(Area.DATABASES)
 class DatabaseClientsIT {
 
     /** The job {@code shell} runs its argument. */
@@ -143,6 +147,7 @@ class DatabaseClientsIT {
     }
 
     @Test
+    @Needs(Prerequisite.NODE_JS)
     void nodePostgresWorksAndItsRowsOutliveItsDeployment() throws IOException, InterruptedException {
         Path folder = Path.of("js/database").toAbsolutePath();
         if (!Files.isDirectory(folder.resolve("node_modules/pg"))) {

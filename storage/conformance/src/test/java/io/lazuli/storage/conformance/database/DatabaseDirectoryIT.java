@@ -5,13 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import com.typesafe.config.ConfigFactory;
-import io.lazuli.database.engine.NeedsPostgres;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
 import io.lazuli.storage.conformance.cloud.NodeNetwork;
 import io.lazuli.storage.conformance.cloud.SmallDisk;
 import io.lazuli.storage.conformance.cloud.SystemCommands;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.DatabaseProcesses;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,8 +31,9 @@ import org.junit.jupiter.api.condition.OS;
 
 /** A database in the directory of a cloud of processes, which is stopped, copied or filled. */
 @Tag("long")
-@NeedsPostgres
+@Needs(Prerequisite.POSTGRESQL)
 @EnabledOnOs(OS.LINUX)
+@Tag(Area.DATABASES)
 class DatabaseDirectoryIT {
 
     private static final String NODE = "node-1";
@@ -120,6 +123,7 @@ class DatabaseDirectoryIT {
     }
 
     @Test
+    @Needs(Prerequisite.MOUNTS)
     void aGrowingDatabaseIsStoppedBeforeTheStoresReserveAndCanStillDelete() throws IOException, InterruptedException {
         try (SmallDisk disk = SmallDisk.mount(DISK_MIB);
                 LazuliCloud cloud = LazuliCloud.startIn(Files.createDirectory(disk.root().resolve("cloud")), 1)) {

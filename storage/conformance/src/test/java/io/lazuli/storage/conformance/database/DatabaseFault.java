@@ -1,7 +1,6 @@
 package io.lazuli.storage.conformance.database;
 
-import io.lazuli.storage.conformance.cloud.NamespaceNetwork;
-import io.lazuli.storage.conformance.cloud.PowerDisk;
+import io.lazuli.testsupport.Prerequisite;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -48,8 +47,8 @@ enum DatabaseFault {
     /** Why it cannot happen on this machine. */
     Optional<String> obstacle() {
         return switch (this) {
-            case PARTITION -> NamespaceNetwork.obstacle();
-            case POWER -> PowerDisk.obstacle();
+            case PARTITION -> Prerequisite.OWN_NETWORK.obstacleTo("partitions");
+            case POWER -> Prerequisite.LOOP_DEVICES.obstacleTo("power cuts");
             default -> Optional.empty();
         };
     }

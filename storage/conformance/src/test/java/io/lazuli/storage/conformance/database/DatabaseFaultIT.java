@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.lazuli.cli.local.Processes;
-import io.lazuli.database.engine.NeedsPostgres;
 import io.lazuli.database.model.DatabaseStatus.Health;
 import io.lazuli.storage.conformance.cloud.Launcher;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
@@ -18,6 +17,9 @@ import io.lazuli.storage.conformance.cloud.SharedCloud;
 import io.lazuli.storage.conformance.database.DatabaseFaultRun.Outcome;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.DatabaseProcesses;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -48,8 +50,9 @@ import org.junit.jupiter.api.condition.OS;
  * {@code -Dlazuli.fault.database=kill-node:5,power:1} chooses the {@link DatabaseFault}s and their runs.
  */
 @Order(2)
-@NeedsPostgres
+@Needs(Prerequisite.POSTGRESQL)
 @EnabledOnOs(OS.LINUX)
+@Tag(Area.PROMISES)
 class DatabaseFaultIT {
 
     private static final String FULL_PLAN = "kill-server:20,kill-node:20,pause-node:20,pause-machine:20,partition:20,"

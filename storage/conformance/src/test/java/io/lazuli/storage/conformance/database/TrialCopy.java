@@ -119,8 +119,7 @@ record TrialCopy(Path directory) {
             return;
         }
         try {
-            SystemCommands.run(Stream.concat(Stream.of("kill", "-" + name),
-                    processes.stream().map(process -> Long.toString(process.pid()))).toArray(String[]::new));
+            SystemCommands.signal(name, processes.stream().mapToLong(ProcessHandle::pid).toArray());
         } catch (IOException e) {
             // The others get the signal even if one has ended meanwhile.
             if (processes.stream().allMatch(ProcessHandle::isAlive)) {

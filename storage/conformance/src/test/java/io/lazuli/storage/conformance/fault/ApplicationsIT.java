@@ -11,7 +11,10 @@ import io.lazuli.storage.conformance.war.SoapClient;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.Output;
+import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.LongForm;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
 import java.io.InputStream;
@@ -38,6 +41,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +51,7 @@ import org.junit.jupiter.api.io.TempDir;
  * constant rate. None may fail. Times are printed, not asserted. The long form has two instances of each, and more requests.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag(Area.WEB)
 class ApplicationsIT {
 
     private static final int REQUESTS_PER_SECOND = LongForm.isOn() ? 100 : 10;
@@ -104,6 +109,7 @@ class ApplicationsIT {
     }
 
     @Test
+    @Needs(Prerequisite.NODE_JS)
     void aNodeApplicationStartsByItsToolInNodeModules() throws Exception {
         Path folder = files.resolve("node");
         copy("node/package.json", folder);
@@ -118,6 +124,7 @@ class ApplicationsIT {
     }
 
     @Test
+    @Needs(Prerequisite.PYTHON)
     void aPythonApplicationThatChecksTheHostPassesItsHealthCheckAndIsMigrated() throws Exception {
         Path folder = files.resolve("python");
         copy("python/Procfile", folder);

@@ -17,12 +17,14 @@ import io.lazuli.storage.conformance.fault.ConstantRateClient.Report;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Request;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.Output;
+import io.lazuli.testsupport.Area;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
  * A backup under constant load, the loss of everything, and a restore into a new cloud. The properties
  * {@code lazuli.backup-test.*} make a measurement of it; {@code kills} needs three nodes, and data for some seconds.
  */
+@Tag(Area.PROMISES)
 class BackupIT {
 
     private static final int NODES = setting("nodes", 1);

@@ -41,6 +41,7 @@ import io.lazuli.storage.conformance.cloud.Clouds;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.CommandLine;
+import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.LongForm;
 import io.lazuli.testsupport.TestSeed;
 import java.io.ByteArrayInputStream;
@@ -63,9 +64,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The changes of containers and their kept versions, with Azure's SDK as the writer. */
+@Tag(Area.STORAGE)
 class BlobChangesIT {
 
     private static final BinaryData DATA = BinaryData.fromString("hello");

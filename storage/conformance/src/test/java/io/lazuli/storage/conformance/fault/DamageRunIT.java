@@ -2,13 +2,15 @@ package io.lazuli.storage.conformance.fault;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.lazuli.storage.conformance.cloud.MachineCloud;
 import io.lazuli.storage.conformance.cloud.PowerDisk;
 import io.lazuli.storage.conformance.fault.DamagedFile.Case;
 import io.lazuli.storage.conformance.fault.DamagedFile.Damage;
+import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.LongForm;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.Test;
  * <p>{@code -Dlazuli.fault.files=REGEX} chooses kinds of files, such as {@code chunks/.*}.
  * {@code -Dlazuli.fault.powerCuts} is 20, and 1 in the short form.
  */
+@Tag(Area.PROMISES)
 class DamageRunIT {
 
     private static final String FILES = System.getProperty("lazuli.fault.files", ".*");
@@ -225,9 +228,8 @@ class DamageRunIT {
     }
 
     @Test
+    @Needs(Prerequisite.LOOP_DEVICES)
     void powerCutsLoseNoWriteAndRaiseNoAlarm() throws Exception {
-        Optional<String> obstacle = PowerDisk.obstacle();
-        assumeTrue(obstacle.isEmpty(), obstacle::orElseThrow);
         DamageTrial.run(LongForm.choose(1, 3), DamageTrial.MANY_SNAPSHOTS, Optional.of(PowerDisk.mount()), trial -> {
             RatedWork work = trial.ratedWork();
             for (int cut = 1; cut <= POWER_CUTS; cut++) {

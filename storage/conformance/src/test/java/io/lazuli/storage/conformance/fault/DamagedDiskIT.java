@@ -3,6 +3,7 @@ package io.lazuli.storage.conformance.fault;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.LongForm;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -10,12 +11,14 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A damaged disk is noticed, healed, and never believed. {@link DamageRunIT} tries all files.
  * {@code -Dlazuli.seed} repeats the choices of a run.
  */
+@Tag(Area.PROMISES)
 class DamagedDiskIT {
 
     private static final int REQUESTS_PER_SECOND = LongForm.choose(21, 42);

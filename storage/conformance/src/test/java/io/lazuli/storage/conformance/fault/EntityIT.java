@@ -8,6 +8,7 @@ import io.lazuli.storage.conformance.cloud.Clouds;
 import io.lazuli.storage.conformance.state.TestPackage;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
+import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.LongForm;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -17,10 +18,12 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Entities on three nodes. Times are printed, not asserted. {@code -Dlazuli.fault.entityRequestsPerSecond} sets the rate. */
+@Tag(Area.WORKFLOWS)
 class EntityIT {
 
     private static final int REQUESTS_PER_SECOND = Integer.getInteger("lazuli.fault.entityRequestsPerSecond", 10);

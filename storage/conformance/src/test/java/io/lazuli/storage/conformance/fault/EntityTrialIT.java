@@ -1,7 +1,6 @@
 package io.lazuli.storage.conformance.fault;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.abort;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
@@ -12,7 +11,9 @@ import io.lazuli.storage.conformance.fault.LedgerLoad.Plan;
 import io.lazuli.storage.conformance.state.TestPackage;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.LongForm;
+import io.lazuli.testsupport.Prerequisite;
 import io.vertx.core.Context;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -33,6 +34,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -42,6 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
  * one node), {@code warm-up}, {@code speed}, {@code kill-leader}, {@code kill-oldest}, {@code pause} and {@code partition}.
  * Times are printed, not asserted. {@code lazuli.entity.seconds} is the length of each measurement of speed.
  */
+@Tag(Area.PROMISES)
 class EntityTrialIT {
 
     private static final Optional<String> GIVEN_STEPS = Optional.ofNullable(System.getProperty("lazuli.entity.run"));
@@ -129,16 +132,14 @@ class EntityTrialIT {
         if (!PROCESSES) {
             return FaultKind.PARTITION.option();
         }
-        Optional<String> obstacle = NamespaceNetwork.obstacle();
-        obstacle.ifPresent(why -> System.out.println("no partition: " + why));
-        return "speed,kill-oldest,kill-leader,pause" + (obstacle.isEmpty() ? ",partition" : "");
+        return "speed,kill-oldest,kill-leader,pause" + (Prerequisite.OWN_NETWORK.isMetFor("partitions") ? ",partition" : "");
     }
 
     private static NodeNetwork network(List<String> steps) throws IOException {
         if (!steps.contains(FaultKind.PARTITION.option())) {
             return NodeNetwork.loopback(NODES, 900);
         }
-        NamespaceNetwork.obstacle().ifPresent(why -> abort(why));
+        Prerequisite.OWN_NETWORK.assume();
         return NamespaceNetwork.create(NODES);
     }
 

@@ -9,6 +9,7 @@ import io.lazuli.storage.conformance.cloud.NamespaceNetwork;
 import io.lazuli.storage.conformance.cloud.NodeNetwork;
 import io.lazuli.storage.conformance.cloud.PowerDisk;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Operation;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Path;
@@ -72,8 +73,8 @@ final class FaultRun {
     /** Lets a kind of fault happen so many times, and notes it in the {@link #report}; skips it where it is not possible. */
     void run(FaultKind kind, int times) throws InterruptedException {
         Optional<String> obstacle = switch (kind) {
-            case PARTITION -> NamespaceNetwork.obstacle();
-            case POWER -> PowerDisk.obstacle();
+            case PARTITION -> Prerequisite.OWN_NETWORK.obstacleTo("partitions");
+            case POWER -> Prerequisite.LOOP_DEVICES.obstacleTo("power cuts");
             default -> Optional.empty();
         };
         if (obstacle.isPresent()) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeFalse;
 
 import io.lazuli.storage.conformance.cloud.Launcher;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.LongForm;
 import java.io.IOException;
 import java.io.Writer;
@@ -16,6 +17,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.Test;
  * cloud counts as one that does not heal (120), {@code deadSeconds} of a killed node (10; short form: 2),
  * {@code warmUpSeconds} of each new cloud (30; without a plan: 0), and {@code nodeOptions} of the nodes' JVMs.
  */
+@Tag(Area.STORE)
 class FaultRunIT {
 
     private static final String FIXED_PLAN = LongForm.choose("disk:1", "kill-leader:1,pause:1,partition:1,disk:1,power:1");

@@ -17,6 +17,7 @@ import io.lazuli.security.SigningKey;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Call;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Operation;
+import io.lazuli.testsupport.Area;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -27,6 +28,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -36,6 +38,7 @@ import org.junit.jupiter.api.Test;
  * <p>What versions are compared with: {@code -Dlazuli.fault.requestsPerSecond=400} (100) and
  * {@code -Dlazuli.fault.stableAfter=2s} (6s), which is what clouds have.
  */
+@Tag(Area.STORE)
 class LeaderLossIT {
 
     private static final int REQUESTS_PER_SECOND = Integer.getInteger("lazuli.fault.requestsPerSecond", 100);

@@ -11,6 +11,7 @@ import com.azure.storage.queue.QueueClientBuilder;
 import com.azure.storage.queue.models.QueueMessageItem;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
+import io.lazuli.testsupport.Area;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
  * {@code lazuli.fault.nodeOptions} are more options of their JVMs.
  */
 @Tag("long")
+@Tag(Area.COMMANDS)
 class ManyNodesIT {
 
     private static final int NODES = Integer.getInteger("lazuli.fault.nodes", 5);

@@ -6,6 +6,7 @@ import io.lazuli.storage.conformance.cloud.Clouds;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
+import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.LongForm;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Queue roles on a cloud. Their speed is measured on as many nodes as {@code -Dlazuli.fault.queueRoleNodes} says. Times are
  * printed, not asserted.
  */
+@Tag(Area.PROMISES)
 class QueueRoleIT {
 
     private static final int NODES = 3;

@@ -5,16 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.lazuli.storage.conformance.cloud.Clouds;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
+import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.LongForm;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * A cloud of one node grows to three, and so to three groups: its queues spread over them while clients use them.
  */
+@Tag(Area.STORAGE)
 class QueueSpreadIT {
 
     private static final int QUEUES = 6;

@@ -20,6 +20,7 @@ import io.lazuli.storage.conformance.cloud.Launcher;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Call;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Operation;
+import io.lazuli.testsupport.Area;
 import io.vertx.core.http.HttpMethod;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dlazuli.fault.requestsPerSecond} is 60.
  */
 @Tag("long")
+@Tag(Area.COMMANDS)
 class ReplacementIT {
 
     private static final int NODES = 3;

@@ -17,6 +17,7 @@ import io.lazuli.storage.conformance.fault.Burst.Messages;
 import io.lazuli.storage.conformance.fault.Burst.Requests;
 import io.lazuli.storage.conformance.state.TestPackage;
 import io.lazuli.testing.Await;
+import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.LongForm;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -35,6 +36,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -43,6 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  * request may fail and no message be lost. Times are printed, not asserted.
  * {@code -Dlazuli.fault.bursts=wake,bill,kill-web,kill-worker} chooses the steps of the long form.
  */
+@Tag(Area.ROLES)
 class ScalingIT {
     private static final int NODES = 3;
     private static final int MAX_WORKERS = 20;

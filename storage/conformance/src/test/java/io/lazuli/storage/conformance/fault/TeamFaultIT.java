@@ -11,13 +11,17 @@ import io.lazuli.storage.conformance.fault.ConstantRateClient.Operation;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.CommandLine;
+import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.LongForm;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -25,6 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
  * A team works in its sandboxed project while the controller's node is killed. Its token reads the project's keys at a constant
  * rate on the other nodes, and the audit log must have each reading. The killed node misses a revocation and a new secret.
  */
+@Needs(Prerequisite.BUBBLEWRAP)
+@Tag(Area.ACCESS)
 class TeamFaultIT {
 
     private static final int REQUESTS_PER_SECOND = LongForm.choose(10, 40);

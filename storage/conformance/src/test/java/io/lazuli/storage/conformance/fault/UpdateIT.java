@@ -12,6 +12,7 @@ import io.lazuli.storage.conformance.fault.ConstantRateClient.Operation;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.Output;
+import io.lazuli.testsupport.Area;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Updates on three nodes, under requests at a constant rate to the gateway and to a queue. None may fail. Times are printed,
  * not asserted. {@code -Dlazuli.fault.updateRequestsPerSecond=200} sets both rates, and takes 8 instances instead of 3.
  */
+@Tag(Area.PROMISES)
 class UpdateIT {
 
     private static final String RATE = "lazuli.fault.updateRequestsPerSecond";

@@ -7,6 +7,7 @@ import io.lazuli.cli.local.Processes;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
 import io.lazuli.testing.Output;
+import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.LongForm;
 import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -26,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * is lost, new forms are written only when the last node understands them, and from then on no node of this version
  * takes part any more.
  */
+@Tag(Area.PROMISES)
 class UpgradeIT {
 
     private static final int NODES = 3;

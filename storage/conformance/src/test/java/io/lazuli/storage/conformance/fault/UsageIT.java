@@ -16,6 +16,7 @@ import io.lazuli.storage.conformance.fault.ConstantRateClient.Call;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Operation;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
+import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.LongForm;
 import io.vertx.core.http.HttpMethod;
 import java.io.IOException;
@@ -23,12 +24,14 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * The meter beside a client's own count, while ranges split and nodes are killed in turn. {@code -Dlazuli.usage.kills}
  * says how often: once in the short form, three times in the long one.
  */
+@Tag(Area.STORAGE)
 class UsageIT {
 
     private static final int KILLS = Integer.getInteger("lazuli.usage.kills", LongForm.choose(1, 3));

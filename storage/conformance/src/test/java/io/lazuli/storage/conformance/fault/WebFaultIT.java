@@ -14,6 +14,7 @@ import io.lazuli.storage.conformance.cloud.SharedCloud;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Call;
 import io.lazuli.storage.conformance.fault.ConstantRateClient.Operation;
 import io.lazuli.testing.Await;
+import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.LongForm;
 import io.vertx.core.http.HttpMethod;
 import java.net.URI;
@@ -29,6 +30,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dlazuli.fault.webRequestsPerSecond=300} sets the rate. It and the long form add a death that takes long to prepare.
  */
 @Order(2)
+@Tag(Area.WEB)
 class WebFaultIT {
 
     private static final String RATE = "lazuli.fault.webRequestsPerSecond";

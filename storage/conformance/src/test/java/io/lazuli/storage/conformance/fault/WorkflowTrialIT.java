@@ -13,6 +13,7 @@ import io.lazuli.storage.conformance.workflow.RawHub;
 import io.lazuli.storage.workflow.proto.Nothing;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.LongForm;
 import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
@@ -27,6 +28,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
  * has processes in production mode, and a thousand workflows for workers of the protocol and as many for a role. Times are
  * printed, not asserted.
  */
+@Tag(Area.PROMISES)
 class WorkflowTrialIT {
 
     private static final List<String> NODES = List.of("node-1", "node-2", "node-3");
@@ -102,7 +105,7 @@ class WorkflowTrialIT {
         crew.kill(others.getLast());
         List<ProcessHandle> hosts = LongForm.isOn() ? roleHostsOn(others) : List.of();
         if (!hosts.isEmpty()) {
-            SystemCommands.run("kill", "-STOP", Long.toString(hosts.getFirst().pid()));
+            SystemCommands.signal("STOP", hosts.getFirst().pid());
             hosts.stream().skip(1).forEach(ProcessHandle::destroyForcibly);
         }
         print(fault.option() + " of " + victim + " after " + crew.steps() + " steps");
@@ -115,7 +118,7 @@ class WorkflowTrialIT {
             print("steps run again");
         });
         if (!hosts.isEmpty() && hosts.getFirst().isAlive()) {
-            SystemCommands.run("kill", "-CONT", Long.toString(hosts.getFirst().pid()));
+            SystemCommands.signal("CONT", hosts.getFirst().pid());
         }
         cloud.awaitWhole();
     }

@@ -17,6 +17,9 @@ import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.CommandLine;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -31,12 +34,15 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Roles in real processes, with the identities of their deployments and behind sign-ins. It needs bubblewrap. */
+/** Roles in real processes, with the identities of their deployments and behind sign-ins. */
+@Needs(Prerequisite.BUBBLEWRAP)
+@Tag(Area.ACCESS)
 class RoleIdentityIT {
 
     private static final String NODE = "node-1";
@@ -111,6 +117,7 @@ class RoleIdentityIT {
     }
 
     @Test
+    @Needs(Prerequisite.NODE_JS)
     void theJavaScriptSdksUseStorageByBothCredentials() throws Exception {
         Path script = NodePackages.installed(Path.of("js/identity"), "@azure/identity").resolve("identity.mjs");
         deploy("js", TestPackage.of("roles.job { kind = job, identity = on, command = [node, \"" + script + "\"] }"),

@@ -58,6 +58,7 @@ import io.lazuli.storage.conformance.workflow.RawHub;
 import io.lazuli.storage.workflow.proto.Nothing;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.http.HttpResponse;
@@ -85,6 +86,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestMethodOrder;
@@ -94,6 +96,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Bearer tokens, delegated signatures and accounts without keys, with Azure's SDKs over HTTPS. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Tag(Area.STORAGE)
 class StorageIdentityTest {
 
     private static final String NO_ROLE = "AuthorizationPermissionMismatch";

@@ -9,6 +9,8 @@ import io.lazuli.storage.conformance.manual.Transcript.WriteFile;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Output;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Follows the tutorial as a reader does. The cloud and the commands of {@code lazuli} run in this JVM, and all other commands
  * in a shell. So {@code up} and {@code down} are the start and the end of a {@link TestCloud}, which has ports of its own.
  */
+@Needs(Prerequisite.CURL)
 class TutorialIT {
 
     private static final Path PAGE = Path.of("../../runtime/docs/tutorial.md");

@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The office's day while a node is killed, and its evening in a new cloud. It ends the office's nodes, so it comes last. */
+/** The office's day while a node is killed, and its evening in a new cloud. It ends the office's nodes. */
 abstract class FaultyDayTests extends OfficeDayTests {
 
     private static final Duration TICK = Duration.ofMillis(250);

@@ -3,27 +3,32 @@ package io.lazuli.storage.conformance.site;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.database.engine.NeedsPostgres;
 import io.lazuli.storage.conformance.web.Chromium;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.LongForm;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.Nested;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestClassOrder;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** The team site on a cloud of three nodes, in a real browser. All its tests share one deployment, which is slow to start. */
-@TestClassOrder(ClassOrderer.OrderAnnotation.class)
-@NeedsPostgres
+/**
+ * The team site in a real browser. Its tests share one deployment, which is slow to start. Its cloud has one node, and three in
+ * the long form.
+ */
+@ResourceLock(DeployedSite.LOCK)
+@Needs({Prerequisite.BUBBLEWRAP, Prerequisite.CHROMIUM, Prerequisite.POSTGRESQL})
+@Tag(Area.SITE)
 class TeamSiteIT {
 
     @AutoClose
@@ -34,24 +39,11 @@ class TeamSiteIT {
     private static MailServer mailServer;
 
     @BeforeAll
-    static void deploy(@TempDir Path certificates) throws IOException {
+    static void start(@TempDir Path certificates) throws IOException {
         chromium = Chromium.launch();
         mailServer = new MailServer();
-        cloud = Office.startCloud(3, certificates);
-        Stream<String> settings = Stream.of("WEBHOOK_ALLOWED_HOSTS=127.0.0.1", "web.JAVA_OPTS=-XX:TieredStopAtLevel=1",
-                "clerk.SMTP_HOST=127.0.0.1", "clerk.SMTP_PORT=" + mailServer.port(), "clerk.SMTP_SECURITY=none",
-                "clerk.SMTP_FROM=site@example.org", "clerk.SITE_URL=https://team.example.org/");
-        String printed = cloud.command(Stream.concat(
-                Stream.of("deploy", "team-site", "--project", "office", "--create-databases", "--owner", "ada"),
-                settings.map(setting -> "--set=" + setting)).toArray(String[]::new)).text().strip();
-
-        Office office = new Office(cloud, chromium, "team-site", "office");
-        office.accept(printed.substring(printed.lastIndexOf("http")));
-        cloud.command("user", "set", "ada", "--name", "Ada Lovelace", "--mail", "ada@example.org");
-        cloud.command("group", "create", office.staff());
-        office.invite("bob", "Bob Müller", "--group", office.staff());
-        office.invite("eve", "Eve Stone");
-        OfficeTests.use(office);
+        cloud = Office.startCloud(LongForm.choose(1, 3), certificates);
+        DeployedSite.open(cloud, chromium, mailServer);
     }
 
     @Nested
@@ -75,6 +67,7 @@ class TeamSiteIT {
     }
 
     @Nested
+    @Tag(Area.PROMISES)
     class Day extends DayTests {}
 
     @Nested
@@ -97,8 +90,4 @@ class TeamSiteIT {
 
     @Nested
     class Shares extends ShareTests {}
-
-    @Nested
-    @Order(Integer.MAX_VALUE)
-    class FaultyDay extends FaultyDayTests {}
 }

@@ -8,15 +8,18 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
 import io.lazuli.testing.Await;
+import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Actor roles of both isolations, with and without a Jackson of their own. They choose the ids of the cloud's own actors. */
+@Tag(Area.ROLES)
 class PersistenceIT {
 
     private static final TestPackage PACKAGE = TestPackage.of("""

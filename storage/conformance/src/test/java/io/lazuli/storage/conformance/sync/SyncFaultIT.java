@@ -8,6 +8,7 @@ import io.lazuli.storage.conformance.cloud.LazuliCloud;
 import io.lazuli.storage.conformance.cloud.SharedCloud;
 import io.lazuli.storage.conformance.sync.ContentLedger.Stored;
 import io.lazuli.testing.Await;
+import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.LongForm;
 import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
@@ -29,6 +30,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
  * must be left. {@code -Dlazuli.fault.operations} sets the length.
  */
 @Order(2)
+@Tag(Area.STORAGE)
 class SyncFaultIT {
 
     private static final int OPERATIONS = Integer.getInteger("lazuli.fault.operations", LongForm.choose(300, 10_000));

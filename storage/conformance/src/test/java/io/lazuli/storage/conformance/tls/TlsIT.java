@@ -40,7 +40,10 @@ import io.lazuli.storage.conformance.web.Chromium;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.Output;
+import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.LongForm;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -69,6 +72,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Real clients on three nodes that require TLS of them and of each other. All tests share the cloud. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Needs(Prerequisite.CURL)
+@Tag(Area.TLS)
 class TlsIT {
 
     private static final String SITE = "site";
@@ -165,6 +170,7 @@ class TlsIT {
     }
 
     @Test
+    @Needs(Prerequisite.RCLONE)
     void rcloneCopiesADirectoryThereAndBack() throws IOException {
         Path tree = Files.createDirectories(files.resolve("tree/my dir"));
         Files.writeString(tree.resolve("a b.txt"), GREETING);
@@ -174,6 +180,7 @@ class TlsIT {
     }
 
     @Test
+    @Needs({Prerequisite.CHROMIUM, Prerequisite.CERTUTIL})
     void chromiumTrustsTheConsoleAndAWebRoleByTheCaAlone(@TempDir Path home) throws IOException {
         String database = "sql:" + Files.createDirectories(home.resolve(".pki/nssdb"));
         succeed("certutil", "-d", database, "-N", "--empty-password");
@@ -196,6 +203,7 @@ class TlsIT {
 
     @Test
     @Tag("long")
+    @Needs(Prerequisite.CHROMIUM)
     void chromiumWithoutTheCaRefusesTheCloud(@TempDir Path home) {
         try (Chromium chromium = Chromium.launchIn(home)) {
             String refusal = assertThrows(PlaywrightException.class, () -> chromium.newPage().navigate(site("node-1")))

@@ -2,6 +2,7 @@ package io.lazuli.storage.conformance.trigger;
 
 import io.lazuli.storage.conformance.trigger.BlobRoles.Noting;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A role follows hundreds of containers on three nodes, while each node dies and the role is updated and scaled. */
 @Tag("long")
+@Tag(Area.STORAGE)
 class BlobTriggerIT {
 
     private static final int CONTAINERS = Integer.getInteger("lazuli.trigger.containers", 300);

@@ -15,6 +15,7 @@ import io.lazuli.storage.conformance.trigger.BlobRoles.Noting;
 import io.lazuli.storage.conformance.trigger.BlobRoles.Thumbnailer;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
 import java.awt.image.BufferedImage;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Queue roles with the key {@code blobs}, on one node. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag(Area.STORAGE)
 class BlobTriggerTest {
 
     private static final int KEPT_CHANGES = 10;

@@ -12,14 +12,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Assumptions;
 
 /** The machine's own Chromium, driven by Playwright, which downloads no browser. */
 public record Chromium(Playwright playwright, Browser browser) implements AutoCloseable {
 
     private static final int PATIENCE_MILLIS = 120_000;
 
-    /** Skips the tests if there is none. */
     public static Chromium launch() {
         return launch(System.getenv());
     }
@@ -33,11 +31,6 @@ public record Chromium(Playwright playwright, Browser browser) implements AutoCl
         Optional<Path> program = Stream.of(System.getenv().getOrDefault("PATH", "").split(File.pathSeparator))
                 .flatMap(directory -> Stream.of(Path.of(directory, "chromium"), Path.of(directory, "chromium-browser")))
                 .filter(Files::isExecutable).findFirst();
-        if (program.isEmpty()) {
-            String reason = "Browser tests are skipped: there is no chromium on the PATH.";
-            System.out.println(reason);
-            Assumptions.abort(reason);
-        }
         PlaywrightAssertions.setDefaultAssertionTimeout(PATIENCE_MILLIS);
         Playwright playwright = Playwright.create(
                 new Playwright.CreateOptions().setEnv(Map.of("PLAYWRIGHT_SKIP_BROWSER_DOWNLOAD", "1")));

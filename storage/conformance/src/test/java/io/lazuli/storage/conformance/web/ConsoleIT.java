@@ -1,20 +1,27 @@
 package io.lazuli.storage.conformance.web;
 
-import io.lazuli.database.engine.NeedsPostgres;
 import io.lazuli.storage.conformance.cloud.LazuliCloud;
 import io.lazuli.testing.Cloud;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.LongForm;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.ClassOrderer;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestClassOrder;
 
 /**
- * The console in a real browser. All its tests share one browser and one cloud with an admin token, since both take long to
- * start. The cloud has three nodes, or as many as {@code -Dlazuli.console.nodes} says.
+ * The console in a real browser. Its tests share one browser and one cloud with an admin token, since both take long to start.
+ * The cloud has one node, and three in the long form or as many as {@code -Dlazuli.console.nodes} says. The last tests are about
+ * several nodes, and get three.
  */
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
+@Needs(Prerequisite.CHROMIUM)
+@Tag(Area.CONSOLE)
 class ConsoleIT {
 
     @AutoClose
@@ -25,7 +32,18 @@ class ConsoleIT {
     @BeforeAll
     static void start() {
         chromium = Chromium.launch();
-        cloud = LazuliCloud.startWithToken(Integer.getInteger("lazuli.console.nodes", 3), ConsoleTests.TOKEN, "");
+        useCloudOf(LongForm.choose(1, 3));
+    }
+
+    private static void useCloudOf(int usualNodes) {
+        int nodes = Integer.getInteger("lazuli.console.nodes", usualNodes);
+        if (cloud != null) {
+            if (cloud.nodeIds().size() == nodes) {
+                return;
+            }
+            cloud.close();
+        }
+        cloud = LazuliCloud.startWithToken(nodes, ConsoleTests.TOKEN, "");
         ConsoleTests.use(chromium, cloud);
     }
 
@@ -51,11 +69,11 @@ class ConsoleIT {
     class Workflows extends WorkflowTests {}
 
     @Nested
-    @NeedsPostgres
+    @Needs(Prerequisite.POSTGRESQL)
     class Databases extends DatabaseTests {}
 
     @Nested
-    @NeedsPostgres
+    @Needs(Prerequisite.POSTGRESQL)
     class Reports extends ReportTests {}
 
     @Nested
@@ -68,9 +86,7 @@ class ConsoleIT {
     class Blobs extends BlobTests {}
 
     @Nested
-    class Watching extends WatchingTests {}
-
-    @Nested
+    @Tag(Area.PROMISES)
     class Teams extends TeamTests {}
 
     @Nested
@@ -79,8 +95,24 @@ class ConsoleIT {
     @Nested
     class Identities extends IdentityTests {}
 
+    @Nested
+    @Order(Integer.MAX_VALUE - 1)
+    class Watching extends WatchingTests {
+
+        @BeforeAll
+        static void useThreeNodes() {
+            useCloudOf(3);
+        }
+    }
+
     /** Last, because it kills a node. */
     @Nested
     @Order(Integer.MAX_VALUE)
-    class LostNode extends LostNodeTests {}
+    class LostNode extends LostNodeTests {
+
+        @BeforeAll
+        static void useThreeNodes() {
+            useCloudOf(3);
+        }
+    }
 }

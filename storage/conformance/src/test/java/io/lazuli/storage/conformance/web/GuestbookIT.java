@@ -17,6 +17,9 @@ import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.FilePayload;
 import io.lazuli.storage.conformance.cloud.Clouds;
 import io.lazuli.testing.Cloud;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.awt.image.BufferedImage;
 import java.awt.image.DataBufferByte;
 import java.io.ByteArrayOutputStream;
@@ -32,9 +35,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The sample guestbook in a real browser, through the gateway of a real cloud. */
+@Needs(Prerequisite.CHROMIUM)
+@Tag(Area.WEB)
 class GuestbookIT {
 
     private static final int REPEATABLE_BYTES = 1024 * 1024;

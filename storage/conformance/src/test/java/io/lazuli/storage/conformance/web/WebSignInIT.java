@@ -20,6 +20,9 @@ import io.lazuli.storage.conformance.cloud.Clouds;
 import io.lazuli.storage.conformance.state.TestPackage;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
@@ -36,12 +39,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sign-in before web roles in a real browser. The application {@code wiki} admits the staff, and {@code board} the bosses. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@Needs(Prerequisite.CHROMIUM)
+@Tag(Area.PROMISES)
 class WebSignInIT {
 
     private static final String PASSWORD = "a long walk by the sea";

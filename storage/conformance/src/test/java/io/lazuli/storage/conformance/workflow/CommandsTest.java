@@ -19,6 +19,7 @@ import io.lazuli.storage.workflow.proto.WorkItem;
 import io.lazuli.storage.workflow.proto.WorkRequest;
 import io.lazuli.testing.Output;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -31,10 +32,12 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code lazuli workflow} and the management API behind it, on real hubs. */
+@Tag(Area.WORKFLOWS)
 class CommandsTest {
 
     private static final AtomicInteger HUBS = new AtomicInteger();

@@ -10,11 +10,14 @@ import io.lazuli.storage.workflow.proto.Action;
 import io.lazuli.storage.workflow.proto.Timer;
 import io.lazuli.storage.workflow.proto.WorkItem;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
 import java.time.Duration;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A hub on three nodes that loses its leader, and then all of them. */
+@Tag(Area.WORKFLOWS)
 class HubMovesTest {
 
     @Test

@@ -38,6 +38,7 @@ import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.Output;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,10 +53,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator does with hubs: backups, retention, bills, metrics and the doctor. Each test has hubs of its own. */
+@Tag(Area.WORKFLOWS)
 class HubOperationsTest {
 
     private static final Duration RETENTION = Duration.ofDays(30);

@@ -7,15 +7,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.storage.conformance.cloud.NodePackages;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code js/workflows}, which uses Microsoft's Durable Task SDK for JavaScript. */
+@Needs(Prerequisite.NODE_JS)
+@Tag(Area.WORKFLOWS)
 class JavaScriptSdkTest {
 
     private static final Path DIRECTORY = Path.of("js/workflows");

@@ -17,6 +17,7 @@ import io.lazuli.storage.workflow.proto.Started;
 import io.lazuli.storage.workflow.proto.TerminateRequest;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.LongForm;
 import java.util.List;
 import java.util.Locale;
@@ -24,9 +25,11 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A purge of more than a page, or in the long form of 100,000 workflows, while others run. Times are printed. */
+@Tag(Area.WORKFLOWS)
 class LargePurgeIT {
 
     private static final int WORKFLOWS = LongForm.choose(1_500, 100_000);

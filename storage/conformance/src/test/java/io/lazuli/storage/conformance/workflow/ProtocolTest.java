@@ -34,6 +34,7 @@ import io.lazuli.storage.workflow.proto.WorkItem;
 import io.lazuli.storage.workflow.proto.WorkRequest;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -50,9 +51,11 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What the SDKs at hand do not show: chunks, tokens, leases, limits and races. */
+@Tag(Area.WORKFLOWS)
 class ProtocolTest {
 
     private static final AtomicInteger HUBS = new AtomicInteger();

@@ -16,6 +16,7 @@ import io.lazuli.storage.workflow.AccessToken;
 import io.lazuli.storage.workflow.Right;
 import io.lazuli.storage.workflow.proto.Nothing;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
@@ -25,10 +26,12 @@ import java.util.EnumSet;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The port of a cloud in production mode that requires TLS. */
+@Tag(Area.WORKFLOWS)
 class WorkflowPortTest {
 
     private static final String ACCOUNT = "shop";

@@ -13,6 +13,7 @@ import io.lazuli.storage.workflow.proto.Status;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Output;
 import io.lazuli.testing.TestCloud;
+import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -22,6 +23,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -29,6 +31,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Roles of the kind workflow, in a cloud that requires tokens and TLS. The test reaches the hub of a deployment with what the
  * deployment's program has found in its environment.
  */
+@Tag(Area.WORKFLOWS)
 class WorkflowRoleTest {
 
     private static final String IN_NODE = "isolation = node";

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.storage.partition.blob.BlobCommand.Delete.DeleteSnapshots;
 import io.lazuli.storage.partition.properties.BlobKind;
+import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.TestSeed;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,12 +16,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Random histories of one blob against a naive model that copies all bytes of every state: what is read of the current state, of each snapshot and
  * each version stays the same, whatever shares rows; what is deleted for good leaves no rows behind.
  */
+@Tag(Area.STORAGE)
 class BlobHistoryPropertyTest {
 
     private static final String BLOB = "b";

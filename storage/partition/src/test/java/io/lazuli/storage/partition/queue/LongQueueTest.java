@@ -7,13 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.storage.partition.queue.QueueService.MessageDraft;
 import io.lazuli.storage.partition.queue.QueueService.QueueMessage;
 import io.lazuli.storage.partition.writer.SealedBatch;
+import io.lazuli.testsupport.Area;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Queues much longer than their windows: bounded memory, few reads, everything in order. */
+@Tag(Area.STORAGE)
 class LongQueueTest {
 
     private static final int MESSAGES = 100_000;

@@ -36,6 +36,7 @@ import io.lazuli.storage.store.replica.ReplicaHome;
 import io.lazuli.storage.store.rows.RocksResources;
 import io.lazuli.storage.store.rows.RowDatabase;
 import io.lazuli.storage.store.rows.RowStateMachine;
+import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.LongForm;
 import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
@@ -56,6 +57,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,6 +67,7 @@ import org.rocksdb.WriteBatch;
 
 /** Files of real replicas are damaged. {@code -Dlazuli.seed} repeats a run. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag(Area.STORE)
 class DamageTest {
 
     private static final PartitionId PARTITION = new PartitionId(0, PartitionKind.QUEUE, "damaged");

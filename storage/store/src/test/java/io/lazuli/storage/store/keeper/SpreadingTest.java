@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.kernel.NodeId;
+import io.lazuli.testsupport.Area;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -13,9 +14,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** From any start the replicas of a cloud end up evenly spread, one move after the other and without ever having fewer copies. */
+@Tag(Area.STORE)
 class SpreadingTest {
 
     private static final int CLOUDS = 40;

@@ -15,6 +15,7 @@ import com.alipay.sofa.jraft.entity.PeerId;
 import io.lazuli.storage.store.raft.RaftCluster.Replica;
 import io.lazuli.storage.store.raft.RaftGroup.Applied;
 import io.lazuli.storage.store.raft.RaftGroup.RaftStatus;
+import io.lazuli.testsupport.Area;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -22,12 +23,14 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Execution(ExecutionMode.CONCURRENT)
+@Tag(Area.STORE)
 class ReplicationTest {
 
     /** For tests that rely on one leader for a while, also on a slow machine. */

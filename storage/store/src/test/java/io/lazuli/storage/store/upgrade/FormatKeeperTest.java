@@ -6,15 +6,18 @@ import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatRange;
 import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.store.TestCloud;
+import io.lazuli.testsupport.Area;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 @Execution(ExecutionMode.CONCURRENT)
+@Tag(Area.STORE)
 class FormatKeeperTest {
 
     private static final int LEVEL = FormatLevel.UNDERSTOOD.lowest();

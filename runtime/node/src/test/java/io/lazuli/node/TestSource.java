@@ -1,0 +1,52 @@
+package io.lazuli.node;
+
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/**
+ * A Java file among the tests of a module.
+ *
+ * @param name of its class
+ */
+record TestSource(String name, String text) {
+
+    private static final Set<String> CLOUDS = Set.of("TestCloud", "LazuliCloud", "MachineCloud");
+    private static final Pattern COMMENT_OR_IMPORT = Pattern.compile("^\\s*(/?\\*|//|import ).*$", Pattern.MULTILINE);
+    private static final Pattern CLASS_NAME = Pattern.compile("\\b[A-Z]\\w+");
+    private static final Pattern AREA = Pattern.compile("^( *)@Tag\\(Area\\.(\\w+)\\)", Pattern.MULTILINE);
+
+    /** Whether the build looks for tests in a class of this name. */
+    boolean isRunnable() {
+        return name.endsWith("Test") || name.endsWith("IT");
+    }
+
+    /** The constants of {@code Area} on its class, its methods and its nested classes. */
+    Set<String> areas() {
+        return AREA.matcher(text).results().map(tag -> tag.group(2)).collect(Collectors.toSet());
+    }
+
+    /** The constants of {@code Area} on its class. */
+    List<String> areasOfClass() {
+        return AREA.matcher(text).results().filter(tag -> tag.group(1).isEmpty()).map(tag -> tag.group(2)).toList();
+    }
+
+    /** The test classes of one module that name a cloud, or a helper that does. */
+    static List<TestSource> withCloud(Collection<TestSource> module) {
+        Set<String> leadToCloud = new HashSet<>(CLOUDS);
+        boolean grows = true;
+        while (grows) {
+            grows = leadToCloud.addAll(module.stream().filter(source -> !source.isRunnable() && source.namesAny(leadToCloud))
+                    .map(TestSource::name).toList());
+        }
+        return module.stream().filter(source -> source.isRunnable() && source.namesAny(leadToCloud)).toList();
+    }
+
+    private boolean namesAny(Set<String> classes) {
+        return CLASS_NAME.matcher(COMMENT_OR_IMPORT.matcher(text).replaceAll("")).results()
+                .anyMatch(word -> classes.contains(word.group()));
+    }
+}

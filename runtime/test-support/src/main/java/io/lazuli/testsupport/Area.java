@@ -1,0 +1,28 @@
+package io.lazuli.testsupport;
+
+/**
+ * The tags of system tests, as in {@code @Tag(Area.STORE)}. {@code mvn verify} leaves out every test that has a tag.
+ * {@code .ci/run} reads the values from this file, and {@code contributing.md} says what each area holds.
+ */
+public final class Area {
+
+    /** These run in every CI. A method or a nested class of another area can be one too. */
+    public static final String PROMISES = "promises";
+
+    public static final String ACCESS = "access";
+    public static final String COMMANDS = "commands";
+    public static final String CONSOLE = "console";
+    public static final String DATABASES = "databases";
+    public static final String OFFICE = "office";
+    public static final String QUERIES = "queries";
+    public static final String RECOVERY = "recovery";
+    public static final String ROLES = "roles";
+    public static final String SITE = "site";
+    public static final String STORAGE = "storage";
+    public static final String STORE = "store";
+    public static final String TLS = "tls";
+    public static final String WEB = "web";
+    public static final String WORKFLOWS = "workflows";
+
+    private Area() {}
+}
