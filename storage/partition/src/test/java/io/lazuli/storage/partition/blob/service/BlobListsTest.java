@@ -48,8 +48,9 @@ class BlobListsTest {
 
     @Test
     void listsAreThoseOfANaiveModel() {
+        long firstSeed = TestSeed.get();
         for (int round = 0; round < 30; round++) {
-            long seed = TestSeed.get();
+            long seed = firstSeed + round;
             Random random = new Random(seed);
             TreeMap<String, Model> model = new TreeMap<>((a, b) -> Arrays.compareUnsigned(
                     a.getBytes(StandardCharsets.UTF_8), b.getBytes(StandardCharsets.UTF_8)));
