@@ -39,6 +39,15 @@
               </exec>
             </target>
           </configuration>
+        </execution><execution>
+          <!-- These tests run after those of storage/conformance, which lists what was skipped before. -->
+          <id>skipped-tests</id>
+          <phase>post-integration-test</phase>
+          <goals><goal>run</goal></goals>
+          <configuration>
+            <skip>${lazuli.packages.skip}</skip>
+            <target><concat><fileset dir="${lazuli.test.skipped}" erroronmissingdir="false"/></concat></target>
+          </configuration>
         </execution></executions>
       </plugin>
       <plugin>
