@@ -68,8 +68,7 @@ final class World {
 
     /** The first of a run. {@code -Dlazuli.seed} sets it. */
     static long firstSeed() {
-        long seed = TestSeed.get();
-        return seed;
+        return TestSeed.get();
     }
 
     void addNode() {

@@ -129,6 +129,7 @@ class RoleIdentityIT {
     }
 
     @Test
+    @Needs(Prerequisite.CURL)
     void theIdentityIsANewOneAfterAMoveAndAfterARemoval() throws Exception {
         Path folder = Files.createDirectories(scratch.resolve("script"));
         Files.writeString(folder.resolve("service.conf"), "roles.job { kind = job, identity = on, command = [sh, job.sh] }");

@@ -84,8 +84,9 @@ final class SampleServices {
         // An order that has been refunded refuses the signal.
         int status = cloud.run("workflow", "signal", "waits", "decision", "{\"approved\": true, \"by\": \"Ada\"}",
                 "--deployment", "order").status();
-        Sample.await("the waiting order has completed",
-                () -> cloud.command("workflow", "show", "waits", "--deployment", "order").text().contains("Completed"));
+        Sample.await("the waiting order has completed", () -> cloud
+                .command("workflow", "show", "waits", "--deployment", "order", "--json").json().path("status").asText()
+                .equals("Completed"));
         if (waits) {
             assertEquals(0, status);
             assertSays(cloud, "ship", "workflow", "show", "waits", "--deployment", "order");
