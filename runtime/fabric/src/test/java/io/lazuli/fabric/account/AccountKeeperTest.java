@@ -18,6 +18,7 @@ import io.lazuli.fabric.account.AccountReply.Refused;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.testsupport.Area;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -32,9 +33,11 @@ import org.apache.pekko.persistence.testkit.PersistenceTestKitPlugin;
 import org.apache.pekko.persistence.testkit.PersistenceTestKitSnapshotPlugin;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The keeper with its book, edge nodes that are real or that answer only when the test says so, and a storage of maps. */
+@Tag(Area.ROLES)
 class AccountKeeperTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);

@@ -22,6 +22,7 @@ import io.lazuli.storage.store.RowRange;
 import io.lazuli.storage.store.RowStore;
 import io.lazuli.storage.store.TestCloud;
 import io.lazuli.storage.store.rows.RowDatabase;
+import io.lazuli.testsupport.Area;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,7 @@ import java.util.Set;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Down;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,6 +39,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /** Checkpoints of a cloud of three storage nodes and one without replicas. */
 @Execution(ExecutionMode.CONCURRENT)
+@Tag(Area.STORE)
 class RowCheckpointTest {
 
     private static final List<Integer> GROUPS = List.of(0, 1, 2);
