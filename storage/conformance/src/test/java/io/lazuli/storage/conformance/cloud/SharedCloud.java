@@ -1,6 +1,8 @@
 package io.lazuli.storage.conformance.cloud;
 
 import io.lazuli.testsupport.LongForm;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -25,6 +27,8 @@ public enum SharedCloud {
             + " -Dlazuli.chunk.local.extent-size=64MiB");
 
     private static final int NODES = 3;
+    /** The next class may be in another area. An idle cloud would then take a fifth of the machine from all later tests. */
+    private static final long SPARE_TIMEOUT_SECONDS = 15;
 
     private final String nodeOptions;
     private final AtomicReference<LazuliCloud> spare = new AtomicReference<>();
@@ -56,6 +60,16 @@ public enum SharedCloud {
     /** The test went well and has removed its deployments: closing the cloud leaves it to the next class. */
     public void handOn(LazuliCloud cloud) {
         cloud.deleteLogs();
-        cloud.offerAtClose(() -> spare.compareAndSet(null, cloud));
+        cloud.offerAtClose(() -> {
+            CompletableFuture.delayedExecutor(SPARE_TIMEOUT_SECONDS, TimeUnit.SECONDS, Thread::startVirtualThread)
+                    .execute(() -> closeIfSpare(cloud));
+            return spare.compareAndSet(null, cloud);
+        });
+    }
+
+    private void closeIfSpare(LazuliCloud cloud) {
+        if (spare.compareAndSet(cloud, null)) {
+            cloud.close();
+        }
     }
 }
