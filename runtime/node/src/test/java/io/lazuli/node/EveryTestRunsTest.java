@@ -116,7 +116,7 @@ class EveryTestRunsTest {
         for (Path module : SOURCES_BY_MODULE.keySet()) {
             // Classes of other modules only share their names with the clouds.
             if (pomOf(module).contains("<artifactId>lazuli-testing</artifactId>")) {
-                TestSource.withCloud(SOURCES_BY_MODULE.get(module)).stream().filter(source -> source.areasOfClass().isEmpty())
+                TestSource.withCloud(SOURCES_BY_MODULE.get(module)).stream().filter(source -> !source.isWhollyTagged())
                         .forEach(source -> untagged.add(source.name()));
             }
         }
@@ -132,9 +132,37 @@ class EveryTestRunsTest {
     }
 
     @Test
-    void noClassIsInTwoAreas() {
-        assertEquals(List.of(), sources().filter(source -> source.areasOfClass().size() > 1
-                || source.areas().stream().filter(area -> !area.equals(PROMISES)).count() > 1).map(TestSource::name).toList());
+    void noTestIsInTwoAreas() {
+        assertEquals(List.of(), sources().filter(TestSource::hasOverlappingAreas).map(TestSource::name).toList());
+    }
+
+    /** In the texts, {@code /} ends a line, and {@code >} also indents the next one. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            true  | false | @Tag(Area.WEB)/class A>@Test
+            true  | true  | @Tag(Area.WEB)/class A>@Nested>@Tag(Area.TLS)>class B
+            true  | false | class A>@Nested>@Tag(Area.WEB)>class B>@Nested>@Order(1)>@Tag(Area.TLS)>class C
+            true  | true  | class A>@Nested>@Tag(Area.WEB)>@Tag(Area.TLS)>class B
+            false | false | class A>@Nested>@Tag(Area.WEB)>class B>@Nested>class C
+            false | false | class A>@Nested>@Tag(Area.WEB)>class B>@ParameterizedTest
+            false | false | class A
+            """)
+    void nestedClassesCanHaveAreasOfTheirOwn(boolean whollyTagged, boolean overlapping, String text) {
+        TestSource source = new TestSource("ATest", text.replace("/", "\n").replace(">", "\n    "));
+
+        assertEquals(whollyTagged, source.isWhollyTagged());
+        assertEquals(overlapping, source.hasOverlappingAreas());
+    }
+
+    /** {@code .ci/run} looks for the tests of an area only in the files that name it. */
+    @Test
+    void noClassInheritsAnArea() {
+        List<TestSource> tagged = sources().filter(source -> !source.areas().isEmpty()).toList();
+        Pattern heir = Pattern.compile(
+                tagged.stream().map(TestSource::name).collect(Collectors.joining("|", " (extends|implements) (", ")\\b")));
+
+        assertEquals(List.of(), Stream.concat(tagged.stream().filter(source -> !source.isRunnable()),
+                sources().filter(source -> heir.matcher(source.text()).find())).map(TestSource::name).toList());
     }
 
     @Test
@@ -161,7 +189,7 @@ class EveryTestRunsTest {
     private static boolean runs(TestSource source, String pom) {
         String text = source.text();
         if (GATE.matcher(text).find() || ASSUMED_PROPERTY.matcher(text).find() || UNLISTED_SKIP.matcher(text).find()
-                || (OTHER_TAG.matcher(text).find() && source.areasOfClass().isEmpty())) {
+                || (OTHER_TAG.matcher(text).find() && !source.isWhollyTagged())) {
             return false;
         }
         return !HAS_TESTS.matcher(text).find() || ABSTRACT.matcher(text).find() || source.name().endsWith("Test")

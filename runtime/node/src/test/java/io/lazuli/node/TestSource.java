@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -18,6 +19,8 @@ record TestSource(String name, String text) {
     private static final Pattern COMMENT_OR_IMPORT = Pattern.compile("^\\s*(/?\\*|//|import ).*$", Pattern.MULTILINE);
     private static final Pattern CLASS_NAME = Pattern.compile("\\b[A-Z]\\w+");
     private static final Pattern AREA = Pattern.compile("^( *)@Tag\\(Area\\.(\\w+)\\)", Pattern.MULTILINE);
+    private static final Pattern OWN_TEST = Pattern.compile("^ {4}@\\w*Test(Factory)?\\b", Pattern.MULTILINE);
+    private static final Pattern NESTED_CLASS = Pattern.compile("^ {4}@Nested\\n( {4}@.*\\n)*", Pattern.MULTILINE);
 
     /** Whether the build looks for tests in a class of this name. */
     boolean isRunnable() {
@@ -29,9 +32,25 @@ record TestSource(String name, String text) {
         return AREA.matcher(text).results().map(tag -> tag.group(2)).collect(Collectors.toSet());
     }
 
-    /** The constants of {@code Area} on its class. */
-    List<String> areasOfClass() {
-        return AREA.matcher(text).results().filter(tag -> tag.group(1).isEmpty()).map(tag -> tag.group(2)).toList();
+    /** Whether its class has an area, or all its tests are in nested classes that have one. */
+    boolean isWhollyTagged() {
+        List<String> nested = annotationsOfNestedClasses();
+        return hasAreaOnClass() || (!nested.isEmpty() && !OWN_TEST.matcher(text).find()
+                && nested.stream().allMatch(annotations -> AREA.matcher(annotations).find()));
+    }
+
+    /** Whether a test of it may be in two areas. Members inherit the tag of their class. */
+    boolean hasOverlappingAreas() {
+        return hasAreaOnClass() ? areas().size() > 1
+                : annotationsOfNestedClasses().stream().anyMatch(annotations -> AREA.matcher(annotations).results().count() > 1);
+    }
+
+    private boolean hasAreaOnClass() {
+        return AREA.matcher(text).results().anyMatch(tag -> tag.group(1).isEmpty());
+    }
+
+    private List<String> annotationsOfNestedClasses() {
+        return NESTED_CLASS.matcher(text).results().map(MatchResult::group).toList();
     }
 
     /** The test classes of one module that name a cloud, or a helper that does. */

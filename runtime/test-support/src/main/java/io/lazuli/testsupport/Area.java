@@ -2,18 +2,21 @@ package io.lazuli.testsupport;
 
 /**
  * The tags of system tests, as in {@code @Tag(Area.STORE)}. {@code mvn verify} leaves out every test that has a tag.
- * {@code .ci/run} reads the values from this file, and {@code contributing.md} says what each area holds.
+ * {@code .ci/run} reads the values from this file, and {@code contributing.md} says what each area holds. A tag must stand in
+ * the file of the class that runs, because {@code .ci/run} finds the classes of an area by it.
  */
 public final class Area {
 
-    /** These run in every CI. A method or a nested class of another area can be one too. */
+    /** These run in every CI. */
     public static final String PROMISES = "promises";
 
     public static final String ACCESS = "access";
     public static final String COMMANDS = "commands";
     public static final String CONSOLE = "console";
     public static final String DATABASES = "databases";
+    public static final String DOCUMENTS = "documents";
     public static final String OFFICE = "office";
+    public static final String OPERATIONS = "operations";
     public static final String QUERIES = "queries";
     public static final String RECOVERY = "recovery";
     public static final String ROLES = "roles";

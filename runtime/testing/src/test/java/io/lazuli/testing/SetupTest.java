@@ -30,7 +30,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 
 /** What {@code deploy} does for a package with a setup.conf. The class gives the command line samples of its own. */
 @Isolated
-@Tag(Area.OFFICE)
+@Tag(Area.ROLES)
 class SetupTest {
 
     private static final String HOME_PROPERTY = "lazuli.home";

@@ -29,7 +29,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.mail.MailException;
 
 /** Each mail goes to a server of this test, on the loopback interface. */
-@Tag(Area.OFFICE)
+@Tag(Area.SITE)
 class SmtpTest {
 
     private static final String PASSWORD = "Grüße für 5 €";

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-@Tag(Area.OFFICE)
+@Tag(Area.SITE)
 class ReadersTest {
 
     private static final String WORDS = "Äpfel und Birnen";

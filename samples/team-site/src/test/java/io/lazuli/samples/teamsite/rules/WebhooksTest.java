@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each call goes to a server of this test, on the loopback interface. */
-@Tag(Area.OFFICE)
+@Tag(Area.SITE)
 class WebhooksTest {
 
     /** The example of Standard Webhooks. */

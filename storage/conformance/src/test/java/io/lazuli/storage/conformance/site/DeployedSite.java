@@ -2,18 +2,34 @@ package io.lazuli.storage.conformance.site;
 
 import io.lazuli.storage.conformance.web.Chromium;
 import io.lazuli.testing.Cloud;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
-/** Deploys the team site and invites its people. */
-final class DeployedSite {
+/** The base of the classes that deploy the team site. They take turns, since {@link OfficeTests} use one office at a time. */
+@ResourceLock("the office")
+abstract class DeployedSite {
 
-    /** {@link OfficeTests} use one office at a time, so the classes that deploy one take turns. */
-    static final String LOCK = "the office";
+    @AutoClose
+    private static Chromium chromium;
+    @AutoClose
+    private static Cloud cloud;
+    @AutoClose
+    private static MailServer mailServer;
 
-    private DeployedSite() {}
+    static List<String> mailsTo(String login) {
+        return mailServer.mailsTo(login);
+    }
 
-    /** From now on the {@link OfficeTests} work in this office. */
-    static void open(Cloud cloud, Chromium chromium, MailServer mailServer) {
+    /** Starts a cloud, deploys the site and invites its people. From now on the {@link OfficeTests} work in this office. */
+    static void open(int nodes, Path certificates) throws IOException {
+        chromium = Chromium.launch();
+        mailServer = new MailServer();
+        cloud = Office.startCloud(nodes, certificates);
+
         Stream<String> settings = Stream.of("WEBHOOK_ALLOWED_HOSTS=127.0.0.1", "web.JAVA_OPTS=-XX:TieredStopAtLevel=1",
                 "clerk.SMTP_HOST=127.0.0.1", "clerk.SMTP_PORT=" + mailServer.port(), "clerk.SMTP_SECURITY=none",
                 "clerk.SMTP_FROM=site@example.org", "clerk.SITE_URL=https://team.example.org/");

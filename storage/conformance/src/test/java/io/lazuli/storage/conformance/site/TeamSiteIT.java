@@ -3,9 +3,7 @@ package io.lazuli.storage.conformance.site;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.storage.conformance.web.Chromium;
 import io.lazuli.testing.Await;
-import io.lazuli.testing.Cloud;
 import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.LongForm;
 import io.lazuli.testsupport.Needs;
@@ -14,39 +12,26 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.ResourceLock;
 
 /**
  * The team site in a real browser. Its tests share one deployment, which is slow to start. Its cloud has one node, and three in
  * the long form.
  */
-@ResourceLock(DeployedSite.LOCK)
 @Needs({Prerequisite.BUBBLEWRAP, Prerequisite.CHROMIUM, Prerequisite.POSTGRESQL})
-@Tag(Area.SITE)
-class TeamSiteIT {
-
-    @AutoClose
-    private static Chromium chromium;
-    @AutoClose
-    private static Cloud cloud;
-    @AutoClose
-    private static MailServer mailServer;
+class TeamSiteIT extends DeployedSite {
 
     @BeforeAll
     static void start(@TempDir Path certificates) throws IOException {
-        chromium = Chromium.launch();
-        mailServer = new MailServer();
-        cloud = Office.startCloud(LongForm.choose(1, 3), certificates);
-        DeployedSite.open(cloud, chromium, mailServer);
+        open(LongForm.choose(1, 3), certificates);
     }
 
     @Nested
+    @Tag(Area.SITE)
     class Mails extends OfficeTests {
 
         @Test
@@ -57,12 +42,12 @@ class TeamSiteIT {
             String row = ada.submit(list + "/rows", fieldsOf(list).getFirst(), "Lunch\r\nBcc: eve@example.org");
             ada.submit(row.replace("/rows/", "/items/") + "/comments", "text", "@eve @bob <b>Soup</b>\r\n.\r\nQUIT");
 
-            Supplier<Optional<String>> mail = () -> mailServer.mailsTo("bob").stream().filter(any -> any.contains(row)).findAny();
+            Supplier<Optional<String>> mail = () -> mailsTo("bob").stream().filter(any -> any.contains(row)).findAny();
             Await.until("Bob has a mail", () -> mail.get().isPresent());
             String text = mail.get().orElseThrow();
             assertTrue(text.contains("Content-Type: text/plain") && text.contains("<b>Soup</b> . QUIT")
                     && text.contains("\nhttps://team.example.org" + row) && !text.contains("\nBcc"), text);
-            assertFalse(mailServer.mailsTo("eve").toString().contains("Soup"));
+            assertFalse(mailsTo("eve").toString().contains("Soup"));
         }
     }
 
@@ -71,23 +56,30 @@ class TeamSiteIT {
     class Day extends DayTests {}
 
     @Nested
+    @Tag(Area.SITE)
     class Sites extends SiteTests {}
 
     @Nested
+    @Tag(Area.SITE)
     class Lists extends ListTests {}
 
     @Nested
+    @Tag(Area.SITE)
     class Sheets extends SheetTests {}
 
     @Nested
+    @Tag(Area.SITE)
     class Rules extends RuleTests {}
 
     @Nested
+    @Tag(Area.SITE)
     class Customers extends CustomerTests {}
 
     @Nested
+    @Tag(Area.DOCUMENTS)
     class Documents extends DocumentTests {}
 
     @Nested
+    @Tag(Area.DOCUMENTS)
     class Shares extends ShareTests {}
 }

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.TestClassOrder;
  */
 @TestClassOrder(ClassOrderer.OrderAnnotation.class)
 @Needs(Prerequisite.CHROMIUM)
-@Tag(Area.CONSOLE)
 class ConsoleIT {
 
     @AutoClose
@@ -48,41 +47,53 @@ class ConsoleIT {
     }
 
     @Nested
+    @Tag(Area.CONSOLE)
     class Shell extends ShellTests {}
 
     @Nested
+    @Tag(Area.CONSOLE)
     class Tables extends TableTests {}
 
     @Nested
+    @Tag(Area.CONSOLE)
     class Queues extends QueueTests {}
 
     @Nested
+    @Tag(Area.OPERATIONS)
     class Deployments extends DeploymentTests {}
 
     @Nested
+    @Tag(Area.CONSOLE)
     class BlobSources extends BlobSourceTests {}
 
     @Nested
+    @Tag(Area.OPERATIONS)
     class Entities extends EntityTests {}
 
     @Nested
+    @Tag(Area.OPERATIONS)
     class Workflows extends WorkflowTests {}
 
     @Nested
     @Needs(Prerequisite.POSTGRESQL)
+    @Tag(Area.OPERATIONS)
     class Databases extends DatabaseTests {}
 
     @Nested
     @Needs(Prerequisite.POSTGRESQL)
+    @Tag(Area.CONSOLE)
     class Reports extends ReportTests {}
 
     @Nested
+    @Tag(Area.CONSOLE)
     class Results extends ResultTests {}
 
     @Nested
+    @Tag(Area.CONSOLE)
     class Billing extends BillingTests {}
 
     @Nested
+    @Tag(Area.CONSOLE)
     class Blobs extends BlobTests {}
 
     @Nested
@@ -90,13 +101,16 @@ class ConsoleIT {
     class Teams extends TeamTests {}
 
     @Nested
+    @Tag(Area.CONSOLE)
     class ConsoleSignIn extends ConsoleSignInTests {}
 
     @Nested
+    @Tag(Area.CONSOLE)
     class Identities extends IdentityTests {}
 
     @Nested
     @Order(Integer.MAX_VALUE - 1)
+    @Tag(Area.OPERATIONS)
     class Watching extends WatchingTests {
 
         @BeforeAll
@@ -108,6 +122,7 @@ class ConsoleIT {
     /** Last, because it kills a node. */
     @Nested
     @Order(Integer.MAX_VALUE)
+    @Tag(Area.OPERATIONS)
     class LostNode extends LostNodeTests {
 
         @BeforeAll
