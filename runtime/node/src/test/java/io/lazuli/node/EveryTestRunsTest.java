@@ -145,9 +145,10 @@ class EveryTestRunsTest {
             true  | true  | class A>@Nested>@Tag(Area.WEB)>@Tag(Area.TLS)>class B
             false | false | class A>@Nested>@Tag(Area.WEB)>class B>@Nested>class C
             false | false | class A>@Nested>@Tag(Area.WEB)>class B>@ParameterizedTest
+            true  | false | class A>@Nested>@Tag(Area.WEB)>class B>@Test>@Tag(Area.TLS)>void c
             false | false | class A
             """)
-    void nestedClassesCanHaveAreasOfTheirOwn(boolean whollyTagged, boolean overlapping, String text) {
+    void membersCanHaveAreasOfTheirOwn(boolean whollyTagged, boolean overlapping, String text) {
         TestSource source = new TestSource("ATest", text.replace("/", "\n").replace(">", "\n    "));
 
         assertEquals(whollyTagged, source.isWhollyTagged());

@@ -19,8 +19,8 @@ record TestSource(String name, String text) {
     private static final Pattern COMMENT_OR_IMPORT = Pattern.compile("^\\s*(/?\\*|//|import ).*$", Pattern.MULTILINE);
     private static final Pattern CLASS_NAME = Pattern.compile("\\b[A-Z]\\w+");
     private static final Pattern AREA = Pattern.compile("^( *)@Tag\\(Area\\.(\\w+)\\)", Pattern.MULTILINE);
-    private static final Pattern OWN_TEST = Pattern.compile("^ {4}@\\w*Test(Factory)?\\b", Pattern.MULTILINE);
-    private static final Pattern NESTED_CLASS = Pattern.compile("^ {4}@Nested\\n( {4}@.*\\n)*", Pattern.MULTILINE);
+    private static final Pattern MEMBER =
+            Pattern.compile("^ {4}@(Nested|\\w*Test(Factory)?)\\b.*(\\n {4}@.*)*", Pattern.MULTILINE);
 
     /** Whether the build looks for tests in a class of this name. */
     boolean isRunnable() {
@@ -32,25 +32,25 @@ record TestSource(String name, String text) {
         return AREA.matcher(text).results().map(tag -> tag.group(2)).collect(Collectors.toSet());
     }
 
-    /** Whether its class has an area, or all its tests are in nested classes that have one. */
+    /** Whether its class has an area, or each of its tests and nested classes has one. */
     boolean isWhollyTagged() {
-        List<String> nested = annotationsOfNestedClasses();
-        return hasAreaOnClass() || (!nested.isEmpty() && !OWN_TEST.matcher(text).find()
-                && nested.stream().allMatch(annotations -> AREA.matcher(annotations).find()));
+        List<String> members = annotationsOfMembers();
+        return hasAreaOnClass() || (!members.isEmpty() && members.stream().allMatch(member -> AREA.matcher(member).find()));
     }
 
     /** Whether a test of it may be in two areas. Members inherit the tag of their class. */
     boolean hasOverlappingAreas() {
         return hasAreaOnClass() ? areas().size() > 1
-                : annotationsOfNestedClasses().stream().anyMatch(annotations -> AREA.matcher(annotations).results().count() > 1);
+                : annotationsOfMembers().stream().anyMatch(member -> AREA.matcher(member).results().count() > 1);
     }
 
     private boolean hasAreaOnClass() {
         return AREA.matcher(text).results().anyMatch(tag -> tag.group(1).isEmpty());
     }
 
-    private List<String> annotationsOfNestedClasses() {
-        return NESTED_CLASS.matcher(text).results().map(MatchResult::group).toList();
+    /** For each test and nested class, the annotations from its {@code @Test} or {@code @Nested} on. */
+    private List<String> annotationsOfMembers() {
+        return MEMBER.matcher(text).results().map(MatchResult::group).toList();
     }
 
     /** The test classes of one module that name a cloud, or a helper that does. */

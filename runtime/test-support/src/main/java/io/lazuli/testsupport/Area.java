@@ -20,6 +20,7 @@ public final class Area {
     public static final String QUERIES = "queries";
     public static final String RECOVERY = "recovery";
     public static final String ROLES = "roles";
+    public static final String SDKS = "sdks";
     public static final String SITE = "site";
     public static final String STORAGE = "storage";
     public static final String STORE = "store";

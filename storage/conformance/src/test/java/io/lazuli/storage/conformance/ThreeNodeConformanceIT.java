@@ -8,6 +8,7 @@ import io.lazuli.storage.protocol.conformance.QueueServiceConformance;
 import io.lazuli.storage.protocol.conformance.TableServiceConformance;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.TestSeed;
 import java.net.URI;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
@@ -22,7 +23,6 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
  * The cases of all services, side by side, against one real cloud of three nodes; each group of cases talks to the next node, because any
  * must do.
  */
-@Tag(Area.PROMISES)
 class ThreeNodeConformanceIT {
 
     private static final int NODES = 3;
@@ -57,6 +57,7 @@ class ThreeNodeConformanceIT {
 
     @Nested
     @Execution(ExecutionMode.CONCURRENT)
+    @Tag(Area.SDKS)
     class Blobs extends BlobServiceConformance {
 
         @Override
@@ -82,6 +83,7 @@ class ThreeNodeConformanceIT {
 
     @Nested
     @Execution(ExecutionMode.CONCURRENT)
+    @Tag(Area.PROMISES)
     class Queues extends QueueServiceConformance {
 
         @Override
@@ -97,6 +99,7 @@ class ThreeNodeConformanceIT {
 
     @Nested
     @Execution(ExecutionMode.CONCURRENT)
+    @Tag(Area.SDKS)
     class Tables extends TableServiceConformance {
 
         @Override
@@ -111,15 +114,17 @@ class ThreeNodeConformanceIT {
     }
 
     @Test
+    @Tag(Area.PROMISES)
     void aQueryShowsOnlyWholeTransactions() {
         WholeTransactions.check(cloud.connectionString(cloud.nodeIds().getLast()));
     }
 
     /** {@code -Dlazuli.conformance.largeBlobBytes=1073741824} for releases. */
     @Test
+    @Tag(Area.PROMISES)
     void aLargeBlobIsUnharmedByBrokenConnections() throws Exception {
         String node = cloud.nodeIds().getLast();
         BrokenConnections.check(ConnectionString.parse(cloud.connectionString(node)), URI.create(cloud.blobEndpoint(node) + "/" + Cloud.ACCOUNT),
-                Long.getLong("lazuli.conformance.largeBlobBytes", 48L << 20), System.nanoTime());
+                Long.getLong("lazuli.conformance.largeBlobBytes", 48L << 20), TestSeed.get());
     }
 }

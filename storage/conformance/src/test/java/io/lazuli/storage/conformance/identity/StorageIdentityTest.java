@@ -96,7 +96,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Bearer tokens, delegated signatures and accounts without keys, with Azure's SDKs over HTTPS. */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag(Area.STORAGE)
+@Tag(Area.SDKS)
 class StorageIdentityTest {
 
     private static final String NO_ROLE = "AuthorizationPermissionMismatch";
