@@ -13,6 +13,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,8 +70,8 @@ final class Starter {
         for (Change change : changes) {
             long itemId = change.event().itemId();
             try {
-                if (!postponed.contains(itemId)) {
-                    db.transaction(() -> take(change));
+                if (!postponed.contains(itemId) && !db.inTransaction(() -> take(change))) {
+                    postponed.add(itemId);
                 }
             } catch (RuntimeException e) {
                 LOG.warn("The rules for item {} could not be started, and are tried again later", itemId, e);
@@ -81,12 +82,21 @@ final class Starter {
         }
     }
 
-    private void take(Change change) {
+    /** Returns false if the item was deleted after the batch was read. Its change then stays, unless its site is deleted. */
+    private boolean take(Change change) {
         db.sql("set local lock_timeout = " + LOCK_TIMEOUT.toMillis()).update();
-        if (db.sql("delete from item_events where id = ?", change.id()).update() == 1) {
-            subjects.find(change.event().itemId()).ifPresent(subject -> rules.of(subject.site()).stream()
-                    .filter(rule -> fires(rule, change, subject)).forEach(rule -> start(rule, change, subject)));
+        Optional<Subject> found = subjects.find(change.event().itemId());
+        if (found.isEmpty()) {
+            db.sql("delete from item_events where id = ? and site_id in (select id from sites where deleted)", change.id())
+                    .update();
+            return false;
         }
+        Subject subject = found.get();
+        if (db.sql("delete from item_events where id = ?", change.id()).update() == 1) {
+            rules.of(subject.site()).stream().filter(rule -> fires(rule, change, subject))
+                    .forEach(rule -> start(rule, change, subject));
+        }
+        return true;
     }
 
     private static boolean fires(Rule rule, Change change, Subject subject) {
