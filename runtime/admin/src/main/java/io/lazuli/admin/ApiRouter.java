@@ -188,6 +188,10 @@ final class ApiRouter implements Handler<HttpServerRequest> {
         endpoint(ServerApi.SESSION).handler(json(sessions::show));
         endpoint(ServerApi.SIGN_IN).handler(tokens::handle).handler(json(sessions::signIn));
         endpoint(ServerApi.SIGN_OUT).handler(json(sessions::signOut));
+        open(ServerApi.CONSOLE_LINK.path()).handler(guard(access::checkOrigin));
+        endpoint(ServerApi.CONSOLE_LINK).handler(tokens::handle).handler(json(sessions::link));
+        open(ServerApi.TICKET.path()).handler(guard(access::checkOrigin));
+        endpoint(ServerApi.TICKET).handler(tokens::handle).handler(json(sessions::ticket));
         open(ServerApi.BEGIN_SIGN_IN.path()).handler(guard(access::checkOrigin));
         endpoint(ServerApi.BEGIN_SIGN_IN).handler(tokens::handle).handler(json(issuer::begin));
         endpoint(ServerApi.FINISH_SIGN_IN).handler(tokens::handle).handler(json(issuer::finish));

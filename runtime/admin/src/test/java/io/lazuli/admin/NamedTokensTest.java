@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.admin.settings.ConsoleSetup;
 import io.lazuli.admin.tokens.AccessStore;
 import io.lazuli.admin.tokens.GrantRoutes;
+import io.lazuli.admin.tokens.IsolationRoutes;
 import io.lazuli.admin.tokens.TokenRoutes;
 import io.lazuli.api.Call;
 import io.lazuli.api.Empty;
@@ -18,6 +19,7 @@ import io.lazuli.api.Resource;
 import io.lazuli.api.RouteTable;
 import io.lazuli.api.Target;
 import io.lazuli.api.access.AccessApi;
+import io.lazuli.api.access.IsolationApi;
 import io.lazuli.kernel.ManualClock;
 import io.lazuli.service.Samples;
 import io.lazuli.service.audit.AuditEntry;
@@ -72,8 +74,10 @@ class NamedTokensTest extends AdminTest {
         RouteTable routes = cloud.routes();
         routes.serve(SHOW, (request, call) -> said(call));
         routes.serve(SET, (request, call) -> said(call));
-        new TokenRoutes(authority.tokens(), store, clock, new SecureRandom(), true).addTo(routes);
-        new GrantRoutes(authority.tokens(), null, store, clock).addTo(routes);
+        IsolationRoutes noGaps =
+                new IsolationRoutes(() -> new IsolationApi.Findings(List.of()), authority.tokens(), null, store, clock);
+        new TokenRoutes(authority.tokens(), store, clock, new SecureRandom(), noGaps).addTo(routes);
+        new GrantRoutes(authority.tokens(), null, store, clock, noGaps).addTo(routes);
         return routes;
     }
 

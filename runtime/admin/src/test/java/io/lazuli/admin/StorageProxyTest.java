@@ -8,8 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.admin.proxy.StorageProxy;
 import io.lazuli.admin.proxy.StorageTarget;
 import io.lazuli.admin.settings.ConsoleSetup;
+import io.lazuli.admin.tokens.IsolationRoutes;
 import io.lazuli.admin.tokens.TokenRoutes;
 import io.lazuli.api.RouteTable;
+import io.lazuli.api.access.IsolationApi;
 import io.lazuli.kernel.Clock;
 import io.lazuli.security.AccountKeys;
 import io.lazuli.security.PercentCoding;
@@ -90,7 +92,9 @@ class StorageProxyTest extends AdminTest {
     @Override
     RouteTable routes() {
         RouteTable routes = cloud.routes();
-        new TokenRoutes(authority.tokens(), store, Clock.system(), new SecureRandom(), true).addTo(routes);
+        IsolationRoutes noGaps =
+                new IsolationRoutes(() -> new IsolationApi.Findings(List.of()), authority.tokens(), null, store, Clock.system());
+        new TokenRoutes(authority.tokens(), store, Clock.system(), new SecureRandom(), noGaps).addTo(routes);
         return routes;
     }
 

@@ -117,7 +117,7 @@ public final class Main implements Runnable, GlobalOptions {
             DistributionCommands.ALL);
     /** They act on all projects at once, so they refuse {@code --project}. */
     private static final Set<String> OF_WHOLE_CLOUD =
-            Set.of("up", "down", "key", "prices", "backup", "recover", "certs", "support-bundle", "demo", "node",
+            Set.of("up", "down", "secure", "key", "prices", "backup", "recover", "certs", "support-bundle", "demo", "node",
                     "rebalance", "user", "group", "client", "provider", "issuer");
     private static final int DEFAULT_COLUMNS = 80;
 

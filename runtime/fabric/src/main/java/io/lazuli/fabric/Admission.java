@@ -21,6 +21,7 @@ import io.lazuli.host.Isolation;
 import io.lazuli.host.Tenancy;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
@@ -46,10 +47,11 @@ record Admission(DeploymentRequest request, Terms terms, Optional<Controller.Gro
 
     /**
      * @param claim as in {@link Controller.Growth}
+     * @param cloudNames the host names of the cloud itself
      * @throws FabricException if the request is refused
      */
     static Admission of(DeploymentState state, DeploymentRequest asked, Requester requester, ProjectTable projects,
-            FabricSettings settings, Optional<String> claim) {
+            FabricSettings settings, Optional<String> claim, Set<String> cloudNames) {
         DeploymentRequest request = upToDate(asked, projects);
         boolean creates = Owning.creates(state, request);
         checkProject(state, request, requester, creates);
@@ -76,6 +78,9 @@ record Admission(DeploymentRequest request, Terms terms, Optional<Controller.Gro
         if (!trusted) {
             refuseNewAddresses(before, after);
         }
+        if (!requester.caller().mayInCloud(Permission.OWN) && !(request instanceof DeploymentRequest.SetTenancy)) {
+            refuseCloudNames(before, after, cloudNames);
+        }
         boolean grows = arrives || !before.hosts().containsAll(after.hosts())
                 || (!quotas.equals(Quotas.NONE) && after.isLargerThan(before));
         return new Admission(request, terms,
@@ -98,6 +103,14 @@ record Admission(DeploymentRequest request, Terms terms, Optional<Controller.Gro
                 .ifPresent(address -> {
                     throw new FabricException(FabricErrorCode.FORBIDDEN,
                             "a route on the IP address " + address + " needs the role operator in the cloud; use a host name");
+                });
+    }
+
+    private static void refuseCloudNames(Footprint before, Footprint after, Set<String> cloudNames) {
+        after.hosts().stream().filter(cloudNames::contains).filter(host -> !before.hosts().contains(host)).findAny()
+                .ifPresent(host -> {
+                    throw new FabricException(FabricErrorCode.FORBIDDEN, host + " is a name of the cloud itself, which only an"
+                            + " owner of the cloud gives out; choose another route, or another name for the deployment");
                 });
     }
 

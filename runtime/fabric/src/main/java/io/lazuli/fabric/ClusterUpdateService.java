@@ -6,6 +6,7 @@ import io.lazuli.api.Permission;
 import io.lazuli.fabric.api.FabricAsking;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
+import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricService.InstancePhase;
 import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.fabric.api.HistoryEntry;
@@ -162,9 +163,37 @@ final class ClusterUpdateService implements UpdateService {
                             + name + "' lists the versions"));
             Overrides restored = earlier.overrides()
                     .filter((role, property) -> !property.equals(Overrides.INSTANCES) || state.current().role(role).isEmpty());
-            return start(state, Cause.ROLLBACK, earlier.packageDigest(),
-                    current -> restored.complete() ? restored.and(Overrides.ofCounts(current.counts())) : current, change);
+            UnaryOperator<Overrides> basis =
+                    current -> restored.complete() ? restored.and(Overrides.ofCounts(current.counts())) : current;
+            if (change.weakenSignIn() || state.roles().stream().noneMatch(role -> role.options().hasSignIn())) {
+                return start(state, Cause.ROLLBACK, earlier.packageDigest(), basis, change);
+            }
+            return currentOverrides(state)
+                    .thenCompose(current -> prepare(state, Cause.ROLLBACK, earlier.packageDigest(), basis.apply(current), change))
+                    .thenApply(target -> new SignInChanges(state.roles(), target.roles()))
+                    .thenCompose(lost -> start(state, Cause.ROLLBACK, earlier.packageDigest(),
+                            current -> basis.apply(current).and(lost.keeping()), change)
+                            .thenApply(accepted -> accepted.warning(kept(lost, earlier.version(), ""))));
         });
+    }
+
+    private static List<String> kept(SignInChanges lost, int version, String further) {
+        return lost.clauses().map(clause -> "in version " + version + " " + clause + "; it keeps its present sign-in by keys"
+                + " that 'lazuli config' shows" + further + ". With --weaken-sign-in it would not").toList();
+    }
+
+    /** The instances that are staged have started without those keys, so they cannot take over. */
+    private CompletionStage<Accepted> replaceKeepingSignIn(
+            DeploymentState state, Version staged, SignInChanges lost, Change change) {
+        // The way back runs no migration.
+        Cause cause = state.versions().history().getLast().cause() == Cause.STAGE ? Cause.SET : Cause.ROLLBACK;
+        Overrides overrides = staged.overrides().and(lost.keeping());
+        return prepare(state, cause, staged.packageDigest(), overrides, change)
+                .thenCompose(checked -> actors.reached(checked.formatLevel(), checked.feature()))
+                .thenCompose(level -> actors.change(state.name(), new DeploymentRequest.DiscardStaged()))
+                .thenCompose(now -> start(now, cause, staged.packageDigest(), current -> overrides, change))
+                .thenApply(accepted -> accepted.warning(kept(
+                        lost, staged.number(), ". So the instances are replaced step by step, and no version stays staged")));
     }
 
     @Override
@@ -180,7 +209,10 @@ final class ClusterUpdateService implements UpdateService {
                         "'" + name + "' has no staged version; 'lazuli deploy FILE --name " + name + " --staged' makes one");
             }
             DeploymentRequest swap = new DeploymentRequest.Swap(change.requestId(), staged, change.policy());
-            return requireStagedReady(state).thenCompose(ready -> ask(name, swap, change));
+            SignInChanges lost = new SignInChanges(state.roles(), state.versions().staged().orElse(state.current()).roles());
+            return requireStagedReady(state).thenCompose(ready -> lost.opensAny() && !change.weakenSignIn()
+                    ? replaceKeepingSignIn(state, state.versions().staged().orElseThrow(), lost, change)
+                    : ask(name, swap, change).thenApply(accepted -> accepted.warning(lost.warnings())));
         });
     }
 
@@ -200,9 +232,12 @@ final class ClusterUpdateService implements UpdateService {
     }
 
     private CompletionStage<Accepted> cancel(DeploymentState state, Change change) {
-        int version = state.update().orElseThrow().target().number();
+        Update update = state.update().orElseThrow();
+        int version = update.target().number();
+        List<String> warnings =
+                update.cause() == Cause.STAGE ? List.of() : new SignInChanges(update.target().roles(), state.roles()).warnings();
         return actors.change(state.name(), new DeploymentRequest.CancelUpdate(change.requestId(), version))
-                .thenApply(changed -> new Accepted(Effect.CANCELLING, version));
+                .thenApply(changed -> new Accepted(Effect.CANCELLING, version, warnings));
     }
 
     @Override
@@ -251,6 +286,16 @@ final class ClusterUpdateService implements UpdateService {
                     (overrides, newest) -> new Config(
                             current.number(), AppliedSettings.list(current.roles(), overrides), newest, overrides.keys()));
         }));
+    }
+
+    @Override
+    public CompletionStage<Set<String>> signInGroups() {
+        return actors.askController(actors.deadlineNanos(), ControllerReply.Deployments.class, Controller.ListDeployments::new)
+                .thenCompose(listed -> found(listed.deployments().stream().map(FabricService.DeploymentInfo::name).toList(),
+                        name -> anyState(name).thenApply(Optional::of)))
+                .thenApply(states -> states.values().stream().flatMap(DeploymentState::allVersions)
+                        .flatMap(version -> version.roles().stream())
+                        .flatMap(role -> role.options().identity().signIn().groups().stream()).collect(Collectors.toSet()));
     }
 
     @Override
@@ -318,9 +363,23 @@ final class ClusterUpdateService implements UpdateService {
         return currentOverrides(state).thenCompose(current -> prepare(state, cause, digest, basis.apply(current), change)
                 .thenCompose(checked -> actors.reached(checked.formatLevel(), checked.feature())
                         .thenCompose(level -> preflight(state, cause, checked, change))
+                        .thenCombine(signInWarnings(state, cause, checked),
+                                (general, ofSignIn) -> Stream.concat(general.stream(), ofSignIn.stream()).toList())
                         .thenCompose(warnings -> databases.bind(state, cause, checked, change.createDatabases()).thenCompose(
                                 bound -> despiteNote(state, known -> begin(known, cause, bound.pinned(), current, change))
                                         .thenApply(accepted -> accepted.warning(warnings).warning(bound.warnings()))))));
+    }
+
+    /** Also where a key that is set by hand hides the stricter sign-in of a new package. */
+    private CompletionStage<List<String>> signInWarnings(DeploymentState state, Cause cause, DeployablePackage checked) {
+        List<String> opened = cause == Cause.STAGE ? List.of() : new SignInChanges(state.roles(), checked.roles()).warnings();
+        if (checked.overrides().keys().isEmpty() || cause == Cause.ROLLBACK || checked.digest().equals(state.packageDigest())) {
+            return CompletableFuture.completedStage(opened);
+        }
+        return manifest(checked.digest()).thenApply(packaged -> Stream.concat(opened.stream(),
+                new SignInChanges(RoleValues.roles(packaged, Overrides.NONE), checked.roles()).clauses().map(clause ->
+                        "unlike in the package, " + clause + ", by keys that are set by hand; 'lazuli config' shows them"))
+                .toList());
     }
 
     /** The controller may note how a first version has started while the next is checked. That is no reason to refuse it. */

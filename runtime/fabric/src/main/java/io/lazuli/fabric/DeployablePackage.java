@@ -114,6 +114,10 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     /** The lowest at which every node can run it. */
     int formatLevel() {
+        if (roles.stream().anyMatch(role -> !role.options().identity().signIn().origins().isEmpty())
+                || overrides.keys().values().stream().anyMatch(keys -> keys.containsKey(IdentityConf.ORIGINS))) {
+            return FormatLevel.ISOLATION;
+        }
         if (roles.stream().anyMatch(role -> role.options().queue().takesBlobs())) {
             return FormatLevel.SYNC;
         }
@@ -154,6 +158,9 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     /** What needs that level, for people. */
     String feature() {
+        if (formatLevel() == FormatLevel.ISOLATION) {
+            return "the key sign-in-origins, which needs format level " + FormatLevel.ISOLATION;
+        }
         if (formatLevel() == FormatLevel.SYNC) {
             return "the key blobs, which needs format level " + FormatLevel.SYNC;
         }

@@ -24,6 +24,7 @@ import io.lazuli.fabric.project.ProjectBook;
 import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.service.CloudNames;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -177,7 +178,8 @@ final class FabricActors {
      */
     private CompletionStage<Admission> admit(String name, DeploymentRequest request, Optional<String> claim) {
         return get(name).thenCompose(state -> projects.read()
-                .thenApply(table -> Admission.of(state, request, requester, table, settings, claim))
+                .thenApply(table ->
+                        Admission.of(state, request, requester, table, settings, claim, CloudNames.of(asking.system())))
                 .thenCompose(admission -> {
                     Optional<String> team = admission.arrivesIn().filter(project -> !project.equals(Resource.DEFAULT_PROJECT));
                     CompletionStage<?> admitted = admit(admission.growth());

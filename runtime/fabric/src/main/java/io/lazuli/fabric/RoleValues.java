@@ -255,7 +255,8 @@ final class RoleValues {
         SignInRule rule = identity.signIn();
         return Map.of("identity", identity.managed() ? "on" : "",
                 "sign-in", rule.isOn() ? rule.mode().name().toLowerCase(Locale.ROOT) : "",
-                "sign-in-groups", String.join(", ", rule.groups()), "sign-in-exempt", String.join(", ", rule.exempt()));
+                "sign-in-groups", String.join(", ", rule.groups()), "sign-in-exempt", String.join(", ", rule.exempt()),
+                "sign-in-origins", String.join(", ", rule.origins()));
     }
 
     private static String unlessZero(long number, String unit) {

@@ -144,6 +144,16 @@ class AdmissionTest {
     }
 
     @Test
+    void onlyAnOwnerOfTheCloudGivesOutItsOwnNames() {
+        RoleSpec routed = new RoleSpec("web", RoleKind.WEB, "", Isolation.PROCESS, 128, 1, Map.of(), 1,
+                new RoleOptions(List.of("serve"), "", 60_000, 0, List.of(Route.parse("Login.example.org/help")), true));
+        assertRefused(FabricErrorCode.FORBIDDEN, FREE, deploy(routed), TEAM);
+
+        DeploymentState allowed = after(FREE, deploy(routed), Requester.within("open"));
+        assertTrue(after(allowed, update(allowed, Cause.DEPLOY, routed), TEAM).update().isPresent());
+    }
+
+    @Test
     void theHostNamesOfARemovedDeploymentAreCheckedAgain() {
         DeploymentState removed = ended(after(FREE, deploy(WEB), Requester.CLOUD), Disposal.DELETE);
         assertEquals(Set.of(), admission(removed, deploy(WEB), Requester.CLOUD).growth().orElseThrow().before().hosts());
@@ -187,7 +197,8 @@ class AdmissionTest {
     }
 
     private static Admission admission(DeploymentState state, DeploymentRequest request, Requester requester) {
-        return Admission.of(state, request, requester, PROJECTS, Samples.settings(), Optional.empty());
+        return Admission.of(state, request, requester, PROJECTS, Samples.settings(), Optional.empty(),
+                Set.of("login.example.org"));
     }
 
     /** The state as a restarted entity reads it from its snapshot. */

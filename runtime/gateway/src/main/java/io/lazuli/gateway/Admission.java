@@ -2,10 +2,13 @@ package io.lazuli.gateway;
 
 import io.lazuli.gateway.http.ForwardedHeaders;
 import io.lazuli.gateway.http.Page;
+import io.lazuli.gateway.http.PrivateAnswers;
+import io.lazuli.gateway.signin.CrossOrigin;
 import io.lazuli.gateway.signin.Verdict;
 import io.lazuli.gateway.signin.Visit;
 import io.lazuli.host.SignInRule;
 import io.lazuli.security.identity.Login;
+import io.netty.handler.codec.http.HttpHeaders;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -54,7 +57,7 @@ final class Admission {
 
     private Optional<Page> take(Verdict verdict) {
         return switch (verdict) {
-            case Verdict.Answered answered -> Optional.of(answered.page());
+            case Verdict.Answered answered -> Optional.of(CrossOrigin.allow(visit, rules, answered.page()));
             case Verdict.Anonymous anonymous -> {
                 ForwardedHeaders.removeOtherPaths(visit.request().headers());
                 yield Optional.empty();
@@ -71,8 +74,12 @@ final class Admission {
         return rules;
     }
 
-    boolean signedIn() {
-        return login != null;
+    /** Changes the headers of the role's answer as the sign-in asks. */
+    void amend(HttpHeaders answer) {
+        if (login != null) {
+            PrivateAnswers.ofSignedIn(answer);
+        }
+        CrossOrigin.allow(visit, rules, answer);
     }
 
     /** Each with its line end; empty unless somebody is signed in. */

@@ -2,7 +2,6 @@ package io.lazuli.gateway;
 
 import io.lazuli.gateway.http.ForwardedHeaders;
 import io.lazuli.gateway.http.Page;
-import io.lazuli.gateway.http.PrivateAnswers;
 import io.lazuli.gateway.http.RequestHead;
 import io.lazuli.gateway.routing.Affinity;
 import io.lazuli.gateway.routing.Attempts;
@@ -209,7 +208,7 @@ final class Exchange {
             answeredNanos = loop.nowNanos();
             lastInstance = answered.instance();
             HttpResponse head = loop.shortcutAnswers.head(answered.response(), shared.clock.epochMillis());
-            keepPrivate(head);
+            amendForSignIn(head);
             answer.pass(head);
             LastHttpContent body = new DefaultLastHttpContent(Unpooled.wrappedBuffer(answered.response().body()));
             answer.pass(body);
@@ -462,16 +461,16 @@ final class Exchange {
         }
         boolean interim = status < HttpResponseStatus.OK.code() && status != HttpResponseStatus.SWITCHING_PROTOCOLS.code();
         if (!interim) {
-            keepPrivate(head);
+            amendForSignIn(head);
         }
         if (affinity != null && !interim && !askedOtherVersion) {
             affinity.addTo(head.headers(), upstream);
         }
     }
 
-    private void keepPrivate(HttpResponse head) {
-        if (admission != null && admission.signedIn()) {
-            PrivateAnswers.ofSignedIn(head.headers());
+    private void amendForSignIn(HttpResponse head) {
+        if (admission != null) {
+            admission.amend(head.headers());
         }
     }
 

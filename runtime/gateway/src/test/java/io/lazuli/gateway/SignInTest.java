@@ -13,6 +13,7 @@ import io.lazuli.security.identity.Principal;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -40,6 +41,35 @@ class SignInTest extends SignInFixture {
                 {"typ":"idtyp","val":"user"},{"typ":"preferred_username","val":"zoë\\r\\n%"},\
                 {"typ":"name","val":"Zoë \\"Z\\""},{"typ":"email","val":"z@example.test"},{"typ":"groups","val":"staff"}]}""",
                 claims(got));
+    }
+
+    @Test
+    void theMarkOfAnAddressGoesWithIt() throws Exception {
+        start(STAFF);
+        identities.directory.put("eve", new Principal(Principal.Kind.USER, "8", "corp:eve", "", "bob@example.test",
+                Optional.of(false), "corp", List.of("staff"), List.of()));
+        assertTrue(claims(passes("GET /", cookie("eve"))).contains("{\"typ\":\"email_verified\",\"val\":\"false\"}"));
+    }
+
+    @Test
+    void theGatewayAnswersThePreflightsOfNamedOriginsAndLetsThoseReadAnswers() throws Exception {
+        String app = "https://app.example.org";
+        String allowed = "Access-Control-Allow-Origin";
+        start(new SignInRule(SignInRule.Mode.REQUIRED, List.of("staff"), List.of(), 1_000, List.of(app)));
+        Wire.Head preflight = answer(200, "OPTIONS /orders", "Origin: " + app, "Access-Control-Request-Method: PUT",
+                "Access-Control-Request-Headers: authorization,content-type");
+        assertEquals(List.of(app, "PUT", "authorization,content-type"), List.of(preflight.get(allowed),
+                preflight.get("Access-Control-Allow-Methods"), preflight.get("Access-Control-Allow-Headers")));
+        assertNull(preflight.get("Access-Control-Allow-Credentials"));
+        assertNull(answer(403, "OPTIONS /orders", "Origin: " + app + ".evil.test", "Access-Control-Request-Method: PUT")
+                .get(allowed));
+        assertEquals(app, answer(401, "GET /orders", "Origin: " + app).get(allowed));
+
+        Wire client = client().request("GET /orders", "Origin: " + app, bearer("alice"));
+        Wire instance = first.accept();
+        assertEquals("alice", instance.head().get(NAME), "no preflight has reached the role");
+        instance.send("HTTP/1.1 200 OK\nContent-Length: 0\n\n");
+        assertEquals(app, client.head().get(allowed));
     }
 
     private static String claims(Wire.Head got) {

@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.kernel.SharedPorts;
 import java.io.File;
 import java.util.List;
 import java.util.Set;
@@ -14,8 +15,9 @@ import java.util.TreeSet;
  * {@code lazuli.host.sandbox}.
  *
  * @param hidden also the files that the node's configuration is read from, and all of its values that look like paths
+ * @param sharesPorts whether the node listens on a port together with the other nodes of its machine
  */
-public record SandboxSettings(String program, List<String> readOnly, List<String> hidden) {
+public record SandboxSettings(String program, List<String> readOnly, List<String> hidden, boolean sharesPorts) {
 
     /** Their paths lead to what roles need, or to nothing private. */
     private static final Set<String> PUBLIC_KEYS = Set.of("host", "home", "checkout", "role-host-sharing");
@@ -24,7 +26,8 @@ public record SandboxSettings(String program, List<String> readOnly, List<String
         SettingsReader reader = new SettingsReader(config).under("lazuli.host.sandbox");
         Set<String> hidden = new TreeSet<>(paths(reader, "hidden"));
         config.getObject("lazuli").forEach((key, value) -> collect(value, !PUBLIC_KEYS.contains(key), hidden));
-        return new SandboxSettings(reader.string("program"), paths(reader, "read-only"), List.copyOf(hidden));
+        return new SandboxSettings(reader.string("program"), paths(reader, "read-only"), List.copyOf(hidden),
+                !SharedPorts.of(config).isEmpty());
     }
 
     private static List<String> paths(SettingsReader reader, String key) {

@@ -1,14 +1,21 @@
 package io.lazuli.host;
 
+import io.lazuli.host.log.Mask;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+
 /**
  * How a Durable Task SDK reaches the hub of one deployment.
  *
+ * @param connectionString its {@code TaskHub} may end with a signature, which makes it a credential
  * @param token is sent as a bearer token; empty for a role with an identity
  */
 public record WorkflowAccess(String connectionString, String token) {
 
     /** For code that has no cloud around it. */
     public static final WorkflowAccess NONE = new WorkflowAccess("", "");
+
+    private static final Pattern SIGNATURE = Pattern.compile("(?<=\\.)[0-9a-f]{64}(?=;)");
 
     /** Gives the access to the hubs of deployments. It makes no hub, and does not block. */
     public interface Source {
@@ -21,9 +28,14 @@ public record WorkflowAccess(String connectionString, String token) {
         WorkflowAccess of(InstanceSpec spec, StorageAccess storage, String endpoint);
     }
 
-    /** Without the token. */
+    /** SDKs write the name of their hub into logs, so this hides its signature. */
+    public Mask mask() {
+        return Mask.of(SIGNATURE.matcher(connectionString).results().map(MatchResult::group).toList());
+    }
+
+    /** Without the secrets. */
     @Override
     public String toString() {
-        return "WorkflowAccess[" + connectionString + "]";
+        return "WorkflowAccess[" + mask().apply(connectionString) + "]";
     }
 }

@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * its messages are not ({@link FormatRange#FIRST_RELEASE}). 3 is {@link #SELF_HEALING}, 4 {@link #WEB_ROLES},
  * 5 {@link #UPDATES}, 6 {@link #ROLE_STATE}, 7 {@link #BACKUPS}, 8 {@link #INTEGRITY}, 9 {@link #BATCHES},
  * 10 {@link #WORKFLOWS}, 11 {@link #TEAMS}, 12 {@link #APPLICATIONS}, 13 {@link #SCALING}, 14 {@link #DATABASES},
- * 15 {@link #IDENTITIES}, 16 {@link #REPORTS}, 17 {@link #SYNC}.
+ * 15 {@link #IDENTITIES}, 16 {@link #REPORTS}, 17 {@link #SYNC}, 18 {@link #ISOLATION}.
  *
  * <p>Each node has one instance, which holds what the node knows. Its parts get it from {@link FormatLevels} or from the store.
  * Any thread may use it. It is kept in the node's directory, from where a restarted node learns it before it writes anything.
@@ -26,7 +26,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class FormatLevel {
 
     /** What this version of Lazuli can take part in. */
-    public static final FormatRange UNDERSTOOD = new FormatRange(2, 17);
+    public static final FormatRange UNDERSTOOD = new FormatRange(2, 18);
     /** Of data beside which no level is kept. */
     public static final int FIRST = 2;
     /**
@@ -83,6 +83,12 @@ public final class FormatLevel {
      * may have device passwords.
      */
     public static final int SYNC = 17;
+
+    /**
+     * From here on clients may be limited to groups and providers to domains, access tokens can be revoked, the secret of a
+     * deployment's roles can be rolled, and a sign-in may name origins.
+     */
+    public static final int ISOLATION = 18;
 
     private final AtomicInteger current = new AtomicInteger(UNDERSTOOD.lowest());
 

@@ -18,6 +18,8 @@ public record MemberFacts(
     public static final String STORAGE = "storage";
     public static final String COMPUTE = "compute";
     public static final String EDGE = "edge";
+    /** A further cluster role, of a node that runs as root. */
+    public static final String AS_ROOT = "user=root";
 
     private static final String NODE = "node=";
     private static final String RAFT = "raft=";

@@ -61,6 +61,9 @@ final class ClusterConfig {
         }
         List<String> roles = new ArrayList<>(facts.toClusterRoles());
         roles.add(FormatLevel.UNDERSTOOD.toClusterRole());
+        if (System.getProperty("user.name").equals("root")) {
+            roles.add(MemberFacts.AS_ROOT);
+        }
         own.put("pekko.cluster.roles", roles);
         own.put(JoinCheck.LIFE, UUID.randomUUID().toString());
         double rarer = Math.clamp((double) nodes / FEW_NODES, 1, MAX_RARER);

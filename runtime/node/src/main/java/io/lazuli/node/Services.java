@@ -91,6 +91,7 @@ public final class Services {
                 new NodeRoles(),
                 new NodeBackups(),
                 new NodeRelay(),
+                new NodeLoopbackGuard(),
                 new NodeGateway(),
                 new NodeAcme(),
                 new NodeFrontEnds(),

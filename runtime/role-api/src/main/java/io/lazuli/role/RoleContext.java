@@ -176,7 +176,8 @@ public interface RoleContext {
     }
 
     /**
-     * Where a Durable Task SDK reaches the hub of this deployment. The SDK also needs {@link #workflowToken()}.
+     * Where a Durable Task SDK reaches the hub of this deployment. It is a secret, because its hub's name may be
+     * signed. Where it is not, the SDK may need {@link #workflowToken()} too.
      *
      * @throws UnsupportedOperationException in a context that is not the cloud's
      */

@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.kernel.config.DevelopmentMode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -81,10 +82,12 @@ public final class ConfiguredAccounts implements AccountKeys {
             }
         }
         if (development) {
-            keys.put(DEVELOPMENT_ACCOUNT, List.of(SigningKey.ofBase64(DEVELOPMENT_KEY)));
-            credentials.put(DEVELOPMENT_ACCOUNT, List.of(new Credential(DEVELOPMENT_ACCOUNT, DEVELOPMENT_KEY)));
+            String key = DevelopmentMode.accountKey(config).orElse(DEVELOPMENT_KEY);
+            keys.put(DEVELOPMENT_ACCOUNT, List.of(key(DevelopmentMode.ACCOUNT_KEY, key)));
+            credentials.put(DEVELOPMENT_ACCOUNT, List.of(new Credential(DEVELOPMENT_ACCOUNT, key)));
         }
-        return new ConfiguredAccounts(credentials, keys, home(development, entries), keysOff);
+        Credential home = development ? credentials.get(DEVELOPMENT_ACCOUNT).getFirst() : firstOf(entries);
+        return new ConfiguredAccounts(credentials, keys, home, keysOff);
     }
 
     private static boolean usesKeys(Config account, String at) {
@@ -95,10 +98,7 @@ public final class ConfiguredAccounts implements AccountKeys {
         }
     }
 
-    private static Credential home(boolean development, List<? extends Config> entries) {
-        if (development) {
-            return new Credential(DEVELOPMENT_ACCOUNT, DEVELOPMENT_KEY);
-        }
+    private static Credential firstOf(List<? extends Config> entries) {
         if (entries.isEmpty()) {
             throw new SettingsException(KEY, "must have at least one account in production mode");
         }

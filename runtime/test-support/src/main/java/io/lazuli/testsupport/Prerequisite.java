@@ -37,6 +37,7 @@ public enum Prerequisite {
     POSTGRESQL_15("Install the package postgresql-15.", postgres("15")),
     PYTHON("Install the package python3.", "command -v python3"),
     RCLONE("Install the package rclone.", "command -v rclone"),
+    SS("Install the package iproute2.", "command -v ss"),
     USER_NAMESPACES("Allow user namespaces on Linux.", "unshare --user --map-root-user --mount true"),
     XZ("Install the package xz-utils.", "command -v xz");
 

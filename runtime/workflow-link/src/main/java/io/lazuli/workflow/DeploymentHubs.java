@@ -1,5 +1,6 @@
 package io.lazuli.workflow;
 
+import io.lazuli.api.access.IsolationApi;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.WorkflowAccess;
@@ -12,8 +13,9 @@ import io.lazuli.service.projects.Departure;
 import io.lazuli.service.projects.DeploymentAccounts;
 import io.lazuli.storage.workflow.AccessToken;
 import io.lazuli.storage.workflow.HubName;
-import io.lazuli.storage.workflow.Right;
+import io.lazuli.storage.workflow.SignedHubName;
 import io.lazuli.storage.workflow.client.Hubs;
+import io.lazuli.storage.workflow.client.LegacyHubs;
 import io.lazuli.storage.workflow.directory.HubDirectory;
 import io.lazuli.storage.workflow.directory.HubPlace;
 import java.util.Optional;
@@ -21,16 +23,20 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
  * The hub of each deployment: its name, the way of SDKs to it, and its end. It belongs to the account of the deployment's
  * project. For the default project another configured account may have been that one before, so a removal looks in all of them.
+ *
+ * @param signsNames whether the connection strings for the hubs of an account have a {@link SignedHubName} now
  */
-record DeploymentHubs(Hubs hubs, ConfiguredAccounts accounts, Supplier<DeploymentAccounts> ofProjects)
+record DeploymentHubs(
+        Hubs hubs, ConfiguredAccounts accounts, Supplier<DeploymentAccounts> ofProjects, Predicate<String> signsNames)
         implements WorkflowAccess.Source, Hooks.DeploymentData, Departure {
 
-    private static final Set<Right> RIGHTS = Set.of(Right.READ, Right.WRITE, Right.WORK);
+    private static final int MAX_FINDINGS = 30;
 
     HubName nameOf(InstanceSpec instance) {
         return nameOf(Optional.of(instance.tenancy().account()).filter(own -> !own.isEmpty()), instance.key().deployment());
@@ -40,13 +46,18 @@ record DeploymentHubs(Hubs hubs, ConfiguredAccounts accounts, Supplier<Deploymen
         return HubName.ofDeployment(ownAccount.orElse(accounts.home().account()), deployment);
     }
 
-    /** The token is signed with the key that is in the roles' connection string for storage, so the two end together. */
+    /** Name and token are signed with the key in the roles' connection string for storage, so all end together. */
     @Override
     public WorkflowAccess of(InstanceSpec spec, StorageAccess storage, String endpoint) {
         HubName hub = HubName.ofDeployment(storage.account(), spec.key().deployment());
-        String address = "Endpoint=" + endpoint + ";TaskHub=" + hub.name() + ";Authentication=";
-        return !storage.hasKey() ? new WorkflowAccess(address + "ManagedIdentity", "") : new WorkflowAccess(address + "None",
-                new AccessToken(hub.account(), hub.name(), RIGHTS, 0).signedWith(SigningKey.ofBase64(storage.accountKey())));
+        String start = "Endpoint=" + endpoint + ";TaskHub=";
+        if (!storage.hasKey()) {
+            return new WorkflowAccess(start + hub.name() + ";Authentication=ManagedIdentity", "");
+        }
+        SigningKey key = SigningKey.ofBase64(storage.accountKey());
+        String name = signsNames.test(hub.account()) ? SignedHubName.of(hub, key).text() : hub.name();
+        return new WorkflowAccess(start + name + ";Authentication=None",
+                new AccessToken(hub.account(), hub.name(), SignedHubName.RIGHTS, 0).signedWith(key));
     }
 
     /** A hub without workflows is deleted. Instances would make it again, or fill it meanwhile. */
@@ -95,11 +106,44 @@ record DeploymentHubs(Hubs hubs, ConfiguredAccounts accounts, Supplier<Deploymen
         return hubs.directory().accounts().thenCompose(withHubs -> ofProjects.get().of(deployment).thenCompose(own -> {
             CompletionStage<Boolean> any = CompletableFuture.completedStage(false);
             Set<String> possible = own.map(Set::of).orElseGet(accounts::names);
-            for (String account : withHubs.stream().filter(possible::contains).toList()) {
-                any = any.thenCompose(
-                        before -> call.apply(HubName.ofDeployment(account, deployment)).thenApply(here -> before || here));
+            for (String account : withHubs) {
+                HubName hub = HubName.ofDeployment(account, deployment);
+                any = any.thenCompose(before -> (possible.contains(account) ? CompletableFuture.completedStage(true)
+                        : isLegacy(hub)).thenCompose(its -> !its ? CompletableFuture.completedStage(before)
+                                : call.apply(hub).thenApply(here -> before || here)));
             }
             return any;
         }));
+    }
+
+    /** @param hub named after a deployment of another project than that of its account */
+    private CompletionStage<Boolean> isLegacy(HubName hub) {
+        return !hub.account().equals(ConfiguredAccounts.DEVELOPMENT_ACCOUNT) ? CompletableFuture.completedStage(false)
+                : hubs.directory().find(hub).thenApply(entry -> entry.filter(LegacyHubs::mayBeOne).isPresent());
+    }
+
+    /**
+     * A hub that no project's deployment has left is the account's own. Without this mark, a team that takes that name later
+     * would get it. It blocks.
+     */
+    void markOwnHubs() {
+        String home = ConfiguredAccounts.DEVELOPMENT_ACCOUNT;
+        Blocking.await(hubs.list(home)).stream().filter(LegacyHubs::mayBeOne)
+                .filter(entry -> new HubName(home, entry.getName()).deployment()
+                        .filter(deployment -> Blocking.await(ofProjects.get().of(deployment)).isEmpty()).isPresent())
+                .forEach(entry -> Blocking.await(hubs.directory().markOfAccountOnly(home, entry)));
+    }
+
+    /** For the doctor. It blocks. */
+    IsolationApi.Findings legacyHubs() {
+        String home = ConfiguredAccounts.DEVELOPMENT_ACCOUNT;
+        return new IsolationApi.Findings(Blocking.await(hubs.list(home)).stream().filter(LegacyHubs::mayBeOne)
+                .flatMap(entry -> new HubName(home, entry.getName()).deployment().stream())
+                .filter(deployment -> Blocking.await(ofProjects.get().of(deployment)).isPresent()).limit(MAX_FINDINGS)
+                .map(deployment -> new IsolationApi.Finding(
+                        "the programs of " + deployment + " still keep their workflows in " + home + ", outside their project",
+                        "whoever may use that account can read and change them",
+                        "when they have ended, run 'lazuli workflow hub delete " + HubName.ofDeployment(home, deployment).name()
+                                + " --account " + home + "'; the programs then use the hub of their project")).toList());
     }
 }

@@ -20,6 +20,7 @@ import io.vertx.ext.web.RoutingContext;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -39,6 +40,7 @@ public final class AdminAccess {
     private final AdminPort port;
     private final Sessions sessions;
     private final IssuerCookies issuerCookies;
+    private final SessionSecrets secrets;
     private final Logins logins;
     private final Authority authority;
     private final Clock clock;
@@ -48,6 +50,7 @@ public final class AdminAccess {
         this.port = port;
         this.sessions = new Sessions(token.orElse(""), console.cloudName(), console.clock());
         this.issuerCookies = new IssuerCookies(console.cloudName());
+        this.secrets = new SessionSecrets(console.clock());
         this.logins = new Logins(authority.identities());
         this.authority = authority;
         this.clock = console.clock();
@@ -233,6 +236,10 @@ public final class AdminAccess {
         return tokens.exist();
     }
 
+    boolean hasAdminTokenIn(HttpServerRequest request) {
+        return tokens.isCarriedBy(request);
+    }
+
     Sessions sessions() {
         return sessions;
     }
@@ -241,12 +248,21 @@ public final class AdminAccess {
         return issuerCookies;
     }
 
+    SessionSecrets secrets() {
+        return secrets;
+    }
+
+    AdminPort port() {
+        return port;
+    }
+
     Logins logins() {
         return logins;
     }
 
     Optional<Credential> sessionOf(HttpServerRequest request) {
-        return sessions.find(request.headers().getAll(HttpHeaders.COOKIE)).or(() -> issuerCookies.sessionOf(request));
+        List<String> cookies = secrets.cookiesOf(request);
+        return sessions.find(cookies).or(() -> issuerCookies.sessionOf(request, cookies));
     }
 
     /** Makes the browser forget what {@link #sessionOf} has found. */
@@ -259,7 +275,8 @@ public final class AdminAccess {
     /** Before a new session of this kind begins, which one of another kind would hide or outlast. */
     void removeOtherCookies(RoutingContext context, Class<? extends Credential> kind) {
         HttpServerRequest request = context.request();
-        Stream.of(sessions.find(request.headers().getAll(HttpHeaders.COOKIE)), issuerCookies.sessionOf(request))
+        List<String> cookies = secrets.cookiesOf(request);
+        Stream.of(sessions.find(cookies), issuerCookies.sessionOf(request, cookies))
                 .flatMap(Optional::stream).filter(before -> !kind.isInstance(before))
                 .forEach(before -> removeCookie(context, before));
     }

@@ -52,6 +52,11 @@ public record ConsoleOrigin(boolean https, String host, int port, boolean proxie
         return port == ownPort && List.of("localhost", "127.0.0.1", own, "[" + own + "]").contains(host);
     }
 
+    /** Whether a role on another port can get this origin's cookies. On a real name with HTTPS it would need a certificate. */
+    boolean sharesCookies() {
+        return !https || isLocalName(host);
+    }
+
     /** As browsers write it in {@code Origin}. */
     String text() {
         return (https ? "https://" : "http://") + host + (port == defaultPort(https) ? "" : ":" + port);

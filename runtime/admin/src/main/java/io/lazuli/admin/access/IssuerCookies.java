@@ -6,6 +6,7 @@ import io.lazuli.security.identity.Audiences;
 import io.lazuli.security.identity.BrowserSignIn;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
@@ -19,7 +20,7 @@ final class IssuerCookies {
 
     private static final long BINDING_SECONDS = TimeUnit.HOURS.toSeconds(1);
     private static final int NAME_CHARS = 12;
-    private static final Pattern SESSION = Pattern.compile("([0-9]{1,5})\\.(.+)");
+    private static final Pattern SESSION = Pattern.compile("([0-9]{1,5})\\.([^" + SessionSecrets.MARK + "]+)");
 
     private final String cloudName;
     private String prefix;
@@ -33,13 +34,14 @@ final class IssuerCookies {
         return new BrowserSignIn.Site(Audiences.MANAGEMENT, 0, origin.text());
     }
 
-    Optional<Credential> sessionOf(HttpServerRequest request) {
-        return valueOf(request, "user").map(SESSION::matcher).filter(Matcher::matches).map(parts -> new Credential.IssuerCookie(
+    /** @param cookies as {@link SessionSecrets#cookiesOf} gives them */
+    Optional<Credential> sessionOf(HttpServerRequest request, List<String> cookies) {
+        return valueOf(cookies, "user").map(SESSION::matcher).filter(Matcher::matches).map(parts -> new Credential.IssuerCookie(
                 siteOf(ConsoleOrigin.of(request).atPort(Integer.parseInt(parts.group(1)))), parts.group(2)));
     }
 
     Optional<String> bindingOf(HttpServerRequest request) {
-        return valueOf(request, "binding");
+        return valueOf(request.headers().getAll(HttpHeaders.COOKIE), "binding");
     }
 
     /** The {@code Set-Cookie}, as of the next two. */
@@ -55,9 +57,8 @@ final class IssuerCookies {
         return Sessions.setCookie(name("user"), "", 0, secure);
     }
 
-    private Optional<String> valueOf(HttpServerRequest request, String kind) {
-        return request.headers().contains(HttpHeaders.COOKIE)
-                ? Sessions.values(request.headers().getAll(HttpHeaders.COOKIE), name(kind)).findFirst() : Optional.empty();
+    private Optional<String> valueOf(List<String> cookies, String kind) {
+        return cookies.isEmpty() ? Optional.empty() : Sessions.values(cookies, name(kind)).findFirst();
     }
 
     /** Clouds on one host keep their cookies apart. */

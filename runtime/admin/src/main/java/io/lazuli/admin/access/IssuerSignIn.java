@@ -64,7 +64,8 @@ public final class IssuerSignIn {
                     SessionRoutes.record(context);
                     access.removeOtherCookies(context, Credential.IssuerCookie.class);
                     long millis = arrival.login().expiresAtMillis() - console.clock().epochMillis();
-                    context.response().headers().add(HttpHeaders.SET_COOKIE, cookies.bind("", origin)).add(HttpHeaders.SET_COOKIE,
+                    context.response().headers().add(HttpHeaders.SET_COOKIE, cookies.bind("", origin));
+                    SessionSecrets.begin(context,
                             cookies.begin(arrival.cookie(), TimeUnit.MILLISECONDS.toSeconds(millis), origin));
                     return new ServerApi.Address(arrival.returnTo());
                 })));
@@ -87,7 +88,7 @@ public final class IssuerSignIn {
         return Future.succeededFuture().compose(now -> work.get()).andThen(done -> release.run());
     }
 
-    private static String text(RoutingContext context, String field) {
+    static String text(RoutingContext context, String field) {
         return context.body().isEmpty() ? "" : RequestReader.object(context.body().buffer().getBytes()).path(field).asText("");
     }
 }

@@ -9,11 +9,13 @@ import io.lazuli.api.RequestReader;
 import io.lazuli.api.Resource;
 import io.lazuli.api.server.ServerApi;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.config.ConsolePort;
 import io.lazuli.service.audit.AuditEntry;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;
 
@@ -23,11 +25,13 @@ public final class SessionRoutes {
     public static final int MAX_BODY_BYTES = 16 << 10;
 
     private static final int MAX_SIGN_OUTS = 32;
+    private static final Duration LINK_LIFETIME = Duration.ofMinutes(2);
 
     private final AdminAccess access;
     private final SignOuts signOuts;
     private final Recorder recorder;
     private final Clock clock;
+    private final ShortLivedCodes<Credential> links;
     private final SignInAttempts attempts = new SignInAttempts();
     private final Places signingOut = new Places(MAX_SIGN_OUTS, count -> "this node is already ending " + count + " sessions");
 
@@ -36,6 +40,7 @@ public final class SessionRoutes {
         this.signOuts = signOuts;
         this.recorder = recorder;
         this.clock = clock;
+        this.links = new ShortLivedCodes<>(LINK_LIFETIME, clock);
     }
 
     /** Where no sign-in is required, it removes the cookie of a session that has ended, which would keep the browser out. */
@@ -67,7 +72,7 @@ public final class SessionRoutes {
             throw new ApiException(429, "TooManySignIns",
                     "too many sign-ins have failed; try again in " + SignInAttempts.INTERVAL_SECONDS + " seconds");
         }
-        return Future.succeededFuture().map(now -> access.credentialOf(token))
+        return Future.succeededFuture().map(now -> links.take(token).orElseGet(() -> access.credentialOf(token)))
                 .compose(credential -> access.callerOf(credential, Visit.of(context))
                         .map(caller -> begin(context, credential, caller)))
                 .onFailure(failure -> {
@@ -81,11 +86,37 @@ public final class SessionRoutes {
         if (credential != Credential.Owner.LOOPBACK) {
             Optional<StoredToken> named = caller instanceof TokenCaller holder ? Optional.of(holder.token()) : Optional.empty();
             access.removeOtherCookies(context, named.isPresent() ? Credential.NamedCookies.class : Credential.Session.class);
-            context.response().headers().add(HttpHeaders.SET_COOKIE,
-                    access.sessions().begin(named, ConsoleOrigin.of(context.request()).https()));
+            SessionSecrets.begin(context, access.sessions().begin(named, ConsoleOrigin.of(context.request()).https()));
             record(context);
         }
         return state(true);
+    }
+
+    /** Only the admin token gets a code. With a link of anybody else, a victim would work in a stranger's session. */
+    public Future<ServerApi.Address> link(RoutingContext context) {
+        HttpServerRequest request = context.request();
+        ConsoleOrigin asked = ConsoleOrigin.of(request);
+        // The command line speaks HTTPS where it can, but a browser may not trust the cloud's CA.
+        boolean https = access.port().security().requiresTls() || asked.https() && !ConsoleOrigin.isLocal(request);
+        String url =
+                (asked.proxied() ? asked : new ConsoleOrigin(https, asked.host(), ConsolePort.of(asked.port()), false)).text();
+        if (!access.hasAdminTokenIn(request)) {
+            return Future.succeededFuture(new ServerApi.Address(url + "/"));
+        }
+        return access.callerOf(Credential.Owner.TOKEN, Visit.of(context)).map(owner -> {
+            record(context);
+            return new ServerApi.Address(url + "/#link=" + links.add(Credential.Owner.TOKEN));
+        });
+    }
+
+    /** A ticket opens nothing without the cookie. It is given only to a session, so that strangers cannot push out others. */
+    public Future<ServerApi.Ticket> ticket(RoutingContext context) {
+        HttpServerRequest request = context.request();
+        String path = IssuerSignIn.text(context, "path");
+        Credential session = access.sessionOf(request).orElseThrow(() -> ApiException.invalid("a ticket needs a session"));
+        ConsoleOrigin.require(request);
+        return access.callerOf(session, Visit.of(context))
+                .map(caller -> new ServerApi.Ticket(access.secrets().ticketFor(request, path)));
     }
 
     /** The cookie's name is derived from the token, so only who has a session is told it. */

@@ -2,6 +2,7 @@ package io.lazuli.admin.proxy;
 
 import io.lazuli.api.ApiException;
 import io.lazuli.api.Name;
+import io.lazuli.api.server.ServerApi;
 import io.lazuli.security.PercentCoding;
 import io.lazuli.security.QueryString;
 import io.lazuli.security.StorageService;
@@ -48,7 +49,7 @@ public record StorageTarget(String account, StorageService service, String rest,
             for (QueryString.Parameter parameter : given.parameters()) {
                 switch (parameter.name()) {
                     case "lazuli-path" -> rest = parameter.value();
-                    case "project" -> { }
+                    case "project", ServerApi.TICKET_PARAMETER -> { }
                     case "lazuli-download" -> download = parameter.value().equals("1");
                     default -> passed.add(PercentCoding.encode(parameter.name()).replace("%24", "$") + "="
                             + escape(parameter.rawValue()));

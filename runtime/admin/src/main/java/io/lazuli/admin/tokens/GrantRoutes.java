@@ -32,8 +32,10 @@ public final class GrantRoutes {
     private final IdentityGrants directory;
     private final Projects projects;
     private final Clock clock;
+    private final IsolationRoutes isolation;
 
-    public GrantRoutes(AccessStore store, IdentityGrants directory, Projects projects, Clock clock) {
+    public GrantRoutes(AccessStore store, IdentityGrants directory, Projects projects, Clock clock, IsolationRoutes isolation) {
+        this.isolation = isolation;
         this.store = store;
         this.directory = directory;
         this.projects = projects;
@@ -42,8 +44,8 @@ public final class GrantRoutes {
 
     public void addTo(Routes routes) {
         routes.serve(AccessApi.GRANTS, this::list);
-        routes.serve(AccessApi.ADD_GRANT, (request, call) -> IdentityRoles.isIdentity(request.grant().principal())
-                ? giveToIdentity(request.grant(), call) : giveToToken(request.grant(), call));
+        routes.serve(AccessApi.ADD_GRANT, (request, call) -> give(request.grant(), call).thenCompose(given ->
+                isolation.addedTo(given.warnings()).thenApply(warnings -> new AccessApi.Granted(given.grant(), warnings))));
         routes.serve(AccessApi.REMOVE_GRANT, (request, call) -> IdentityRoles.isIdentity(request.principal())
                 ? takeFromIdentity(request, call) : takeFromToken(request, call));
     }
@@ -66,6 +68,10 @@ public final class GrantRoutes {
                             .orElse(call.project().map(grant.project()::equals).orElse(true)))
                     .sorted(ORDER).toList());
         });
+    }
+
+    private CompletionStage<AccessApi.Granted> give(AccessApi.NewGrant request, Call call) {
+        return IdentityRoles.isIdentity(request.principal()) ? giveToIdentity(request, call) : giveToToken(request, call);
     }
 
     private CompletionStage<AccessApi.Granted> giveToToken(AccessApi.NewGrant request, Call call) {

@@ -2,6 +2,7 @@ package io.lazuli.admin.tokens;
 
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.service.Descriptor;
+import io.lazuli.service.IsolationGaps;
 import io.lazuli.service.RowKind;
 import io.lazuli.service.Salvage;
 import io.lazuli.service.Service;
@@ -26,12 +27,16 @@ public final class NodeTokens implements Service {
     public void start(ServiceContext node) {
         AccessStore store = new AccessStore(node.documents(), node.formatLevel(), node.clock());
         Projects projects = node.require(Projects.class);
-        boolean hasAdminToken = !node.config().getString("lazuli.admin.token").isEmpty();
         node.provide(AccessStore.class, store);
         node.provide(ProjectData.class, resource -> store.update(table -> table.forget(resource)));
         node.backup(ItemKind.ACCESS, new AccessTransfer(store, projects));
-        node.routes(routes -> new TokenRoutes(store, projects, node.clock(), new SecureRandom(), hasAdminToken).addTo(routes));
-        node.routes(routes -> new GrantRoutes(store, node.require(IdentityGrants.class), projects, node.clock()).addTo(routes));
+        node.routes(routes -> {
+            IdentityGrants directory = node.require(IdentityGrants.class);
+            IsolationRoutes isolation = new IsolationRoutes(IsolationGaps.of(node), store, directory, projects, node.clock());
+            isolation.addTo(routes);
+            new TokenRoutes(store, projects, node.clock(), new SecureRandom(), isolation).addTo(routes);
+            new GrantRoutes(store, directory, projects, node.clock(), isolation).addTo(routes);
+        });
     }
 
     @Override

@@ -8,7 +8,6 @@ import io.lazuli.api.access.AccessApi;
 import io.lazuli.api.access.GrantScope;
 import io.lazuli.kernel.Clock;
 import io.lazuli.service.projects.Projects;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -23,15 +22,15 @@ public final class TokenRoutes {
     private final Projects projects;
     private final Clock clock;
     private final RandomGenerator random;
-    private final boolean hasAdminToken;
+    private final IsolationRoutes isolation;
 
     /** @param random must be secure, and serve any thread */
-    public TokenRoutes(AccessStore store, Projects projects, Clock clock, RandomGenerator random, boolean hasAdminToken) {
+    public TokenRoutes(AccessStore store, Projects projects, Clock clock, RandomGenerator random, IsolationRoutes isolation) {
         this.store = store;
         this.projects = projects;
         this.clock = clock;
         this.random = random;
-        this.hasAdminToken = hasAdminToken;
+        this.isolation = isolation;
     }
 
     public void addTo(Routes routes) {
@@ -61,16 +60,9 @@ public final class TokenRoutes {
         return SignedInCaller.newest(call.caller()).thenCompose(caller -> Place
                 .find(GrantScope.of(resource), projects, caller, call).thenCompose(place -> store
                         .give(table -> rights(withoutLongEnded(table), caller).create(name, place.scope(), role, seconds, minted))
-                        .thenApply(table -> new AccessApi.Created(shown(table.named(name).orElseThrow(), table.grants()), secret,
-                                warnings(role, place)))));
-    }
-
-    private List<String> warnings(Optional<Role> role, Place place) {
-        List<String> warnings = new ArrayList<>(role.map(place::warnings).orElse(List.of()));
-        if (!hasAdminToken) {
-            warnings.add("lazuli.admin.token is not set, so every program on the nodes' machine owns the cloud without a token");
-        }
-        return warnings;
+                        .thenCompose(table -> isolation.addedTo(role.map(place::warnings).orElse(List.of()))
+                                .thenApply(warnings -> new AccessApi.Created(
+                                        shown(table.named(name).orElseThrow(), table.grants()), secret, warnings)))));
     }
 
     private AccessTable withoutLongEnded(AccessTable table) {

@@ -25,8 +25,8 @@ public final class UpdateApi {
     public static final Endpoint<RollBack, Accepted> ROLL_BACK = Endpoint.post(
             "/deployments/{name}/rollback", Permission.OPERATE, RollBack.class, Accepted.class,
             "Goes back to an earlier version, or cancels the update under way").answering(202, 200).on(Target.DEPLOYMENT);
-    public static final Endpoint<ChangeOf, Accepted> SWAP = Endpoint.post(
-            "/deployments/{name}/swap", Permission.OPERATE, ChangeOf.class, Accepted.class,
+    public static final Endpoint<Swap, Accepted> SWAP = Endpoint.post(
+            "/deployments/{name}/swap", Permission.OPERATE, Swap.class, Accepted.class,
             "Makes the staged version the live one").answering(202, 200).on(Target.DEPLOYMENT);
     public static final Endpoint<OfDeployment, Accepted> RESUME = Endpoint.post(
             "/deployments/{name}/resume", Permission.OPERATE, OfDeployment.class, Accepted.class,
@@ -41,6 +41,8 @@ public final class UpdateApi {
             "/deployments/{name}/diff", Permission.OPERATE, Diff.class, Differences.class,
             "Shows what an update to a stored package would change; settings that look like secrets are masked")
             .on(Target.DEPLOYMENT);
+
+    private static final String WEAKEN_SIGN_IN = "Whether roles get that version's sign-in also where it lets more people in";
 
     private UpdateApi() {}
 
@@ -82,7 +84,11 @@ public final class UpdateApi {
     public record RollBack(
             @InPath @Named(Name.DEPLOYMENT) String name,
             @InQuery(value = "0 for the one before", fallback = "0") @Range Integer version,
-            @InQuery Change change) {}
+            @InQuery Change change,
+            @InQuery(WEAKEN_SIGN_IN) Boolean weakenSignIn) {}
+
+    public record Swap(
+            @InPath @Named(Name.DEPLOYMENT) String name, @InQuery Change change, @InQuery(WEAKEN_SIGN_IN) Boolean weakenSignIn) {}
 
     public record Diff(
             @InPath @Named(Name.DEPLOYMENT) String name,

@@ -10,6 +10,7 @@ import io.lazuli.api.Omittable;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Reveals;
 import io.lazuli.api.Target;
+import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.api.identity.UserApi.OfName;
 import java.util.List;
 
@@ -25,6 +26,12 @@ public final class IssuerApi {
     public static final Endpoint<OfAccount, Empty> REVOKE_DELEGATIONS = Endpoint.delete(
             "/accounts/{account}/delegation-keys", Permission.OWN, OfAccount.class, Empty.class,
             "Ends all user delegation keys of an account, with their signatures").on(Target.ACCOUNT);
+    public static final Endpoint<OfDeployment, Empty> ROLL_ROLE_SECRET = Endpoint.post(
+            "/deployments/{name}/role-secret", Permission.OPERATE, OfDeployment.class, Empty.class,
+            "Gives instances that start from now on a new secret for calls between roles").on(Target.DEPLOYMENT);
+    public static final Endpoint<OfDeployment, Empty> END_FORMER_ROLE_SECRETS = Endpoint.delete(
+            "/deployments/{name}/role-secret/former", Permission.OPERATE, OfDeployment.class, Empty.class,
+            "Ends the secrets for calls between roles that came before the newest").on(Target.DEPLOYMENT);
 
     public static final Endpoint<Empty, Clients> CLIENTS = Endpoint.get(
             "/clients", Permission.READ, Empty.class, Clients.class, "Lists the programs that may sign in");
@@ -79,14 +86,25 @@ public final class IssuerApi {
      * @param type {@code confidential}, or {@code public} for one that has no secret
      * @param resources the audiences for which it gets tokens in the name of a user
      * @param state {@code active} or {@code disabled}
+     * @param groups of which it is a member
+     * @param allowedGroups to whose members it is limited; left out if everybody may sign in to it
      */
     public record Client(String name, String id, String type, String state, List<String> redirectUris, List<String> resources,
-            List<String> groups, long createdAtMillis) {}
+            List<String> groups, long createdAtMillis, @Omittable List<String> allowedGroups) {}
 
     public record CreateClient(@InPath String name, @InBody(optional = true) NewClient client) {}
 
-    /** @param type {@code confidential} if it is empty */
-    public record NewClient(String type, List<String> redirectUris, List<String> resources) {}
+    /**
+     * @param type {@code confidential} if it is empty
+     * @param allowedGroups at most 16 local groups or {@code PROVIDER:VALUE}; without any, everybody may sign in to it
+     */
+    public record NewClient(
+            String type, List<String> redirectUris, List<String> resources, @Omittable List<String> allowedGroups) {
+
+        public NewClient(String type, List<String> redirectUris, List<String> resources) {
+            this(type, redirectUris, resources, null);
+        }
+    }
 
     /** @param secret left out for a public client */
     public record ClientSecret(Client client, @Omittable String secret, Issuer issuer) {
@@ -100,8 +118,13 @@ public final class IssuerApi {
     public record ChangeClient(@InPath String name, @InBody ClientChange change) {}
 
     /** What is left out stays as it is. */
-    public record ClientChange(
-            @Omittable List<String> redirectUris, @Omittable List<String> resources, @Omittable Boolean disabled) {}
+    public record ClientChange(@Omittable List<String> redirectUris, @Omittable List<String> resources,
+            @Omittable Boolean disabled, @Omittable List<String> allowedGroups) {
+
+        public ClientChange(List<String> redirectUris, List<String> resources, Boolean disabled) {
+            this(redirectUris, resources, disabled, null);
+        }
+    }
 
     public record RollSecret(@InPath String name, @InBody(optional = true) SecretRoll roll) {}
 
@@ -111,9 +134,14 @@ public final class IssuerApi {
     /** @param redirectUri to be registered at each provider, with its name in place of {@code NAME} */
     public record Providers(List<Provider> providers, String redirectUri) {}
 
-    /** @param problem why this node could not reach it at its last try; empty if it could */
+    /**
+     * @param problem why this node could not reach it at its last try; empty if it could
+     * @param domains left out if all of its users may sign in
+     * @param mailsVerified left out unless it is true
+     */
     public record Provider(String name, String displayName, String issuer, String clientId, String groupsClaim,
-            List<String> scopes, boolean acceptTokens, String redirectUri, int userCount, String problem) {}
+            List<String> scopes, boolean acceptTokens, String redirectUri, int userCount, String problem,
+            @Omittable List<String> domains, @Omittable Boolean mailsVerified) {}
 
     public record SetProvider(@InPath String name, @InBody ProviderSettings provider) {}
 
@@ -124,10 +152,17 @@ public final class IssuerApi {
      * @param groupsClaim {@code groups} by default; dots lead into objects
      * @param scopes {@code openid}, {@code profile} and {@code email} by default
      * @param acceptTokens whether its own access tokens count as bearer tokens here
+     * @param domains at most 32. Only users with a verified address in one of them may sign in, unless there is none
+     * @param mailsVerified whether an address without the claim {@code email_verified} counts as verified for that limit
      */
     public record ProviderSettings(@Omittable String issuer, @Omittable String displayName, @Omittable String clientId,
             @Omittable String clientSecret, @Omittable String groupsClaim, @Omittable List<String> scopes,
-            @Omittable Boolean acceptTokens) {
+            @Omittable Boolean acceptTokens, @Omittable List<String> domains, @Omittable Boolean mailsVerified) {
+
+        public ProviderSettings(String issuer, String displayName, String clientId, String clientSecret, String groupsClaim,
+                List<String> scopes, Boolean acceptTokens) {
+            this(issuer, displayName, clientId, clientSecret, groupsClaim, scopes, acceptTokens, null, null);
+        }
 
         @Override
         public String toString() {

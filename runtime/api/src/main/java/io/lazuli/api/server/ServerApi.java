@@ -28,6 +28,12 @@ public final class ServerApi {
     public static final Endpoint<FinishSignIn, Address> FINISH_SIGN_IN = Endpoint.put(
             "/session/issuer", Permission.NONE, FinishSignIn.class, Address.class,
             "Takes the issuer's code, sets the cookie of a session, and tells where the sign-in began");
+    public static final Endpoint<Empty, Address> CONSOLE_LINK = Endpoint.post(
+            "/session/link", Permission.NONE, Empty.class, Address.class,
+            "Gives the console's address. For the admin token it signs a browser in, once and within two minutes");
+    public static final Endpoint<NewTicket, Ticket> TICKET = Endpoint.post(
+            "/session/ticket", Permission.NONE, NewTicket.class, Ticket.class,
+            "Gives what stands for the secret of a session in a GET of one path at this node, for a minute");
     public static final Endpoint<Empty, byte[]> LIVE = Endpoint.get(
             "/live", Permission.READ, Empty.class, byte[].class,
             "Sends the state of the cloud every two seconds, as server-sent events").by(Endpoint.Transport.EVENTS)
@@ -51,6 +57,11 @@ public final class ServerApi {
 
     /** How the name of the console's session cookie begins, in every cloud. Gateways keep it away from roles. */
     public static final String COOKIE_PREFIX = "lazuli-console-";
+
+    /** In the answer to a sign-in, the part of the session that its cookie lacks. Each request of that session sends it back. */
+    public static final String SECRET_HEADER = "Lazuli-Session-Secret";
+    /** The parameter of a {@link Ticket}. */
+    public static final String TICKET_PARAMETER = "lazuli-ticket";
 
     private ServerApi() {}
 
@@ -98,6 +109,20 @@ public final class ServerApi {
 
     /** Where the browser goes next. */
     public record Address(String url) {}
+
+    public record NewTicket(@InBody TicketUse use) {}
+
+    /** @param path as in the request line, without the query */
+    public record TicketUse(String path) {}
+
+    public record Ticket(String ticket) {
+
+        /** Without the ticket. */
+        @Override
+        public String toString() {
+            return "Ticket[]";
+        }
+    }
 
     public record OfFile(@InPath("May have slashes") String file) {}
 

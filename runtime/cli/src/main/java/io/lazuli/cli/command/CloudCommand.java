@@ -84,7 +84,7 @@ public abstract class CloudCommand implements Callable<Integer> {
         CloudDirectory directory = directory();
         List<LocalNode> nodes = directory.nodes();
         CloudDirectory.requireOwnPorts(nodes);
-        AdminClient admin = CloudDirectory.admin(nodes, directory.root().toString());
+        AdminClient admin = CloudDirectory.admin(CloudDirectory.fitForToken(nodes), directory.root().toString());
         return options().givenToken().map(admin::withToken).orElse(admin);
     }
 

@@ -1,12 +1,18 @@
 package io.lazuli.cli.deployment;
 
+import static io.lazuli.cli.admin.Patience.patiently;
+
 import io.lazuli.api.fabric.DeploymentApi;
+import io.lazuli.api.fabric.OfDeployment;
+import io.lazuli.api.fabric.UpdateApi;
 import io.lazuli.api.fabric.UpdateApi.Change;
+import io.lazuli.api.identity.IssuerApi;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.instance.InstanceAddress;
 import io.lazuli.cli.terminal.CliException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code lazuli restart}. */
@@ -18,18 +24,47 @@ public final class RestartCommand extends UpdateCommand {
     @Parameters(paramLabel = InstanceAddress.LABEL, description = "A deployment, a role, or an instance as 'lazuli ps' shows it.")
     private String name;
 
+    @Option(names = "--roll-secret",
+            description = "Give the deployment a new secret in LAZULI_ROLES_URL. The old one ends when the restart has.")
+    private boolean rollsSecret;
+
     @Mixin
     private PolicyOptions policy;
 
     @Override
     public Integer call() {
         InstanceAddress address = InstanceAddress.parse(name);
+        if (rollsSecret) {
+            return rollSecret(address);
+        }
         if (address.index() != null) {
             admin().call(DeploymentApi.RESTART,
                     new DeploymentApi.OfInstance(address.deployment(), address.role(), address.index()));
             console().print("Restarting " + name + ".");
             return 0;
         }
+        return restart(address);
+    }
+
+    private int rollSecret(InstanceAddress address) {
+        if (!name.equals(address.deployment())) {
+            throw new CliException("the secret belongs to the whole deployment; name only " + address.deployment());
+        }
+        OfDeployment deployment = new OfDeployment(name);
+        patiently(() -> admin().call(IssuerApi.ROLL_ROLE_SECRET, deployment));
+        int versionBefore = admin().call(UpdateApi.HISTORY, deployment).versions().getLast().version();
+        int status = restart(address);
+        UpdateApi.History history = patiently(() -> admin().call(UpdateApi.HISTORY, deployment));
+        if (status != 0 || history.update() != null || history.current() <= versionBefore) {
+            throw new CliException("the old secret still counts, because the restart has not ended well;"
+                    + " run the command again, and let it wait");
+        }
+        patiently(() -> admin().call(IssuerApi.END_FORMER_ROLE_SECRETS, deployment));
+        console().note("The old secret has ended.");
+        return 0;
+    }
+
+    private int restart(InstanceAddress address) {
         Change change = policy.addTo(Change.NONE);
         try {
             return update(address.deployment(), DeploymentApi.RESTART_ROLES, new DeploymentApi.RestartRoles(

@@ -19,12 +19,16 @@ public final class RollbackCommand extends UpdateCommand {
     @Option(names = "--to", paramLabel = "VERSION", description = "Another version that 'lazuli history' lists.")
     private Integer version;
 
+    @Option(names = "--weaken-sign-in", description = "Take that version's sign-in also where it lets more people in.")
+    private Boolean weakenSignIn;
+
     @Mixin
     private PolicyOptions policy;
 
     @Override
     public Integer call() {
-        int status = update(name, UpdateApi.ROLL_BACK, new UpdateApi.RollBack(name, version, policy.addTo(Change.NONE)));
+        int status = update(name, UpdateApi.ROLL_BACK,
+                new UpdateApi.RollBack(name, version, policy.addTo(Change.NONE), weakenSignIn));
         patiently(() -> ConfigCommand.secretsOf(admin(), name)).stream().filter(secret -> secret.version() < secret.newest())
                 .forEach(secret -> console().note("lazuli: " + name + " has version " + secret.version() + " of the secret '"
                         + secret.name() + "', not the newest; 'lazuli set " + name + " --secret KEY=" + secret.name()

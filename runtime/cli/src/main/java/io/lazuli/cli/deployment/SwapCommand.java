@@ -20,6 +20,9 @@ public final class SwapCommand extends UpdateCommand {
     @Option(names = "--discard", description = "Stop the staged version instead.")
     private boolean discard;
 
+    @Option(names = "--weaken-sign-in", description = "Take that version's sign-in also where it lets more people in.")
+    private Boolean weakenSignIn;
+
     @Mixin
     private PolicyOptions policy;
 
@@ -30,6 +33,6 @@ public final class SwapCommand extends UpdateCommand {
             console().note(name + " has no staged version any more.");
             return 0;
         }
-        return update(name, UpdateApi.SWAP, new UpdateApi.ChangeOf(name, policy.addTo(Change.NONE)));
+        return update(name, UpdateApi.SWAP, new UpdateApi.Swap(name, policy.addTo(Change.NONE), weakenSignIn));
     }
 }

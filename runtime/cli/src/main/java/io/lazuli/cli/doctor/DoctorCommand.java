@@ -12,7 +12,7 @@ public final class DoctorCommand extends ExaminingCommand {
     @Option(names = "--json", description = "Print JSON.")
     private boolean json;
 
-    @Option(names = "--strict", description = "Count failing jobs, queues, updates and instances as warnings, not as notes.")
+    @Option(names = "--strict", description = "Count work that fails, and gaps between teams, as warnings and not as notes.")
     private boolean strict;
 
     @Override
@@ -20,8 +20,9 @@ public final class DoctorCommand extends ExaminingCommand {
         Examination examination = examination();
         Facts facts = examination.facts();
         Diagnosis diagnosis = Judge.judge(facts);
-        examination.troubles(facts, true).ifPresent(
-                troubles -> WorkRules.judge(troubles, strict ? Finding.Severity.WARNING : Finding.Severity.NOTE, diagnosis));
+        Finding.Severity severity = strict ? Finding.Severity.WARNING : Finding.Severity.NOTE;
+        examination.troubles(facts, true).ifPresent(troubles -> WorkRules.judge(troubles, severity, diagnosis));
+        examination.isolation(facts).ifPresent(told -> IsolationRules.judge(told, severity, diagnosis));
         if (json) {
             printJson(diagnosis.json(examination::scrub));
         } else {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.api.access.AccessApi;
+import io.lazuli.api.access.IsolationApi;
 import io.lazuli.api.certs.CertificateApi;
 import io.lazuli.api.certs.CertificateApi.NodeTlsReport;
 import io.lazuli.api.identity.DeviceApi;
@@ -35,6 +36,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Gathers the facts: from every node that answers, and from the directories of the others. What fails becomes a fact. */
 final class Examination {
@@ -131,6 +133,24 @@ final class Examination {
         }
     }
 
+    /** Empty if the cloud does not serve, or has a node of a version that does not tell. */
+    Optional<IsolationRules.Told> isolation(Facts facts) {
+        if (facts.cloud().filter(cloud -> cloud.notServing().isEmpty()).isEmpty()
+                || !allKnow(facts.nodes(), FormatLevel.ISOLATION)) {
+            return Optional.empty();
+        }
+        String node = facts.nodes().stream().filter(Facts.Node::answered).findFirst().orElseThrow().id();
+        List<IsolationApi.Finding> gaps = List.of();
+        try {
+            gaps = contacts.best().call(IsolationApi.GAPS).findings();
+            return Optional.of(new IsolationRules.Told(gaps, Stream.of(IsolationApi.ROUTES_TOPIC, IsolationApi.HUBS_TOPIC)
+                    .flatMap(topic -> contacts.ask(node, topic, "", 0, IsolationApi.Findings.class).findings().stream()).toList(),
+                    ""));
+        } catch (AdminException | CliException untold) {
+            return Optional.of(new IsolationRules.Told(gaps, List.of(), Contacts.reason(untold)));
+        }
+    }
+
     /** The list of troubles lacks it, because only an operator may read messages. */
     private String oldestError(Trouble poison) {
         try {
@@ -155,7 +175,7 @@ final class Examination {
             }
             return new Facts.Access(admin.call(ProjectApi.LIST).projects(), admin.call(AccessApi.TOKENS).tokens(),
                     admin.call(AccessApi.GRANTS, new AccessApi.ListGrants(null, null)).grants(),
-                    caller.by().equals("loopback"), "");
+                    caller.by().equals("loopback") && !allKnow(nodes, FormatLevel.ISOLATION), "");
         } catch (AdminException | CliException untold) {
             return Facts.Access.untold(Contacts.reason(untold));
         }

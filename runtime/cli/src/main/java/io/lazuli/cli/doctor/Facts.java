@@ -30,7 +30,7 @@ record Facts(long nowMillis, Optional<Cloud> cloud, String silence, List<Node> n
                 Identities.NONE);
     }
 
-    /** @param byLoopback whether the cloud has no admin token */
+    /** @param byLoopback whether the cloud has no admin token, and is of a version that does not tell that itself */
     record Access(
             List<ProjectApi.Project> projects, List<AccessApi.Token> tokens, List<AccessApi.Grant> grants, boolean byLoopback,
             String silence) {

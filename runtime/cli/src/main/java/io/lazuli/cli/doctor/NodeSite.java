@@ -3,8 +3,10 @@ package io.lazuli.cli.doctor;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import io.lazuli.cli.doctor.Facts.Obstacle;
+import io.lazuli.cli.local.NodeConf;
 import io.lazuli.cli.local.PortPlan;
 import io.lazuli.kernel.config.AgreedSetting;
+import io.lazuli.kernel.config.DevelopmentMode;
 import io.lazuli.kernel.config.JvmFacts;
 import io.lazuli.kernel.config.MovedAddresses;
 import io.lazuli.kernel.config.StoreWaits;
@@ -123,8 +125,8 @@ record NodeSite(String id, ConfFile conf, Optional<Path> data, List<Obstacle> ob
 
     /** Empty for a node without the duty {@code edge}. */
     Optional<String> adminEndpoint() {
-        return Optional.ofNullable(member().endpoints().get("admin"))
-                .map(address -> TlsMode.ofPort(conf.config().orElseThrow(), "admin").scheme() + "://" + address);
+        return Optional.ofNullable(member().endpoints().get("admin")).flatMap(address -> conf.config().map(config ->
+                NodeConf.adminScheme(TlsMode.ofPort(config, "admin"), DevelopmentMode.isSecured(config)) + "://" + address));
     }
 
     /** The file of the cloud's own roots. */

@@ -8,6 +8,7 @@ import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.DurationText;
 import io.lazuli.cli.terminal.Table;
 import java.util.List;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -21,6 +22,8 @@ final class ClientCommand extends CloudCommand {
     private static final String REDIRECT_HELP = "Where a browser may return after a sign-in; may be repeated.";
     private static final String RESOURCE_HELP =
             "An audience for which it gets tokens in a user's name, such as https://storage.azure.com; may be repeated.";
+    private static final String ALLOW_HELP =
+            "Only members of this group, or of PROVIDER:VALUE, may sign in to it; may be repeated.";
 
     @Override
     public Integer call() {
@@ -32,7 +35,9 @@ final class ClientCommand extends CloudCommand {
         clients.forEach(client -> table.row(client.name(), client.id(), client.type(), client.state(),
                 IdentityCall.orDash(client.groups()), IdentityCall.orDash(client.redirectUris()),
                 IdentityCall.orDash(client.resources())));
-        return table.toString();
+        return table + clients.stream().filter(client -> client.allowedGroups() != null).map(client -> "\n" + Console.plain(
+                client.name() + " is limited to the groups " + String.join(", ", client.allowedGroups()) + "."))
+                .collect(Collectors.joining());
     }
 
     private abstract static class OneClient extends NamedCall {
@@ -82,9 +87,14 @@ final class ClientCommand extends CloudCommand {
         @Option(names = "--resource", paramLabel = "RESOURCE", description = RESOURCE_HELP)
         private List<String> resources = List.of();
 
+        @Option(names = "--allow-group", paramLabel = "GROUP", description = ALLOW_HELP)
+        private List<String> allowedGroups;
+
         @Override
         protected void run() {
-            IssuerApi.NewClient client = new IssuerApi.NewClient(isPublic ? "public" : "confidential", redirectUris, resources);
+            requireLimitsIf(allowedGroups != null);
+            IssuerApi.NewClient client =
+                    new IssuerApi.NewClient(isPublic ? "public" : "confidential", redirectUris, resources, allowedGroups);
             explain(show(IssuerApi.CREATE_CLIENT, new IssuerApi.CreateClient(name(), client), OneClient::variables));
             if (!isPublic) {
                 hint("It may do nothing yet. Give it a role with 'lazuli grant client/" + name() + " ROLE --scope SCOPE'.");
@@ -102,7 +112,7 @@ final class ClientCommand extends CloudCommand {
         }
     }
 
-    @Command(name = "set", description = "Replaces a client's redirect URIs or resources. The value '' leaves none.")
+    @Command(name = "set", description = "Replaces a client's redirect URIs, resources or limit. The value '' leaves none.")
     static final class Change extends OneClient {
 
         @Option(names = "--redirect-uri", paramLabel = "URI", description = REDIRECT_HELP)
@@ -111,17 +121,18 @@ final class ClientCommand extends CloudCommand {
         @Option(names = "--resource", paramLabel = "RESOURCE", description = RESOURCE_HELP)
         private List<String> resources;
 
+        @Option(names = "--allow-group", paramLabel = "GROUP", description = ALLOW_HELP)
+        private List<String> allowedGroups;
+
         @Override
         protected void run() {
-            if (redirectUris == null && resources == null) {
-                throw new CliException("give --redirect-uri or --resource");
+            if (redirectUris == null && resources == null && allowedGroups == null) {
+                throw new CliException("give --redirect-uri, --resource or --allow-group");
             }
-            IssuerApi.ClientChange change = new IssuerApi.ClientChange(filled(redirectUris), filled(resources), null);
+            requireLimitsIf(allowedGroups != null);
+            IssuerApi.ClientChange change =
+                    new IssuerApi.ClientChange(filled(redirectUris), filled(resources), null, filled(allowedGroups));
             show(IssuerApi.CHANGE_CLIENT, new IssuerApi.ChangeClient(name(), change), client -> table(List.of(client)));
-        }
-
-        private static List<String> filled(List<String> given) {
-            return given == null ? null : given.stream().filter(text -> !text.isEmpty()).toList();
         }
     }
 

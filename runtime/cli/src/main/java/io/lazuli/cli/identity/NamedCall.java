@@ -1,7 +1,10 @@
 package io.lazuli.cli.identity;
 
 import io.lazuli.api.access.AccessApi;
+import io.lazuli.api.access.IsolationApi;
 import io.lazuli.api.identity.UserApi;
+import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.terminal.CliException;
 import java.util.List;
 import picocli.CommandLine.Parameters;
 
@@ -39,6 +42,23 @@ abstract class NamedCall extends IdentityCall {
         if (!made.isEmpty()) {
             console().note("lazuli: warning: the tokens that " + exactName + " has made are refused too: "
                     + String.join(", ", made));
+        }
+    }
+
+    /** Without the empty values, by which a list is cleared. Null stays null. */
+    static List<String> filled(List<String> given) {
+        return given == null ? null : given.stream().filter(text -> !text.isEmpty()).toList();
+    }
+
+    /** A node of an earlier version would ignore a limit, and leave the way open. Such a node lacks this route too. */
+    final void requireLimitsIf(boolean wanted) {
+        try {
+            if (wanted) {
+                adminOfCloud().call(IsolationApi.GAPS);
+            }
+        } catch (AdminException e) {
+            throw !e.code().equals("NotFound") ? e
+                    : new CliException("the cloud's version of Lazuli knows no such limit; upgrade it first");
         }
     }
 }

@@ -8,6 +8,7 @@ import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.Table;
 import java.util.List;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -50,6 +51,14 @@ final class ProviderCommand extends CloudCommand {
                 description = "Whether its own access tokens count as bearer tokens here (at first: no).")
         private Boolean acceptTokens;
 
+        @Option(names = "--domain", paramLabel = "DOMAIN",
+                description = "Only users with a verified address there may sign in; may be repeated. '' lifts the limit.")
+        private List<String> domains;
+
+        @Option(names = "--mails-verified", negatable = true,
+                description = "Whether an address without the claim email_verified passes --domain (at first: no).")
+        private Boolean mailsVerified;
+
         Setting() {
             super("provider");
         }
@@ -63,11 +72,12 @@ final class ProviderCommand extends CloudCommand {
                     .anyMatch(provider -> provider.name().equalsIgnoreCase(name));
         }
 
-        final void store(String issuer, String clientId, String verb) {
+        final IssuerApi.Provider store(String issuer, String clientId, String verb) {
+            requireLimitsIf(domains != null || mailsVerified != null);
             String secret = readsSecret ? SecretInput.line("Client secret at " + name()) : null;
-            IssuerApi.ProviderSettings settings =
-                    new IssuerApi.ProviderSettings(issuer, displayName, clientId, secret, groupsClaim, scopes, acceptTokens);
-            show(IssuerApi.SET_PROVIDER, new IssuerApi.SetProvider(name(), settings), provider -> Console.plain(
+            IssuerApi.ProviderSettings settings = new IssuerApi.ProviderSettings(
+                    issuer, displayName, clientId, secret, groupsClaim, scopes, acceptTokens, filled(domains), mailsVerified);
+            return show(IssuerApi.SET_PROVIDER, new IssuerApi.SetProvider(name(), settings), provider -> Console.plain(
                     verb + " the provider " + provider.name() + ".\n  Redirect URI to register there:  " + provider.redirectUri()
                             + "\n  Its groups are named here:       " + provider.name() + ":GROUP"));
         }
@@ -88,7 +98,11 @@ final class ProviderCommand extends CloudCommand {
             if (exists()) {
                 throw new CliException("the provider " + name() + " exists; 'lazuli provider set' changes it");
             }
-            store(issuer, clientId, "Added");
+            if (store(issuer, clientId, "Added").domains() == null) {
+                console().note(Console.plain("lazuli: warning: everybody with an account at " + name() + " can sign in to every"
+                        + " client. Limit that with 'lazuli provider set " + name() + " --domain DOMAIN', or with"
+                        + " 'lazuli client set CLIENT --allow-group GROUP'."));
+            }
         }
     }
 
@@ -122,6 +136,9 @@ final class ProviderCommand extends CloudCommand {
             all.providers().forEach(one -> table.row(one.name(), one.displayName(), one.issuer(), one.clientId(),
                     one.groupsClaim(), one.acceptTokens() ? "accepted" : "refused", one.userCount()));
             return (all.providers().isEmpty() ? "No providers. 'lazuli provider add --help' tells how to add one." : table)
+                    + all.providers().stream().filter(one -> one.domains() != null).map(one -> "\n" + Console.plain(
+                            one.name() + " is limited to the domains " + String.join(", ", one.domains()) + "."))
+                            .collect(Collectors.joining())
                     + "\nRedirect URI to register at the provider NAME: " + Console.plain(all.redirectUri());
         }
     }

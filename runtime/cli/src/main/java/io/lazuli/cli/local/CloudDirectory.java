@@ -83,6 +83,16 @@ public final class CloudDirectory {
         return other.node().id() + " of the cloud in " + other.cloud() + " (process " + other.pid() + ")";
     }
 
+    /** Leaves out those that are down while others run, if the token would go in clear to whoever has their ports now. */
+    public static List<LocalNode> fitForToken(List<LocalNode> nodes) {
+        if (nodes.stream().map(LocalNode::conf)
+                .noneMatch(conf -> conf.adminToken().isPresent() && conf.adminEndpoint().startsWith("http:"))) {
+            return nodes;
+        }
+        List<LocalNode> running = nodes.stream().filter(node -> node.process().isPresent()).toList();
+        return running.isEmpty() ? nodes : running;
+    }
+
     /** A client of the management API of these nodes, whichever answers. */
     public static AdminClient admin(List<LocalNode> nodes, String whoseCloud) {
         return new AdminClient(

@@ -16,6 +16,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeSet;
@@ -49,6 +50,7 @@ public final class CloudStarter {
     private final NodeLauncher launcher;
     private final Consumer<String> progress;
     private LocalTls tls = LocalTls.UNCHANGED;
+    private Optional<LocalSecurity> security = Optional.empty();
     /** By node. Each has threads of its own, and a node is asked many times. */
     private final Map<String, AdminClient> clients = new HashMap<>();
 
@@ -62,6 +64,12 @@ public final class CloudStarter {
     /** What the next start changes. */
     public CloudStarter with(LocalTls wanted) {
         tls = wanted;
+        return this;
+    }
+
+    /** The next start readies the cloud for teams. If that changes anything, no node may run. */
+    public CloudStarter with(LocalSecurity wanted) {
+        security = Optional.of(wanted);
         return this;
     }
 
@@ -111,6 +119,7 @@ public final class CloudStarter {
         long begin = System.nanoTime();
         List<String> warnings = new ArrayList<>(LostConf.restore(cloud, portOffset));
         tls.configure(cloud, cloud.nodes(), succeeds);
+        security.ifPresent(wanted -> wanted.configure(cloud, cloud.nodes()));
         List<LocalNode> existing = cloud.nodes();
         List<LocalNode> all = withNewNodes(existing, nodes, portOffset);
         warnings.addAll(LocalTls.provide(cloud, all, existing.isEmpty()));

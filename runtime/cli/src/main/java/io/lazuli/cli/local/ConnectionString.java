@@ -17,14 +17,17 @@ public final class ConnectionString {
 
     public static String development(LocalNode node) {
         Map<String, String> endpoints = node.conf().endpoints();
-        return of(ACCOUNT, ACCOUNT_KEY, endpoints.get("queue"), Optional.of(endpoints.get("table")),
-                Optional.of(endpoints.get("blob")));
+        return of(ACCOUNT, node.conf().secured().accountKey().orElse(ACCOUNT_KEY), endpoints.get("queue"),
+                Optional.of(endpoints.get("table")), Optional.of(endpoints.get("blob")));
     }
 
     /** What {@code up} tells clients. The short form means the emulator's addresses, whichever cloud has them. */
     public static String advice(LocalNode node) {
         if (!node.conf().development()) {
             return "Azure Storage clients: 'lazuli account connection-string NAME' prints what they need.";
+        }
+        if (node.conf().secured().accountKey().isPresent()) {
+            return "Azure Storage clients: 'lazuli account connection-string " + ACCOUNT + "' prints what they need.";
         }
         boolean asEmulator = List.of("127.0.0.1", "localhost").contains(node.conf().host()) && Stream.of("blob", "queue", "table")
                 .allMatch(service -> node.conf().ports().get(service).equals(PortPlan.ports(1, 0).get(service)))

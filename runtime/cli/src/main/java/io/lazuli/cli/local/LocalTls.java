@@ -70,17 +70,30 @@ public record LocalTls(Optional<Boolean> betweenNodes, Optional<TlsMode> clients
         text = betweenNodes.isEmpty() ? text : with(text, "nodes", betweenNodes.get() ? TlsMode.REQUIRED : TlsMode.OFF);
         DurableFiles.replace(file, clients.isEmpty() ? text : with(text, "clients", clients.get()));
         for (LocalNode node : existing) {
-            Path conf = node.directory().resolve(NodeConf.FILE);
-            byte[] bytes = Files.readAllBytes(conf);
-            if (!TextEncoding.decode(bytes).contains(INCLUDE)) {
-                // Appended, so that the file keeps its encoding and permissions.
-                Files.write(conf, ("\n" + INCLUDE + "\n").getBytes(TextEncoding.of(bytes)), StandardOpenOption.APPEND);
-                DurableFiles.sync(conf);
-            }
+            Path conf = node.confFile();
+            append(conf, INCLUDE);
             if (differsFrom(NodeConf.read(node.directory()).tls())) {
                 throw new CliException(conf + " or " + file
                         + " has other settings below lazuli.tls, which go first; change them there");
             }
+        }
+    }
+
+    /** Makes the files of all nodes include a further one, by that line. */
+    static void include(CloudDirectory cloud, List<LocalNode> existing, String line) throws IOException {
+        append(cloud.root().resolve(FILE), line);
+        for (LocalNode node : existing) {
+            append(node.confFile(), INCLUDE);
+        }
+    }
+
+    /** Unless the file has the line. It keeps its encoding and permissions. */
+    private static void append(Path file, String line) throws IOException {
+        byte[] bytes = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
+        if (TextEncoding.decode(bytes).lines().noneMatch(present -> present.strip().startsWith(line))) {
+            Files.write(file, ("\n" + line + "\n").getBytes(TextEncoding.of(bytes)), StandardOpenOption.CREATE,
+                    StandardOpenOption.APPEND);
+            DurableFiles.sync(file);
         }
     }
 

@@ -11,6 +11,7 @@ import io.lazuli.kernel.WebDavPorts;
 import io.lazuli.kernel.WorkflowPorts;
 import io.lazuli.kernel.config.ConfigFile;
 import io.lazuli.kernel.config.ConsolePort;
+import io.lazuli.kernel.config.DevelopmentMode;
 import io.lazuli.kernel.config.MovedAddresses;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.DurableFiles;
@@ -48,7 +49,7 @@ import java.util.stream.Stream;
 public record NodeConf(
         String id, String dataDirectory, String host, List<String> roles, List<String> join, Map<String, Integer> ports,
         int sharedGatewayPort, Optional<String> adminToken, List<String> moved, boolean development, Tls tls,
-        int workflowPort, int sharedWorkflowPort, int databasePort, SignIn signIn, Drives drives) {
+        int workflowPort, int sharedWorkflowPort, int databasePort, SignIn signIn, Drives drives, Secured secured) {
 
     /** Beside the files of a recovered cloud's nodes, which include it: the cloud's name, accounts and settings. */
     public static final String CLOUD_FILE = "cloud.conf";
@@ -95,14 +96,35 @@ public record NodeConf(
         }
     }
 
+    /**
+     * What {@code lazuli.development} says.
+     *
+     * @param checks whether development mode has the checks of production
+     * @param accountKey of the emulator's account, in place of the published one
+     */
+    public record Secured(boolean checks, Optional<String> accountKey) {
+
+        /** Without the key. */
+        @Override
+        public String toString() {
+            return "Secured[" + checks + "]";
+        }
+    }
+
     public NodeConf {
         roles = List.copyOf(roles);
         join = List.copyOf(join);
         ports = Map.copyOf(ports);
     }
 
+    /** Where the command line sends the token. */
     public String adminEndpoint() {
-        return url("admin");
+        return adminScheme(tls.modes().get("admin"), secured.checks()) + "://" + host + ":" + ports.get("admin");
+    }
+
+    /** A role can listen on the port of a node that is down. In a cloud of teams, the node must show its certificate first. */
+    public static String adminScheme(TlsMode mode, boolean secured) {
+        return (secured && mode != TlsMode.OFF ? TlsMode.REQUIRED : mode).scheme();
     }
 
     public String consoleUrl() {
@@ -180,7 +202,8 @@ public record NodeConf(
                     Optional.of(config.getString("lazuli.admin.token")).filter(token -> !token.isBlank()),
                     config.getStringList(MovedAddresses.KEY), config.getString("lazuli.mode").equals("development"),
                     Tls.of(config), WorkflowPorts.own(config), WorkflowPorts.shared(config),
-                    DatabasePorts.WRITE.advertised(config), SignIn.of(config), Drives.of(config));
+                    DatabasePorts.WRITE.advertised(config), SignIn.of(config), Drives.of(config),
+                    new Secured(DevelopmentMode.isSecured(config), DevelopmentMode.accountKey(config)));
         } catch (ConfigException | SettingsException e) {
             throw new CliException("cannot use " + file + ": " + e.getMessage());
         }

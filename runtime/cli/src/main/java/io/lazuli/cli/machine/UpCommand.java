@@ -2,6 +2,8 @@ package io.lazuli.cli.machine;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lazuli.api.access.IsolationApi;
+import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.cli.local.CloudStarter;
@@ -9,11 +11,14 @@ import io.lazuli.cli.local.CloudStopper;
 import io.lazuli.cli.local.ConnectionString;
 import io.lazuli.cli.local.Interruption;
 import io.lazuli.cli.local.LocalNode;
+import io.lazuli.cli.local.LocalSecurity;
 import io.lazuli.cli.local.LocalTls;
 import io.lazuli.cli.local.NodeConf;
 import io.lazuli.cli.local.NodeLauncher;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.local.StartArchive;
+import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.Keyboard;
 import io.lazuli.cli.terminal.NumberOptions;
 import io.lazuli.cli.terminal.Table;
 import io.lazuli.net.tls.TlsMode;
@@ -49,6 +54,15 @@ public final class UpCommand extends CloudCommand {
             description = "HTTPS for clients: off, optional or required (default: as before, or optional).")
     private TlsMode https;
 
+    @Option(names = "--secure", description = "Ready the cloud for teams, as 'lazuli secure' does. It stays so.")
+    private boolean secure;
+
+    @Option(names = SecureCommand.KEEP_KEY, description = "With --secure: " + SecureCommand.KEEP_KEY_HELP)
+    private boolean keepsPublicKey;
+
+    @Option(names = SecureCommand.YES, description = SecureCommand.YES_HELP)
+    private boolean yes;
+
     @Option(names = "--foreground", description = "Stay in this terminal until Ctrl-C, which stops the cloud.")
     private boolean foreground;
 
@@ -62,25 +76,62 @@ public final class UpCommand extends CloudCommand {
     @Override
     public Integer call() {
         CloudDirectory cloud = directoryOnly();
+        if (secure ? Boolean.FALSE.equals(tls) : keepsPublicKey) {
+            throw new CliException(secure ? "--secure needs TLS between the nodes; leave out --no-tls"
+                    : SecureCommand.KEEP_KEY + " needs --secure");
+        }
         StartArchive.recordIfMissing(console()::note);
         CloudStarter starter = new CloudStarter(cloud, NodeLauncher.shipped(options().environment()), console()::progress)
-                .with(new LocalTls(Optional.ofNullable(tls), Optional.ofNullable(https)));
+                .with(new LocalTls(secure ? Optional.of(true) : Optional.ofNullable(tls), Optional.ofNullable(https)));
+        if (secure) {
+            starter.with(prepareSecurity(cloud));
+        }
         Supplier<CloudStarter.Result> start = () -> found
                 ? starter.found(optional(nodes), optional(portOffset), timeoutSeconds * 1000L)
                 : starter.start(optional(nodes), optional(portOffset), timeoutSeconds * 1000L);
         CloudStarter.Result result = foreground ? Interruption.guard(start, () -> stop(cloud)) : start.get();
         console().clearProgress();
-        result.warnings().forEach(warning -> console().note("lazuli: warning: " + warning));
+        List<String> warnings = new ArrayList<>(result.warnings());
+        if (secure) {
+            warnings.addAll(gapsLeft(cloud));
+        }
+        warnings.forEach(warning -> console().note("lazuli: warning: " + warning));
         if (json) {
             ObjectNode printed = JsonNodeFactory.instance.objectNode().put("ready", true).put("data", cloud.root().toString());
             result.started().forEach(node -> printed.withArray("started").add(node.id()));
             result.nodes().forEach(node -> printed.withArray("nodes").add(node.id()));
-            result.warnings().forEach(printed.withArray("warnings")::add);
+            warnings.forEach(printed.withArray("warnings")::add);
             printJson(printed);
         } else {
             printForPeople(cloud, result);
         }
         return foreground ? stayUntilInterrupted(cloud) : 0;
+    }
+
+    /** Says what will stop working, asks on a terminal, and stops the cloud if its settings must change. */
+    private LocalSecurity prepareSecurity(CloudDirectory cloud) {
+        LocalSecurity security = new LocalSecurity(keepsPublicKey);
+        List<String> losses = found ? List.of() : security.losses(cloud.nodes());
+        if (!losses.isEmpty()) {
+            console().note("These will stop working:\n  - " + String.join("\n  - ", losses));
+            if (!yes && Keyboard.find().filter(keyboard -> !keyboard.confirms("Restart the cloud and secure it?")).isPresent()) {
+                throw new CliException("nothing was changed");
+            }
+            stop(cloud);
+        }
+        return security;
+    }
+
+    private List<String> gapsLeft(CloudDirectory cloud) {
+        if (!new LocalSecurity(keepsPublicKey).losses(cloud.nodes()).isEmpty()) {
+            throw new CliException("the cloud runs, but is not secured: a node.conf in " + cloud.root() + " sets"
+                    + " lazuli.admin.token to nothing, or has keys below lazuli.development; remove them, and try again");
+        }
+        try {
+            return CloudDirectory.admin(cloud.nodes(), cloud.root().toString()).call(IsolationApi.GAPS).warnings();
+        } catch (AdminException untold) {
+            return List.of("it is not known whether teams are kept apart: " + untold.getMessage());
+        }
     }
 
     private void printForPeople(CloudDirectory cloud, CloudStarter.Result result) {
@@ -96,7 +147,8 @@ public final class UpCommand extends CloudCommand {
                     result.started().contains(node) ? "started" : "");
         }
         console().print(table.toString());
-        console().print("Console: " + result.nodes().getFirst().conf().consoleUrl());
+        console().print("Console: " + result.nodes().getFirst().conf().consoleUrl()
+                + (result.nodes().getFirst().conf().adminToken().isPresent() ? "; 'lazuli console' signs you in" : ""));
         int gatewayPort = result.nodes().getFirst().conf().sharedGatewayPort();
         if (gatewayPort != 0) {
             console().print("Web roles: " + result.nodes().getFirst().conf().scheme("gateway") + "://NAME.localhost:" + gatewayPort + "/");

@@ -3,6 +3,7 @@ package io.lazuli.cli.status;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.api.ApiJson;
+import io.lazuli.api.access.IsolationApi;
 import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.ScalingApi.Scaling;
@@ -74,7 +75,9 @@ public final class StatusCommand extends CloudCommand {
         Optional<Reply<TroubleApi.Troubles>> troubles = answer.filter(told -> !told.value().troubles().isEmpty());
         // A cloud that cannot tell its troubles is too ill or too old to tell of scale rules.
         List<Deployment> deployments = answer.isPresent() ? askForDeployments() : List.of();
+        List<String> isolation = answer.isPresent() ? askForIsolation() : List.of();
         if (json) {
+            addUnlessEmpty(status, "isolationWarnings", isolation);
             troubles.ifPresent(told -> ((ObjectNode) status.json()).set("troubles", told.json().get("troubles")));
             addUnlessEmpty(status, "scaledRoles", scaledRoles(deployments));
             addUnlessEmpty(status, "blobRoles", deployments.stream().flatMap(deployment -> deployment.roles().stream()
@@ -87,6 +90,10 @@ public final class StatusCommand extends CloudCommand {
             printRoles(deployments.stream().flatMap(one -> ScalingText.of(one).stream()).toList(), "have a scale rule");
             printRoles(deployments.stream().flatMap(one -> BlobsText.of(one).stream()).toList(), "take blobs");
             troubles.map(Reply::value).ifPresent(this::printTroubles);
+            if (!isolation.isEmpty()) {
+                console().print("");
+                isolation.forEach(warning -> console().print(Console.plain("Warning: " + warning)));
+            }
         }
         return 0;
     }
@@ -104,6 +111,17 @@ public final class StatusCommand extends CloudCommand {
                 console().note("Failing jobs and queues are not shown: " + untold.getMessage());
             }
             return Optional.empty();
+        }
+    }
+
+    private List<String> askForIsolation() {
+        try {
+            return adminOfCloud().impatient(TROUBLES_TIMEOUT).call(IsolationApi.GAPS).warnings();
+        } catch (AdminException | CliException untold) {
+            if (!(untold instanceof AdminException answer && answer.status() == HttpURLConnection.HTTP_NOT_FOUND)) {
+                console().note("Whether teams are kept apart is not shown: " + untold.getMessage());
+            }
+            return List.of();
         }
     }
 

@@ -32,7 +32,10 @@ record Reading(StatusApi.Status status, List<Deployment> deployments, Map<String
         boolean here = admin.endpoints().stream().anyMatch(LOOPBACK.asMatchPredicate());
         List<String> others = new ArrayList<>();
         for (StatusApi.Node node : status.nodes()) {
-            String endpoint = node.endpoints().getOrDefault("admin", "");
+            String announced = node.endpoints().getOrDefault("admin", "");
+            // A port that speaks both is announced with HTTP, but the token must not leave TLS.
+            String endpoint = admin.endpoints().getFirst().startsWith("https:") && LOOPBACK.matcher(announced).matches()
+                    ? announced.replaceFirst("^http:", "https:") : announced;
             boolean missing = node.state().equals("up") && !scrapes.containsKey(node.id());
             if (missing && !endpoint.isEmpty() && !admin.endpoints().contains(endpoint)
                     && (here || !LOOPBACK.matcher(endpoint).matches())) {

@@ -75,7 +75,8 @@ class IdentityRulesTest {
     }
 
     private static IssuerApi.Provider provider(String name, String problem) {
-        return new IssuerApi.Provider(name, name, "https://sso.example.org", "id", "groups", List.of(), false, "", 0, problem);
+        return new IssuerApi.Provider(name, name, "https://sso.example.org", "id", "groups", List.of(), false, "", 0, problem,
+                null, null);
     }
 
     private static Facts.Node node(String address, String url, String... warnings) {

@@ -47,7 +47,7 @@ export const mayRunReports = () => mayWithSome('operator', 'database') || me.gra
 export const mayHaveDevices = () => Boolean(me.principal?.startsWith('user/')) || mayInCloud('owner');
 
 /** The node refuses such a caller all but reports and devices. */
-export const onlyRunsReports = () => mayRunReports() && !mayAnywhere('reader');
+export const readsNothing = () => !mayAnywhere('reader');
 
 /** The names of the projects in which the caller has the role. */
 export const projectsWith = role => (projectNames().length > 0 ? projectNames() : [DEFAULT_PROJECT])
@@ -78,7 +78,8 @@ export async function readIdentity() {
 
 /** Fails in a cloud without a majority; what was known stays. */
 export async function readProjects(signal) {
-  if (onlyRunsReports()) return [];
+  // The node would refuse it, and record that in the audit log.
+  if (!mayAnywhere('reader')) return [];
   const told = await api.get('/projects', { query: { project: null }, signal });
   const before = state();
   projects = told.projects;

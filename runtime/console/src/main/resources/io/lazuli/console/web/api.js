@@ -3,6 +3,7 @@
  * ApiError, or with an AbortError after its signal. A 401 shows the sign-in page, which returns to the same view.
  */
 import { queryString } from './links.js';
+import { hasSecret, keepSecretOf, secretHeader } from './session.js';
 
 const BASE = '/api/v1';
 
@@ -51,12 +52,22 @@ async function json(method, apiPath, body, { query, headers, signal } = {}) {
 export async function request(url, options = {}) {
   let response;
   try {
-    response = await fetch(url, { cache: 'no-store', ...options });
+    response = await fetch(url, { cache: 'no-store', ...options, headers: { ...options.headers, ...secretHeader() } });
   } catch (error) {
     throw options.signal?.aborted ? error : unreachable();
   }
+  keepSecretOf(response);
   if (response.ok) return response;
   throw failure(url, response.status, response.headers.get('x-ms-error-code'), await response.text().catch(() => ''));
+}
+
+/** An address for what the browser loads by itself, without the header of the session. It works for a minute. */
+export async function ticketed(url) {
+  if (!hasSecret()) return url;
+  const address = new URL(url, location.href);
+  // Without a session the plain address either works, or is refused with the reason.
+  const { ticket } = await api.post('/session/ticket', { path: address.pathname }).catch(() => ({}));
+  return ticket ? `${url}${address.search ? '&' : '?'}lazuli-ticket=${ticket}` : url;
 }
 
 /** The proxy's address for a storage resource. `rest` is not encoded: 'photos/2024/a b.png', 'Tables', or '' for the account. */
@@ -100,7 +111,7 @@ export function upload(url, body, { method = 'PUT', headers = {}, signal, onProg
     const abort = () => call.abort();
     const header = name => call.getResponseHeader(name);
     call.open(method, url);
-    Object.entries(headers).forEach(([name, value]) => call.setRequestHeader(name, value));
+    Object.entries({ ...headers, ...secretHeader() }).forEach(([name, value]) => call.setRequestHeader(name, value));
     call.upload.onprogress = event => onProgress?.(event.loaded, event.total);
     call.onload = () => call.status < 300 ? resolve({ status: call.status, text: call.responseText, header })
       : reject(failure(url, call.status, header('x-ms-error-code'), call.responseText));

@@ -11,7 +11,7 @@
  * The first area whose `paths` match owns a path. `found` heads its search results. If `allowed(path)` is false, the view is
  * not built; the search calls it without a path, and leaves the area out then.
  */
-import { may, mayAnywhere, mayHaveDevices, mayInCloud, mayRunReports, mayWithSome, onlyRunsReports } from './access.js';
+import { may, mayAnywhere, mayHaveDevices, mayInCloud, mayRunReports, mayWithSome, readsNothing } from './access.js';
 
 const seesSome = kind => () => mayWithSome('reader', kind);
 const usesData = path => path ? may('operator', `account/${path.split('/')[2]}`) : mayWithSome('operator', 'account');
@@ -81,7 +81,7 @@ const PAGES = [
 ];
 
 export const isAllowed = (areaOrPage, path) =>
-  (!onlyRunsReports() || [mayRunReports, mayHaveDevices].includes(areaOrPage.allowed)) && (areaOrPage.allowed?.(path) ?? true);
+  (!readsNothing() || [mayRunReports, mayHaveDevices].includes(areaOrPage.allowed)) && (areaOrPage.allowed?.(path) ?? true);
 
 /** Those that the caller can use. */
 export const pages = () => PAGES.filter(page => isAllowed(page));

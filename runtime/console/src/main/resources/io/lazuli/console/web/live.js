@@ -1,5 +1,5 @@
 /** What keeps views current: the tab's one stream of server-sent events, and polling. Both rest while the tab is hidden. */
-import { apiUrl } from './api.js';
+import { apiUrl, ticketed } from './api.js';
 
 const RECONNECT_MILLIS = 2000;
 /** The node sends its status every 2 s. A machine that loses power closes no connection. */
@@ -10,6 +10,8 @@ const newest = new Map();
 let source;
 let timer;
 let started = false;
+/** Tells whether a ticket has come too late. */
+let attempt = 0;
 
 /**
  * Calls `listener(json)` with every event of this name until the signal aborts, and at once with the newest, if there is one.
@@ -47,18 +49,22 @@ export function setLive(on) {
 }
 
 function disconnect() {
+  attempt++;
   clearTimeout(timer);
   source?.close();
   source = undefined;
 }
 
-function connect() {
+async function connect() {
   disconnect();
   if (!started || document.hidden) return;
-  source = new EventSource(apiUrl('/live'));
+  const own = attempt;
+  timer = setTimeout(interrupted, SILENCE_MILLIS);
+  const url = await ticketed(apiUrl('/live'));
+  if (own !== attempt) return;
+  source = new EventSource(url);
   source.onerror = interrupted;
   new Set(['status', 'load', ...listeners.keys()]).forEach(listen);
-  timer = setTimeout(interrupted, SILENCE_MILLIS);
 }
 
 function listen(name) {

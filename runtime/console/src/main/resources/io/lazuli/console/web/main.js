@@ -3,8 +3,9 @@ import { identity, mayAnywhere, mayInCloud, readIdentity, readProjects, refreshA
 import { api } from './api.js';
 import { setLive } from './live.js';
 import { preloadView, reload, startRouter, stopRouter } from './router.js';
+import { forgetSecret } from './session.js';
 import { frame } from './shell/frame.js';
-import { finishAtIssuer, signInPage } from './shell/sign-in.js';
+import { finishAtIssuer, signInByLink, signInPage } from './shell/sign-in.js';
 import { dialog } from './ui/dialog.js';
 import { h } from './ui/dom.js';
 import { sentence } from './ui/format.js';
@@ -47,12 +48,13 @@ async function signOut() {
     if (error.code !== 'SignOutNotStored') throw error;
     await dialog({ title: 'Signed out in this browser only', body: h('p', sentence(error.message)) }).closed;
   });
+  forgetSecret();
   // Nothing that was read stays in the page's memory.
   location.reload();
 }
 
 async function start() {
-  const failure = await finishAtIssuer();
+  const failure = await finishAtIssuer() ?? await signInByLink();
   preloadView();
   try {
     const { signInRequired, signedIn } = await api.get('/session');
@@ -63,6 +65,7 @@ async function start() {
   }
 }
 
+addEventListener('hashchange', () => location.hash.startsWith('#link=') && location.reload());
 addEventListener('lazuli:signed-out', () => shell?.element.isConnected
   && showSignIn('Your session has ended. Sign in to go on.'));
 addEventListener('lazuli:access', ({ detail }) => {

@@ -10,9 +10,9 @@
  *   view.replaceQuery(changes) only changes the address and `view.query`, as while typing into a filter
  *   view.reload()              builds the view again, as after a change
  */
-import { onlyRunsReports, refreshAccess } from './access.js';
+import { readsNothing, refreshAccess } from './access.js';
 import { ApiError } from './api.js';
-import { areaOf, isAllowed, loadArea } from './areas.js';
+import { areaOf, isAllowed, loadArea, pages } from './areas.js';
 import { here, hrefWith, navigate } from './links.js';
 import { h, rememberFocus } from './ui/dom.js';
 import { button } from './ui/button.js';
@@ -52,7 +52,7 @@ export function preloadView() {
 /** Builds the view of the address, in place of the one that is shown. */
 export async function reload() {
   if (!outlet?.isConnected) return;
-  if (here().path === '/' && onlyRunsReports()) history.replaceState(history.state, '', '#/reports');
+  if (here().path === '/' && readsNothing() && pages().length > 0) history.replaceState(history.state, '', `#${pages()[0].path}`);
   const { path, query } = here();
   const previous = shown;
   const samePath = previous?.path === path;

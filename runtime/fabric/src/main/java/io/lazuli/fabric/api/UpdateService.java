@@ -45,12 +45,16 @@ public interface UpdateService {
     /**
      * Cancels the update under way. Without one, returns to the package and overrides of an earlier version; counts stay.
      * It takes the versions of secrets that this had. For one that was removed since, it takes the newest of that name.
+     * A role keeps a sign-in that the earlier version lacks, by keys that are set by hand, unless the change may weaken it.
      *
      * @param version 0 for the one that was live before the current one
      */
     CompletionStage<Accepted> rollBack(String name, int version, Change change);
 
-    /** Exchanges the staged and the current version, or cancels a swap under way. Refused unless the staged one is Ready. */
+    /**
+     * Exchanges the staged and the current version, or cancels a swap under way. Refused unless the staged one is Ready. A staged
+     * version with a weaker sign-in replaces the current one step by step instead, with the keys that keep the sign-in.
+     */
     CompletionStage<Accepted> swap(String name, Change change);
 
     /** Lets a paused update go on. Names the newest update, even if it has ended. */
@@ -75,6 +79,9 @@ public interface UpdateService {
 
     /** The settings of the current version's roles, in the order of role and key. */
     CompletionStage<Config> config(String name);
+
+    /** The groups that the sign-ins of all deployments name. It asks each deployment, one after the other. */
+    CompletionStage<Set<String>> signInGroups();
 
     /** Which secrets it needs. There are none if the name has no deployment. */
     CompletionStage<SecretUse> secretUse(String name);
@@ -136,17 +143,22 @@ public interface UpdateService {
      * @param unset keys of overrides that are dropped
      * @param reset whether all earlier overrides are dropped
      * @param createDatabases whether the databases are created that the new version names and its project lacks
+     * @param weakenSignIn whether a rollback or a swap takes the sign-in of its target also where that is weaker
      */
     record Change(
             String requestId, Overrides overrides, Set<String> unset, boolean reset, UpdatePolicy policy,
-            boolean createDatabases) {
+            boolean createDatabases, boolean weakenSignIn) {
 
         public Change(String requestId, Overrides overrides, Set<String> unset, boolean reset, UpdatePolicy policy) {
-            this(requestId, overrides, unset, reset, policy, false);
+            this(requestId, overrides, unset, reset, policy, false, false);
         }
 
         public Change creatingDatabases(boolean wanted) {
-            return new Change(requestId, overrides, unset, reset, policy, wanted);
+            return new Change(requestId, overrides, unset, reset, policy, wanted, weakenSignIn);
+        }
+
+        public Change weakeningSignIn(boolean wanted) {
+            return new Change(requestId, overrides, unset, reset, policy, createDatabases, wanted);
         }
     }
 

@@ -21,13 +21,15 @@ final class IdentityFormat {
             ObjectNode json = options.putObject("identity").put("managed", identity.managed()).put("signIn", rule.mode().name());
             rule.groups().forEach(json.putArray("groups")::add);
             rule.exempt().forEach(json.putArray("exempt")::add);
+            rule.origins().forEach(origin -> json.withArrayProperty("origins").add(origin));
         }
     }
 
     static IdentityOptions options(JsonNode options) {
         JsonNode json = options.get("identity");
         return json == null ? IdentityOptions.NONE : new IdentityOptions(field(json, "managed").asBoolean(),
-                new SignInRule(SignInRule.Mode.valueOf(text(json, "signIn")), texts(json, "groups"), texts(json, "exempt"), 0));
+                new SignInRule(SignInRule.Mode.valueOf(text(json, "signIn")), texts(json, "groups"), texts(json, "exempt"), 0,
+                        json.has("origins") ? texts(json, "origins") : List.of()));
     }
 
     private static List<String> texts(JsonNode json, String name) {

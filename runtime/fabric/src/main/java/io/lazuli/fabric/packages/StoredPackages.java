@@ -118,6 +118,9 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
         if (formatLevel.getAsInt() < FormatLevel.IDENTITIES && RoleQuantities.hasIdentity(description.serviceConf())) {
             require(FormatLevel.IDENTITIES, "the keys identity and sign-in");
         }
+        if (formatLevel.getAsInt() < FormatLevel.ISOLATION && RoleQuantities.hasOrigins(description.serviceConf())) {
+            require(FormatLevel.ISOLATION, "sign-ins with the key sign-in-origins");
+        }
         if (formatLevel.getAsInt() >= FormatLevel.UPDATES) {
             blobs.write(digest, jar, description);
         } else if (Files.size(jar) <= PackageRows.MAX_PACKAGE_BYTES) {

@@ -36,10 +36,10 @@ public record UpdateRoutes(FabricService fabric, PackageSource packages, Functio
         routes.answer(UpdateApi.SET, (request, call) ->
                 updates(call).set(request.name(), ChangeParameters.read(request.change())).thenApply(UpdateRoutes::answer));
         routes.answer(UpdateApi.ROLL_BACK, (request, call) -> updates(call)
-                .rollBack(request.name(), request.version(), ChangeParameters.read(request.change()))
+                .rollBack(request.name(), request.version(), read(request.change(), request.weakenSignIn()))
                 .thenApply(UpdateRoutes::answer));
-        routes.answer(UpdateApi.SWAP, (request, call) ->
-                updates(call).swap(request.name(), ChangeParameters.read(request.change())).thenApply(UpdateRoutes::answer));
+        routes.answer(UpdateApi.SWAP, (request, call) -> updates(call)
+                .swap(request.name(), read(request.change(), request.weakenSignIn())).thenApply(UpdateRoutes::answer));
         routes.answer(UpdateApi.RESUME, (request, call) -> updates(call).resume(request.name()).thenApply(UpdateRoutes::answer));
         routes.serve(UpdateApi.DISCARD_STAGED,
                 (request, call) -> updates(call).discardStaged(request.name()).thenApply(Empty::after));
@@ -61,6 +61,10 @@ public record UpdateRoutes(FabricService fabric, PackageSource packages, Functio
 
     private UpdateService updates(Call call) {
         return fabric.on(call).updates();
+    }
+
+    private static UpdateService.Change read(UpdateApi.Change change, Boolean weakenSignIn) {
+        return ChangeParameters.read(change).weakeningSignIn(Boolean.TRUE.equals(weakenSignIn));
     }
 
     private static UpdateService.Change read(UpdateApi.Change change, Settings body, Call call) {

@@ -1,6 +1,7 @@
 package io.lazuli.fabric.service;
 
 import io.lazuli.api.ApiJson;
+import io.lazuli.api.access.IsolationApi;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.fabric.Fabric;
 import io.lazuli.fabric.api.Backlogs;
@@ -27,10 +28,12 @@ import io.lazuli.host.CloudDomain;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.WebUrls;
 import io.lazuli.host.packages.PackageSource;
+import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.security.identity.ManagedIdentities;
+import io.lazuli.service.CloudNames;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
 import io.lazuli.service.RowKind;
@@ -41,6 +44,7 @@ import io.lazuli.service.ServiceContext;
 import io.lazuli.service.UploadDirectory;
 import io.lazuli.service.databases.DatabaseBindings;
 import io.lazuli.service.databases.DatabaseUsers;
+import io.lazuli.service.identity.SignInGroups;
 import io.lazuli.service.keys.SecretValues;
 import io.lazuli.service.periodic.Periodic;
 import io.lazuli.service.projects.ProjectData;
@@ -111,6 +115,9 @@ public final class NodeFabric implements Service {
                 ? CompletableFuture.completedStage(Map.of())
                 : fabric.work().thenApply(all -> all.stream().collect(Collectors.toMap(
                         Work::deployment, work -> work.scalings().stream().map(Work.Scaling::role).toList()))));
+        node.provide(SignInGroups.class, () -> fabric.updates().signInGroups());
+        node.provide(Hooks.DiagnosisTopic.class, new Hooks.DiagnosisTopic(IsolationApi.ROUTES_TOPIC, () -> RoutesOnCloudNames.in(
+                Blocking.await(fabric.deployments()), CloudNames.of(node.system()), settings.cloudDomain())));
         node.provide(CloudDomain.class, new CloudDomain(settings.cloudDomain()));
         node.provide(UploadDirectory.class, new UploadDirectory(packages.scratch()));
 

@@ -16,6 +16,7 @@ import io.lazuli.host.EntityShortcut;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.WebUrls;
 import io.lazuli.kernel.MemberFacts;
+import io.lazuli.kernel.config.DevelopmentMode;
 import io.lazuli.net.listen.ClientPorts;
 import io.lazuli.net.listen.PortSecurity;
 import io.lazuli.net.tls.CloudTls;
@@ -61,7 +62,7 @@ public final class NodeGateway implements Service {
         // By this `lazuli up` tells its own nodes from others on the shared port.
         String process = Long.toString(sharedPort == 0 ? 0 : ProcessHandle.current().pid());
         GatewayPlace place = new GatewayPlace(own.id().value(), process, own.host(), own.bindHost(), PORT.number(node.config()),
-                sharedPort, node.require(CloudDomain.class).name(), own.development());
+                sharedPort, node.require(CloudDomain.class).name(), DevelopmentMode.isOpen(node.config()));
         EdgeState state = new EdgeState(own.id());
         PortSecurity security = node.require(ClientPorts.class).of(PORT.name());
         Optional<GatewaySettings.Relays> relays = node.require(CloudTls.class).nodes()

@@ -22,16 +22,11 @@ final class Claims {
 
     private Claims() {}
 
-    /** A client or a deployment has its kind before its name, so that no application takes it for a user of that name. */
-    static String userName(Principal principal) {
-        return principal.kind() == Principal.Kind.USER ? principal.name() : principal.text();
-    }
-
     /** Each with its line end. */
     static String headerLines(Principal principal) {
         String whole = encoded(principal, claims(principal, principal.groups()));
         return "X-MS-CLIENT-PRINCIPAL-ID: " + Escapes.asHeader(principal.id())
-                + "\r\nX-MS-CLIENT-PRINCIPAL-NAME: " + Escapes.asHeader(userName(principal))
+                + "\r\nX-MS-CLIENT-PRINCIPAL-NAME: " + Escapes.asHeader(principal.userName())
                 + "\r\nX-MS-CLIENT-PRINCIPAL-IDP: " + Escapes.asHeader(principal.provider())
                 + "\r\nX-MS-CLIENT-PRINCIPAL: " + (whole.length() <= MAX_PRINCIPAL_HEADER_CHARS ? whole
                         : encoded(principal, add(claims(principal, List.of()), "hasgroups", "true")))
@@ -47,7 +42,7 @@ final class Claims {
     /** The answer of {@code /.auth/me}. */
     static Page page(Principal principal) {
         ArrayNode json = JsonNodeFactory.instance.arrayNode();
-        json.addObject().put("provider_name", principal.provider()).put("user_id", userName(principal))
+        json.addObject().put("provider_name", principal.provider()).put("user_id", principal.userName())
                 .set("user_claims", claims(principal, principal.groups()));
         return new Page(HttpResponseStatus.OK, json.toString()).with("Content-Type", "application/json");
     }
@@ -56,9 +51,10 @@ final class Claims {
         ArrayNode claims = JsonNodeFactory.instance.arrayNode();
         add(claims, "oid", principal.id());
         add(claims, "idtyp", principal.kind().name().toLowerCase(Locale.ROOT));
-        add(claims, NAME, userName(principal));
+        add(claims, NAME, principal.userName());
         add(claims, "name", principal.displayName());
         add(claims, "email", principal.mail());
+        add(claims, "email_verified", principal.mailVerified().map(String::valueOf).orElse(""));
         groups.forEach(group -> add(claims, GROUPS, group));
         return claims;
     }

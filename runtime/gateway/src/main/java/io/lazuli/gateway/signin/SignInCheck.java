@@ -36,6 +36,10 @@ public final class SignInCheck {
 
     /** @param roleRules at least one, and none that is off */
     public CompletableFuture<Verdict> decide(Visit visit, List<SignInRule> roleRules) {
+        Optional<Page> preflight = CrossOrigin.preflight(visit, roleRules);
+        if (preflight.isPresent()) {
+            return completedFuture(new Verdict.Answered(preflight.get()));
+        }
         Optional<String> own = visit.ownPath();
         CompletableFuture<Verdict> verdict = own.isPresent()
                 ? ofOwnPath(visit, new Rules(roleRules), own.get()).thenApply(Verdict.Answered::new)
@@ -97,6 +101,7 @@ public final class SignInCheck {
 
     private CompletableFuture<Page> refusal(Visit visit, Rules rules, Sender sender) {
         return switch (sender) {
+            case Stranger stranger when CrossOrigin.isPreflight(visit) -> completedFuture(CrossOrigin.unknownOrigin());
             case Stranger stranger ->
                     visit.reads() && visit.showsPage() && visit.origin().takesBrowsers() && visit.bearerToken().isEmpty()
                             ? flow.begin(visit, rules, visit.here(), "", false)

@@ -47,7 +47,7 @@ final class SignInPages {
 
     static Page notAllowed(Visit visit, Principal principal, String returnTo) {
         return page(visit, HttpResponseStatus.FORBIDDEN, "You have no access",
-                "You are signed in as " + Claims.userName(principal) + ", who may not use this application. "
+                "You are signed in as " + principal.userName() + ", who may not use this application. "
                         + "Ask its owner to put you into one of its groups.",
                 link(visit.own("/login?prompt=login&" + AFTER_LOGIN + "=" + asParameter(returnTo)), "Sign in as somebody else")
                         + link(visit.own(LOGOUT), "Sign out"));

@@ -31,7 +31,7 @@ public final class CodeRunner {
 
     /** Starts a worker or a handler, or an actor role by way of {@code spawner}; returns at once. */
     public InstanceCode start(CodeSpec spec, CodeEvents events, Consumer<Behavior<RoleActorSupervisor.Command>> spawner) {
-        InstanceLog log = logs.apply(spec.key()).masking(spec.grant().mask());
+        InstanceLog log = logs.apply(spec.key()).masking(spec.mask());
         QueueClient queues = spec.grant().storage().map(this::queuesOf).orElse(ownQueues);
         InstanceContext context = new InstanceContext(spec, peers, new InstanceLogger(spec.key().toString(), log), queues);
         long heartbeatMillis = spec.options().heartbeatTimeoutMillis();

@@ -46,9 +46,14 @@ public record CodeSpec(
                 place, List.of(), Grant.NONE);
     }
 
+    /** Hides what the cloud has given the code and no reader of its log may see. */
+    public Mask mask() {
+        return grant.mask().and(place.workflows().mask());
+    }
+
     /** Errors are stored and shown to readers. So this also hides the plain settings that look like secrets. */
     public Mask errorMask() {
-        return grant.mask().and(Mask.of(settings.entrySet().stream()
+        return mask().and(Mask.of(settings.entrySet().stream()
                 .filter(setting -> setting.getValue().length() >= MIN_PASSWORD_CHARS)
                 .filter(setting -> Secrets.isSecret(setting.getKey(), setting.getValue())).map(Map.Entry::getValue).toList()));
     }

@@ -12,19 +12,23 @@ import java.util.stream.Stream;
 /** Reads the keys of a role in {@code service.conf} that become its {@link IdentityOptions}. */
 public final class IdentityConf {
 
+    public static final String SIGN_IN = "sign-in";
+    public static final String GROUPS = "sign-in-groups";
+    public static final String EXEMPT = "sign-in-exempt";
+    /** Versions before format level 18 do not know it. */
+    public static final String ORIGINS = "sign-in-origins";
+
     private static final String IDENTITY = "identity";
-    private static final String SIGN_IN = "sign-in";
-    private static final String GROUPS = "sign-in-groups";
-    private static final String EXEMPT = "sign-in-exempt";
 
     /** Versions before format level 15 know none of them. */
-    public static final List<String> KEYS = List.of(IDENTITY, SIGN_IN, GROUPS, EXEMPT);
+    public static final List<String> KEYS = List.of(IDENTITY, SIGN_IN, GROUPS, EXEMPT, ORIGINS);
 
     /** Of each list. One message has the rules of all web roles of the cloud. */
     private static final int MAX_LIST_CHARS = 512;
     private static final Pattern GROUP = Pattern.compile("[a-z0-9][a-z0-9._@-]*(:[^\\p{Cc}\\p{Cs}]+)?");
     /** Without {@code %}, {@code ;} and the backslash, which servers read in different ways. */
     private static final Pattern SEGMENT = Pattern.compile("(?!\\.+$)[A-Za-z0-9._~!$&'()+,=:@-]+");
+    private static final Pattern ORIGIN = Pattern.compile("https?://([a-z0-9._-]+|\\[[0-9a-f:]+])(:[1-9][0-9]{0,4})?");
     private static final Pattern ITEM = Pattern.compile("\\s*+(?:\"([^\"]*+)\"\\s*+(?=,|$)|([^,]++))");
 
     private IdentityConf() {}
@@ -39,7 +43,7 @@ public final class IdentityConf {
     }
 
     private static SignInRule signIn(SettingsReader role, boolean served) {
-        for (String key : List.of(SIGN_IN, GROUPS, EXEMPT)) {
+        for (String key : List.of(SIGN_IN, GROUPS, EXEMPT, ORIGINS)) {
             if (role.has(key) && !served) {
                 throw role.wrong(key, "is only for kind = web and for entities with 'http'; other roles take no requests");
             }
@@ -53,7 +57,18 @@ public final class IdentityConf {
         String mode = role.oneOf(SIGN_IN, "off", "optional", "required");
         return new SignInRule(SignInRule.Mode.valueOf(mode.toUpperCase(Locale.ROOT)),
                 list(role, GROUPS).map(group -> group(role, group)).distinct().toList(),
-                list(role, EXEMPT).map(path -> prefix(role, path)).distinct().toList(), 0).ofDeployment(0);
+                list(role, EXEMPT).map(path -> prefix(role, path)).distinct().toList(), 0,
+                list(role, ORIGINS).map(origin -> origin(role, origin)).distinct().toList()).ofDeployment(0);
+    }
+
+    private static String origin(SettingsReader role, String typed) {
+        String origin = typed.toLowerCase(Locale.ROOT).replaceFirst("/$", "")
+                .replaceFirst("^(https://.*):443$|^(http://.*):80$", "$1$2");
+        if (!ORIGIN.matcher(origin).matches()) {
+            throw role.wrong(ORIGINS, "'" + typed + "' must be an origin such as https://app.example.org:8443: "
+                    + "in ASCII, and without a path or a wildcard");
+        }
+        return origin;
     }
 
     private static String group(SettingsReader role, String group) {

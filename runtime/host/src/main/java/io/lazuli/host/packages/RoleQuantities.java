@@ -71,6 +71,11 @@ public record RoleQuantities(List<String> warnings, Optional<String> newForm) {
         return hasKey(serviceConf, IdentityConf.KEYS::contains);
     }
 
+    /** The same for format level 18. */
+    public static boolean hasOrigins(String serviceConf) {
+        return hasKey(serviceConf, IdentityConf.ORIGINS::equals);
+    }
+
     private static boolean hasKey(String serviceConf, Predicate<String> wanted) {
         Config config = ConfigFile.parse(serviceConf, ConfigParseOptions.defaults()).resolve(ConfigResolveOptions.noSystem());
         return config.getObject("roles").keySet().stream().flatMap(role -> config.getObject("roles." + role).keySet().stream())

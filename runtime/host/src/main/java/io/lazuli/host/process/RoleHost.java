@@ -190,7 +190,7 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
         }
         process.hide(start.code().grant().maskWithoutPass());
         if (relaysLogs(start.code())) {
-            process.relay(start.code().key(), surroundings.logs().of(start.code().key()).masking(start.code().grant().mask()));
+            process.relay(start.code().key(), surroundings.logs().of(start.code().key()).masking(start.code().mask()));
         }
         process.allow(limits(start.code(), hosted.size()));
         process.tell(new RoleHostMessage.StartCode(start.code()));
@@ -223,12 +223,12 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
         heartbeat = false;
         missedHeartbeats = 0;
         ActorRef<Command> self = getContext().getSelf();
-        InstanceLog log = surroundings.logs().ofRoleHost(deployment, role).masking(code.grant().mask());
+        InstanceLog log = surroundings.logs().ofRoleHost(deployment, role).masking(code.mask());
         process = RoleHostProcess.start(
                 new RoleHostLaunch(RoleHostCommandLine.of(settings.roleHost(), heapMib, code.kind()), settings.environment(),
                         surroundings.workDirectory().resolve(deployment), code),
                 surroundings.room().admit(code.key(), code.options().sizing().resources()),
-                log, code.kind() == RoleKind.JOB ? surroundings.logs().of(code.key()).masking(code.grant().mask()) : log,
+                log, code.kind() == RoleKind.JOB ? surroundings.logs().of(code.key()).masking(code.mask()) : log,
                 new RoleHostExit(code.memoryMib(), heapMib),
                 new RoleHostProcess.Listener() {
                     @Override

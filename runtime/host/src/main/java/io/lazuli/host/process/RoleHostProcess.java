@@ -94,7 +94,7 @@ final class RoleHostProcess {
 
     /** Of its first run, whose secret of the identity is that of the whole process. */
     Mask mask() {
-        return launch.code().grant().mask();
+        return launch.code().mask();
     }
 
     /** Raises its limits before it is told anything more. */

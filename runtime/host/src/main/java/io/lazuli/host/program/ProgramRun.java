@@ -77,7 +77,7 @@ public final class ProgramRun {
     static ProgramRun start(
             CodeSpec code, InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files,
             NodeRoom room, Consumer<CodeEvent> events, Machine machine) {
-        ProgramRun run = new ProgramRun(code, files, room, machine, logs.of(code.key()).masking(code.grant().mask()), events);
+        ProgramRun run = new ProgramRun(code, files, room, machine, logs.of(code.key()).masking(code.mask()), events);
         // Not virtual: a thread that waits for a pipe keeps its carrier.
         Thread.ofPlatform().daemon().name("program " + code.key())
                 .start(() -> run.live(code.grant().storage().orElse(storage), environment));

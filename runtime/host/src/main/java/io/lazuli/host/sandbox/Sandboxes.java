@@ -28,6 +28,7 @@ public final class Sandboxes {
     private static final Logger LOG = LoggerFactory.getLogger(Sandboxes.class);
     private static final long TRIAL_TIMEOUT_SECONDS = 30;
     private static final int MAX_COMPLAINT_BYTES = 300;
+    private static final String PROCESSOR = System.getProperty("os.arch");
     /** All are in bubblewrap 0.6. {@code /proc} is read-only because a node that runs as root owns the kernel's settings. */
     private static final List<String> OPTIONS = List.of(
             "--unshare-user", "--unshare-pid", "--unshare-ipc", "--unshare-cgroup-try", "--cap-drop", "ALL",
@@ -42,6 +43,8 @@ public final class Sandboxes {
     private final Path data;
     private final Executor blocking;
     private final Runnable onChange;
+    /** It is empty on a node that shares no port, and for an unknown processor. */
+    private final Optional<ReusePortFilter> filter;
     /** How bubblewrap is called here; empty until a trial has succeeded. */
     private volatile List<String> bubblewrap = List.of();
     private volatile String problem = "";
@@ -55,6 +58,8 @@ public final class Sandboxes {
         this.data = data;
         this.blocking = blocking;
         this.onChange = onChange;
+        this.filter = ReusePortFilter.at(data.toAbsolutePath().resolve("host/sandbox.bpf"), PROCESSOR)
+                .filter(any -> settings.sharesPorts());
     }
 
     /** Why code that needs a sandbox could not start. It is empty before any has tried, and for good after a success. */
@@ -86,6 +91,7 @@ public final class Sandboxes {
         if (bubblewrap.isEmpty()) {
             throw new IllegalStateException("no trial has succeeded");
         }
+        storeFilter();
         return new Sandbox(bubblewrap, view(), data.resolve("host/instances"), key);
     }
 
@@ -113,9 +119,15 @@ public final class Sandboxes {
             return program.isEmpty() ? "'" + settings.program() + "' is missing; install the package bubblewrap"
                     : "'setsid' is missing; install the package util-linux";
         }
-        List<String> plain =
-                Stream.concat(Stream.of(setsid.get().toString(), program.get().toString()), OPTIONS.stream()).toList();
+        if (settings.sharesPorts() && filter.isEmpty()) {
+            return "on the processor " + PROCESSOR + " a sandbox could listen on the ports that the nodes share;"
+                    + " set lazuli.ports.shared-gateway = 0";
+        }
+        List<String> plain = Stream.of(List.of(setsid.get().toString()),
+                        filter.map(present -> present.command(program.get())).orElse(List.of(program.get().toString())), OPTIONS)
+                .flatMap(List::stream).toList();
         try {
+            storeFilter();
             String complaint = "";
             for (List<String> command : List.of(Stream.concat(plain.stream(), Stream.of(NO_NESTING)).toList(), plain)) {
                 complaint = complaintOf(command);
@@ -131,6 +143,12 @@ public final class Sandboxes {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return "the trial was interrupted";
+        }
+    }
+
+    private void storeFilter() throws IOException {
+        if (filter.isPresent()) {
+            filter.get().store();
         }
     }
 

@@ -32,6 +32,15 @@ class IdentityConfTest {
     }
 
     @Test
+    void originsAreKeptAsBrowsersWriteThem() throws Exception {
+        assertEquals(List.of("https://app.example.org", "http://localhost:3000"), options(GUARDED,
+                Map.of("sign-in-origins", "HTTPS://App.example.org:443/, http://localhost:3000")).signIn().origins());
+        for (String origin : List.of("*", "null", "app.example.org", "https://*.example.org", "https://example.org/app")) {
+            assertRefused("must be an origin", GUARDED, Map.of("sign-in-origins", origin));
+        }
+    }
+
+    @Test
     void keysSetByHandMeanWhatTheyMeanInThePackage() throws InvalidPackageException {
         IdentityOptions wanted = new IdentityOptions(true, new SignInRule(
                 SignInRule.Mode.REQUIRED, List.of("staff", "corp:CN=Sales, O=Corp"), List.of("/health", "/a/b"), 0));

@@ -1,11 +1,14 @@
 package io.lazuli.identity.credential;
 
+import com.nulabinc.zxcvbn.Zxcvbn;
 import io.lazuli.api.ApiException;
 import io.lazuli.api.identity.UserApi;
 import io.lazuli.identity.directory.FencedRows;
 import io.lazuli.identity.directory.Randoms;
+import java.lang.ref.SoftReference;
 import java.text.Normalizer;
 import java.util.Base64;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.regex.Matcher;
@@ -23,6 +26,13 @@ public final class Passwords {
     private static final int HASH_BYTES = 32;
     private static final int MAX_WAITING = 32;
     private static final Pattern HASH = Pattern.compile("\\$argon2id\\$v=19\\$m=([0-9]{1,6}),t=([0-9]{1,2}),p=1\\$(.+)\\$(.+)");
+    /** Of zxcvbn. It means a million guesses or more. */
+    private static final int MIN_SCORE = 2;
+    /** The time of an estimate grows faster than the square of the length. */
+    private static final int MAX_JUDGED_LENGTH = 64;
+
+    /** Its word lists are large, and new passwords are rare. */
+    private static SoftReference<Zxcvbn> estimator = new SoftReference<>(null);
 
     private final Randoms randoms;
     private final Semaphore admitted = new Semaphore(MAX_WAITING);
@@ -41,7 +51,17 @@ public final class Passwords {
                     "a password has " + UserApi.MIN_PASSWORD_LENGTH + " to " + UserApi.MAX_PASSWORD_LENGTH + " characters");
         }
         return password.equalsIgnoreCase(userName) || password.codePoints().distinct().count() < 3
+                || length <= MAX_JUDGED_LENGTH && isCommon(password, userName)
                 ? Optional.of("this password is too easy to guess") : Optional.empty();
+    }
+
+    private static synchronized boolean isCommon(String password, String userName) {
+        Zxcvbn known = estimator.get();
+        if (known == null) {
+            known = new Zxcvbn();
+            estimator = new SoftReference<>(known);
+        }
+        return known.measure(password, List.of(userName, "lazuli")).getScore() < MIN_SCORE;
     }
 
     /** @throws ApiException 503 if too many wait */

@@ -18,7 +18,7 @@ import java.util.Optional;
 /** In development mode the devices of the cloud's owner belong to a user that is made for them. So one step gives a drive. */
 public record Developer(boolean development, Keys keys, Projects projects) {
 
-    static final String NAME = "developer";
+    public static final String NAME = "developer";
 
     boolean standsFor(Caller caller) {
         return development && caller.signIn().isEmpty() && caller.mayInCloud(Permission.OWN);

@@ -4,6 +4,7 @@ import io.lazuli.api.ApiException;
 import io.lazuli.api.ApiJson;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.kernel.Blocking;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.RowKind;
 import io.lazuli.service.keys.Keyring;
 import io.lazuli.service.keys.KeyringException;
@@ -50,10 +51,28 @@ public final class DirectoryRows {
 
     private final FencedRows rows;
     private final Keyring keyring;
+    private final RowStore store;
 
     public DirectoryRows(RowStore store, Keyring keyring) {
         this.rows = new FencedRows(store, PARTITION);
         this.keyring = keyring;
+        this.store = store;
+    }
+
+    /** Whether all nodes keep to what format level 18 has added. */
+    public boolean supportsIsolation() {
+        return store.formatLevel().hasReached(FormatLevel.ISOLATION);
+    }
+
+    /**
+     * @param what such as {@code limits of clients}
+     * @throws ApiException 503 unless {@link #supportsIsolation}
+     */
+    public void requireIsolation(String what) {
+        if (!supportsIsolation()) {
+            throw new ApiException(503, "Unavailable",
+                    "not all nodes know " + what + " yet; finish the upgrade to format level " + FormatLevel.ISOLATION);
+        }
     }
 
     /** The directory as it is now. That is {@code known} itself if nothing has changed. */

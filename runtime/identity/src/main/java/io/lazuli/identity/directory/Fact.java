@@ -1,8 +1,12 @@
 package io.lazuli.identity.directory;
 
+import io.lazuli.api.Omittable;
+import io.lazuli.security.identity.IdentityException;
 import io.lazuli.security.identity.Principal;
 import io.lazuli.security.identity.RoleGrant;
+import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** One row of the directory. It holds no secret. It is stored under its {@link StoredName}, as JSON. */
@@ -11,7 +15,7 @@ public sealed interface Fact {
     /** All kinds. */
     List<Class<? extends Fact>> KINDS = List.of(Provider.class, Discovery.class, Group.class, Client.class, Workload.class,
             User.class, Factors.class, Standing.class, Memberships.class, Asserted.class, Grant.class, Key.class, Salt.class,
-            Removed.class, Arriving.class);
+            Removed.class, Arriving.class, Revoked.class);
 
     /** Unique within its kind. What belongs to a principal or a provider has the id of that. */
     String id();
@@ -21,30 +25,71 @@ public sealed interface Fact {
         String name();
     }
 
-    /** @param provider {@link Principal#LOCAL}, or the name of a provider */
+    /**
+     * @param provider {@link Principal#LOCAL}, or the name of a provider
+     * @param mailVerified null unless that provider has said it
+     */
     @StoredName("User")
-    record User(String id, String name, String provider, String displayName, String mail, long createdAtMillis)
-            implements Named {}
+    record User(String id, String name, String provider, String displayName, String mail, long createdAtMillis,
+            @Omittable Boolean mailVerified) implements Named {
+
+        public User(String id, String name, String provider, String displayName, String mail, long createdAtMillis) {
+            this(id, name, provider, displayName, mail, createdAtMillis, null);
+        }
+    }
 
     @StoredName("Group")
     record Group(String id, String name, String description, long createdAtMillis) implements Named {}
 
+    /** @param allowedGroups by name. Whoever gets a token from it or for it needs one of them, unless there is none */
     @StoredName("Client")
     record Client(String id, String name, boolean confidential, List<String> redirectUris, List<String> resources,
-            long createdAtMillis) implements Named {}
+            long createdAtMillis, List<String> allowedGroups) implements Named {
+
+        public boolean admits(Principal principal) {
+            return allowedGroups.isEmpty() || principal.id().equals(id)
+                    || !Collections.disjoint(allowedGroups, principal.groups());
+        }
+    }
 
     /**
      * The identity of a deployment.
      *
      * @param createdAtMillis of the deployment
      * @param account of its project
+     * @param secretNumber how often the secret of its roles was rolled
+     * @param oldestSecretNumber the secrets from this one on count
      */
     @StoredName("Workload")
-    record Workload(String id, String name, long createdAtMillis, String project, String account) implements Named {}
+    record Workload(String id, String name, long createdAtMillis, String project, String account, int secretNumber,
+            int oldestSecretNumber) implements Named {
 
+        public Workload withSecrets(int oldest, int newest) {
+            return new Workload(id, name, createdAtMillis, project, account, newest, oldest);
+        }
+    }
+
+    /**
+     * @param domains in lower case and ASCII. A user needs a verified address in one of them, unless there is none
+     * @param mailsVerified whether an address without a mark counts as verified for that limit
+     */
     @StoredName("Provider")
     record Provider(String id, String name, String displayName, String issuer, String clientId, String groupsClaim,
-            List<String> scopes, boolean acceptTokens) implements Named {}
+            List<String> scopes, boolean acceptTokens, List<String> domains, boolean mailsVerified) implements Named {
+
+        /** @throws IdentityException if its limit to domains shuts this address out */
+        public void requireAdmitted(String mail, Optional<Boolean> verified) {
+            if (domains.isEmpty()) {
+                return;
+            }
+            if (MailDomains.of(mail).filter(domains::contains).isEmpty()) {
+                throw IdentityException.refused("only addresses at " + String.join(", ", domains) + " may sign in with " + name);
+            }
+            if (!verified.orElse(mailsVerified)) {
+                throw IdentityException.refused("the provider " + name + " does not say that this address is verified");
+            }
+        }
+    }
 
     /**
      * What a provider has last said of itself.
@@ -52,10 +97,11 @@ public sealed interface Fact {
      * @param keys its JSON Web Key Set
      * @param secretInBody whether it takes a client's secret only in the form, and not by HTTP Basic
      * @param problem why the last try to read it has failed; empty if it has not
+     * @param userinfoEndpoint empty if it has none
      */
     @StoredName("Discovery")
     record Discovery(String id, String authorizationEndpoint, String tokenEndpoint, String keys, boolean secretInBody,
-            String problem) implements Fact {}
+            String problem, String userinfoEndpoint) implements Fact {}
 
     /** With what a local user signs in. */
     @StoredName("Factors")
@@ -132,6 +178,19 @@ public sealed interface Fact {
     /** A user, group, client or provider that no restore brings back. */
     @StoredName("Removed")
     record Removed(String id, long atMillis) implements Fact {}
+
+    /**
+     * An access token that counts no more. It is kept until the token has expired.
+     *
+     * @param id of its principal, a space, and the token's digest
+     */
+    @StoredName("Revoked")
+    record Revoked(String id, long expiresAtMillis) implements Fact {
+
+        public static String idOf(String principalId, String token) {
+            return principalId + " " + Randoms.digest(token.substring(token.lastIndexOf('.') + 1));
+        }
+    }
 
     /** What a restore has added, until its grants and secrets have followed. What the cloud had before gets neither. */
     @StoredName("Arriving")

@@ -40,8 +40,9 @@ public record Principals(Directory directory) {
         Map<String, String> groups = localGroups(user.id());
         directory.named(Provider.class, user.provider()).ifPresent(provider ->
                 asserted.forEach(value -> groups.put(provider.name() + ":" + value, outsideGroupId(provider, value))));
-        return new Principal(Principal.Kind.USER, user.id(), user.name(), user.displayName(), user.mail(), user.provider(),
-                List.copyOf(groups.keySet()), grants(user.id(), groups).toList());
+        return new Principal(Principal.Kind.USER, user.id(), user.name(), user.displayName(), user.mail(),
+                Optional.ofNullable(user.mailVerified()), user.provider(), List.copyOf(groups.keySet()),
+                grants(user.id(), groups).toList());
     }
 
     private List<String> asserted(String id) {

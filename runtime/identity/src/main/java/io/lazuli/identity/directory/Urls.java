@@ -38,6 +38,11 @@ public final class Urls {
         return url.getScheme().equals("http") && url.getHost() != null && LOOPBACK.matcher(url.getHost()).matches();
     }
 
+    /** Whether a role on another port can get the cookies of this origin. On a real name with HTTPS it needs a certificate. */
+    public static boolean sharesCookies(String origin) {
+        return !origin.startsWith("https://") || LOOPBACK.matcher(origin.replaceAll("^https://|\\.?(:[0-9]+)?$", "")).matches();
+    }
+
     /** Adds to the query. Empty values are left out. */
     public static String with(String url, Map<String, String> parameters) {
         String query = form(parameters);

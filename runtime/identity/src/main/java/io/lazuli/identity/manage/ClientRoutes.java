@@ -10,6 +10,7 @@ import io.lazuli.identity.directory.Directory;
 import io.lazuli.identity.directory.Draft;
 import io.lazuli.identity.directory.Fact.Client;
 import io.lazuli.identity.directory.Fact.Group;
+import io.lazuli.identity.directory.Fact.Provider;
 import io.lazuli.identity.directory.Fact.Standing;
 import io.lazuli.identity.directory.Names;
 import io.lazuli.identity.directory.Secret;
@@ -62,7 +63,8 @@ public record ClientRoutes(Management management, Keys keys, IssuerAddress addre
             throw ApiException.invalid("the type of a client is confidential or public");
         }
         Client client = new Client(keys.randoms().guid(), name, !wanted.type().equals("public"),
-                redirectUris(wanted.redirectUris()), resources(wanted.resources()), keys.clock().epochMillis());
+                redirectUris(wanted.redirectUris()), resources(wanted.resources()), keys.clock().epochMillis(),
+                allowedGroups(Objects.requireNonNullElse(wanted.allowedGroups(), List.of()), keys.lease().now().directory()));
         return keys.lease().change(draft -> {
             draft.create(client);
             draft.put(Standing.first(client.id(), keys.randoms().number()));
@@ -105,7 +107,9 @@ public record ClientRoutes(Management management, Keys keys, IssuerAddress addre
             Client old = draft.before().require(Client.class, request.name());
             Client client = draft.put(new Client(old.id(), old.name(), old.confidential(),
                     redirectUris(Objects.requireNonNullElse(change.redirectUris(), old.redirectUris())),
-                    resources(Objects.requireNonNullElse(change.resources(), old.resources())), old.createdAtMillis()));
+                    resources(Objects.requireNonNullElse(change.resources(), old.resources())), old.createdAtMillis(),
+                    change.allowedGroups() == null ? old.allowedGroups()
+                            : allowedGroups(change.allowedGroups(), draft.before())));
             if (change.disabled() != null && change.disabled() != draft.before().standingOf(client.id()).disabled()) {
                 renew(draft, client, change.disabled());
             }
@@ -115,6 +119,17 @@ public record ClientRoutes(Management management, Keys keys, IssuerAddress addre
 
     private void renew(Draft draft, Client client, boolean disabled) {
         draft.put(draft.before().standingOf(client.id()).renewed(disabled, keys.randoms().number(), keys.clock().epochMillis()));
+    }
+
+    /** A name that is mistyped would shut everybody out, so local groups and providers must exist. */
+    private List<String> allowedGroups(List<String> texts, Directory directory) {
+        if (!texts.isEmpty()) {
+            keys.lease().rows().requireIsolation("the limit of a client to groups");
+        }
+        return checked(texts, "allowed groups", "a group is a local name, or PROVIDER:VALUE",
+                text -> Names.isText(text) && !text.isEmpty() && !text.endsWith(":")).stream().map(text -> text.split(":", 2))
+                .map(parts -> parts.length == 1 ? directory.require(Group.class, parts[0]).name()
+                        : directory.require(Provider.class, parts[0]).name() + ":" + parts[1]).distinct().toList();
     }
 
     private static List<String> redirectUris(List<String> texts) {
@@ -141,6 +156,7 @@ public record ClientRoutes(Management management, Keys keys, IssuerAddress addre
     private static IssuerApi.Client shown(Directory directory, Client client) {
         return new IssuerApi.Client(client.name(), client.id(), client.confidential() ? "confidential" : "public",
                 directory.standingOf(client.id()).disabled() ? "disabled" : "active", client.redirectUris(), client.resources(),
-                directory.groupsOf(client.id()).stream().map(Group::name).sorted().toList(), client.createdAtMillis());
+                directory.groupsOf(client.id()).stream().map(Group::name).sorted().toList(), client.createdAtMillis(),
+                client.allowedGroups().isEmpty() ? null : client.allowedGroups());
     }
 }

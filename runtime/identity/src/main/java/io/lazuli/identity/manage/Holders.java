@@ -53,7 +53,7 @@ public record Holders(Keys keys, Workloads workloads) {
         if (!name.contains(":") || draft.before().named(User.class, name).isPresent()) {
             return draft.before().require(User.class, name);
         }
-        OutsideUser stranger = new OutsideUser(providerOf(draft, name), outsidePart(name), "", "", List.of());
+        OutsideUser stranger = new OutsideUser(providerOf(draft, name), outsidePart(name));
         stranger.enter(draft, keys.randoms(), keys.clock().epochMillis());
         return draft.after().require(User.class, stranger.id());
     }

@@ -11,6 +11,7 @@ import io.lazuli.identity.directory.Fact.Grant;
 import io.lazuli.identity.directory.Fact.Provider;
 import io.lazuli.identity.directory.Fact.Salt;
 import io.lazuli.identity.directory.Fact.User;
+import io.lazuli.identity.directory.MailDomains;
 import io.lazuli.identity.directory.Names;
 import io.lazuli.identity.directory.Secret;
 import io.lazuli.identity.directory.Urls;
@@ -32,6 +33,7 @@ public record IssuerRoutes(Management management, Keys keys, ProviderCalls calls
 
     private static final List<String> DEFAULT_SCOPES = List.of("openid", "profile", "email");
     private static final int MAX_SCOPES = 16;
+    private static final int MAX_DOMAINS = 32;
     private static final int MAX_SECRET_LENGTH = 4_096;
     /** The paths of a web role's sign-in have these words in the place of a provider. */
     private static final Set<String> RESERVED = Set.of(Principal.LOCAL, "aad", "callback");
@@ -87,7 +89,11 @@ public record IssuerRoutes(Management management, Keys keys, ProviderCalls calls
         Directory seen = keys.lease().now().directory();
         Optional<Provider> old = seen.named(Provider.class, name);
         Provider provider = changed(old.orElseGet(() -> new Provider(
-                keys.randoms().guid(), name, name, issuer(wanted.issuer()), "", "groups", DEFAULT_SCOPES, false)), wanted);
+                keys.randoms().guid(), name, name, issuer(wanted.issuer()), "", "groups", DEFAULT_SCOPES, false, List.of(),
+                false)), wanted);
+        if (!provider.domains().isEmpty() || provider.mailsVerified()) {
+            keys.lease().rows().requireIsolation("the limit of a provider to domains");
+        }
         call.note(provider.issuer());
         // One that is away can still be changed, for example to refuse its tokens.
         Optional<Discovery> discovery = old.isPresent() ? Optional.empty() : Optional.of(calls.discover(provider));
@@ -119,12 +125,21 @@ public record IssuerRoutes(Management management, Keys keys, ProviderCalls calls
                 Names.text("the display name", Objects.requireNonNullElse(wanted.displayName(), old.displayName())), old.issuer(),
                 Names.text("the client id", Objects.requireNonNullElse(wanted.clientId(), old.clientId())),
                 Names.text("the groups claim", Objects.requireNonNullElse(wanted.groupsClaim(), old.groupsClaim())), scopes,
-                Objects.requireNonNullElse(wanted.acceptTokens(), old.acceptTokens()));
+                Objects.requireNonNullElse(wanted.acceptTokens(), old.acceptTokens()),
+                wanted.domains() == null ? old.domains() : domains(wanted.domains()),
+                Objects.requireNonNullElse(wanted.mailsVerified(), old.mailsVerified()));
         if (provider.clientId().isEmpty() || provider.displayName().isEmpty()) {
             throw ApiException.invalid(
                     "a provider needs a display name, and the id of the client that you have registered there");
         }
         return provider;
+    }
+
+    private static List<String> domains(List<String> texts) {
+        if (texts.size() > MAX_DOMAINS) {
+            throw ApiException.invalid("a provider has at most " + MAX_DOMAINS + " domains");
+        }
+        return texts.stream().map(text -> MailDomains.parse(Objects.requireNonNullElse(text, ""))).distinct().toList();
     }
 
     /** People often paste the address of the discovery document. */
@@ -144,6 +159,7 @@ public record IssuerRoutes(Management management, Keys keys, ProviderCalls calls
         return new IssuerApi.Provider(provider.name(), provider.displayName(), provider.issuer(), provider.clientId(),
                 provider.groupsClaim(), provider.scopes(), provider.acceptTokens(), address.callback(provider.name()),
                 (int) usersOf(directory, provider).count(),
-                directory.find(Discovery.class, provider.id()).map(Discovery::problem).orElse(""));
+                directory.find(Discovery.class, provider.id()).map(Discovery::problem).orElse(""),
+                provider.domains().isEmpty() ? null : provider.domains(), provider.mailsVerified() ? true : null);
     }
 }

@@ -2,11 +2,15 @@ package io.lazuli.identity.manage;
 
 import io.lazuli.api.Resource;
 import io.lazuli.api.access.AccessApi;
+import io.lazuli.identity.device.Developer;
 import io.lazuli.identity.directory.Directory;
 import io.lazuli.identity.directory.Draft;
+import io.lazuli.identity.directory.Fact.Client;
 import io.lazuli.identity.directory.Fact.Grant;
 import io.lazuli.identity.directory.Fact.Salt;
+import io.lazuli.identity.directory.Fact.User;
 import io.lazuli.identity.directory.Fact.Workload;
+import io.lazuli.identity.directory.Principals;
 import io.lazuli.identity.token.DirectoryLease;
 import io.lazuli.security.identity.RoleGrant;
 import io.lazuli.service.identity.IdentityGrants;
@@ -60,6 +64,19 @@ public record StoredGrants(Management management, Holders holders) implements Id
             gone.forEach(grant -> draft.delete(Grant.class, grant.id()));
             return gone.stream().map(StoredGrants::shown).toList();
         }));
+    }
+
+    /** The user of the owner's own devices does not count while it has no password. */
+    @Override
+    public CompletionStage<Boolean> hasOthersThanOwners() {
+        return management.run(() -> {
+            Directory directory = lease().now().directory();
+            Stream<User> people = directory.all(User.class)
+                    .filter(user -> !user.name().equals(Developer.NAME) || directory.factorsOf(user.id()).password());
+            return Stream.concat(people.map(User::id), directory.all(Client.class).map(Client::id))
+                    .flatMap(id -> new Principals(directory).of(id).stream()).anyMatch(principal -> principal.grants().stream()
+                            .noneMatch(grant -> grant.role().equals("owner") && grant.scope().equals(Resource.CLOUD.toString())));
+        });
     }
 
     @Override

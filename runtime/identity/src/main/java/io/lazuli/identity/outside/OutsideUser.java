@@ -17,15 +17,20 @@ import io.lazuli.security.identity.Principal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * What a provider's token says of somebody.
  *
+ * @param mailVerified empty if the provider does not say
  * @param groups the values of its groups claim, sorted
  */
-public record OutsideUser(Provider provider, String subject, String displayName, String mail, List<String> groups) {
+public record OutsideUser(Provider provider, String subject, String displayName, String mail,
+        Optional<Boolean> mailVerified, List<String> groups) {
 
     /** Entra sends no more either. */
     static final int MAX_GROUPS = 200;
@@ -36,6 +41,11 @@ public record OutsideUser(Provider provider, String subject, String displayName,
     /** Groups count for so long after they were stored. That outlasts the session which has brought them. */
     public static final long GROUPS_MILLIS = Session.LIFETIME_MILLIS + RENEW_MILLIS;
 
+    /** Of whom only the subject is known. */
+    public OutsideUser(Provider provider, String subject) {
+        this(provider, subject, "", "", Optional.empty(), List.of());
+    }
+
     /** @throws IdentityException if the token names no usable subject */
     static OutsideUser of(Provider provider, JWTClaimsSet claims) {
         String subject = claims.getSubject();
@@ -44,8 +54,34 @@ public record OutsideUser(Provider provider, String subject, String displayName,
         }
         String name = Stream.of("name", "preferred_username").map(claims::getClaim).filter(String.class::isInstance)
                 .map(String.class::cast).findFirst().orElse("");
-        return new OutsideUser(provider, subject, Names.cleaned(name),
-                claims.getClaim("email") instanceof String mail ? Names.cleaned(mail) : "", groups(provider, claims.getClaims()));
+        String given = claims.getClaim("email") instanceof String text ? text : "";
+        String mail = Names.cleaned(given);
+        // Cognito sends the mark as a text. An address that was cut or cleaned is not the one that was verified.
+        Optional<Boolean> verified = Optional.ofNullable(claims.getClaim("email_verified")).filter(any -> !mail.isEmpty())
+                .map(mark -> mark.toString().equalsIgnoreCase("true") && mail.equals(given));
+        return new OutsideUser(provider, subject, Names.cleaned(name), mail, verified, groups(provider, claims.getClaims()));
+    }
+
+    /** Takes from the other what this lacks. A mark goes with its address, and one that is false wins. */
+    OutsideUser completedBy(OutsideUser other) {
+        String address = mail.isEmpty() ? other.mail : mail;
+        Optional<Boolean> verified = Stream.of(this, other).filter(source -> source.mail.equals(address))
+                .flatMap(source -> source.mailVerified.stream()).reduce(Boolean::logicalAnd);
+        return new OutsideUser(provider, subject, displayName.isEmpty() ? other.displayName : displayName, address, verified,
+                groups.isEmpty() ? other.groups : groups);
+    }
+
+    /** With the name and the address of the last sign-in, where it has none itself. */
+    OutsideUser completedBy(Directory directory) {
+        return directory.find(User.class, id()).map(stored -> completedBy(new OutsideUser(provider, subject, stored.displayName(),
+                stored.mail(), Optional.ofNullable(stored.mailVerified()), List.of()))).orElse(this);
+    }
+
+    /** With {@link #MAX_GROUPS} at most. Those that are in use come first. */
+    OutsideUser withFewerGroups(Predicate<String> isInUse) {
+        Map<Boolean, List<String>> byUse = groups.stream().collect(Collectors.partitioningBy(isInUse));
+        return new OutsideUser(provider, subject, displayName, mail, mailVerified,
+                Stream.concat(byUse.get(true).stream(), byUse.get(false).stream()).limit(MAX_GROUPS).sorted().toList());
     }
 
     /** A claim's own name may have dots, as a URL has. */
@@ -59,7 +95,7 @@ public record OutsideUser(Provider provider, String subject, String displayName,
         }
         Stream<?> values = found instanceof List<?> list ? list.stream() : Stream.ofNullable(found);
         return values.filter(String.class::isInstance).map(String.class::cast)
-                .filter(group -> !group.isBlank() && Names.isText(group)).distinct().sorted().limit(MAX_GROUPS).toList();
+                .filter(group -> !group.isBlank() && Names.isText(group)).distinct().sorted().toList();
     }
 
     public String id() {
@@ -67,13 +103,20 @@ public record OutsideUser(Provider provider, String subject, String displayName,
     }
 
     User asUser(long createdAtMillis) {
-        return new User(id(), provider.name() + ":" + subject, provider.name(), displayName, mail, createdAtMillis);
+        return new User(id(), provider.name() + ":" + subject, provider.name(), displayName, mail, createdAtMillis,
+                mailVerified.orElse(null));
+    }
+
+    /** Makes or updates the user. The groups that are stored stay, and keep their age. */
+    Standing storeWithoutGroups(Draft draft, Randoms randoms, long nowMillis) {
+        Standing standing = enter(draft, randoms, nowMillis);
+        draft.put(asUser(draft.before().find(User.class, id()).map(User::createdAtMillis).orElse(nowMillis)));
+        return standing;
     }
 
     /** Makes or updates the user, with its groups. */
     public Standing store(Draft draft, Randoms randoms, long nowMillis) {
-        Standing standing = enter(draft, randoms, nowMillis);
-        draft.put(asUser(draft.before().find(User.class, id()).map(User::createdAtMillis).orElse(nowMillis)));
+        Standing standing = storeWithoutGroups(draft, randoms, nowMillis);
         draft.put(draft.before().find(Asserted.class, id())
                 .filter(known -> known.groups().equals(groups) && Math.abs(nowMillis - known.atMillis()) < RENEW_MILLIS)
                 .orElseGet(() -> new Asserted(id(), groups, nowMillis)));

@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
+import com.nimbusds.jwt.JWTClaimsSet;
 import io.lazuli.api.ApiJson;
 import io.lazuli.identity.directory.Fact.Discovery;
 import io.lazuli.identity.directory.Fact.Provider;
@@ -38,6 +39,15 @@ public final class ProviderCalls {
     private static final Duration TIMEOUT = Duration.ofSeconds(4);
     private static final int MAX_ANSWER_BYTES = 256 << 10;
 
+    /** Each is empty if the provider has not sent it. */
+    record Tokens(String id, String access) {
+
+        @Override
+        public String toString() {
+            return "Tokens[]";
+        }
+    }
+
     private final Trust trust;
     private HttpClient client;
 
@@ -70,24 +80,46 @@ public final class ProviderCalls {
             }
             return new Discovery(provider.id(), endpoint(provider, document, "authorization_endpoint").toString(),
                     endpoint(provider, document, "token_endpoint").toString(), new JWKSet(usable).toString(),
-                    methods.contains("client_secret_post"), "");
+                    methods.contains("client_secret_post"), "",
+                    optionalEndpoint(provider, document, "userinfo_endpoint").map(URI::toString).orElse(""));
         } catch (ParseException | ClassCastException e) {
             throw new ProviderException("the provider's keys are no JSON Web Key Set");
         }
     }
 
     private static URI endpoint(Provider provider, JsonNode document, String name) {
-        return Urls.secure(document.path(name).asText())
-                .filter(url -> url.getScheme().equals("https") || provider.issuer().startsWith("http:"))
+        return optionalEndpoint(provider, document, name)
                 .orElseThrow(() -> new ProviderException("the provider's " + name + " is missing, or is no HTTPS address"));
     }
 
+    private static Optional<URI> optionalEndpoint(Provider provider, JsonNode document, String name) {
+        return Urls.secure(document.path(name).asText())
+                .filter(url -> url.getScheme().equals("https") || provider.issuer().startsWith("http:"));
+    }
+
     /**
-     * Trades a code for an id token.
+     * The claims of the user whom the access token is for.
+     *
+     * @throws ProviderException if they cannot be read
+     */
+    JWTClaimsSet userInfo(Discovery discovery, String accessToken) {
+        if (!accessToken.matches("[!-~]+")) {
+            throw new ProviderException("it has sent no access token");
+        }
+        try {
+            return JWTClaimsSet.parse(send(HttpRequest.newBuilder(URI.create(discovery.userinfoEndpoint()))
+                    .header("Authorization", "Bearer " + accessToken)).toString());
+        } catch (ParseException e) {
+            throw new ProviderException("its userinfo has a claim of the wrong type");
+        }
+    }
+
+    /**
+     * Trades a code for the provider's tokens.
      *
      * @param secret empty for a public client
      */
-    String redeem(Provider provider, Discovery discovery, Optional<String> secret, Map<String, String> grant) {
+    Tokens redeem(Provider provider, Discovery discovery, Optional<String> secret, Map<String, String> grant) {
         Map<String, String> form = new LinkedHashMap<>(grant);
         HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(discovery.tokenEndpoint()))
                 .header("Content-Type", "application/x-www-form-urlencoded");
@@ -98,7 +130,8 @@ public final class ProviderCalls {
             request.header("Authorization", "Basic " + Base64.getEncoder().encodeToString(
                     FencedRows.bytes(Urls.encoded(provider.clientId()) + ":" + Urls.encoded(secret.get()))));
         }
-        return send(request.POST(HttpRequest.BodyPublishers.ofString(Urls.form(form)))).path("id_token").asText();
+        JsonNode answer = send(request.POST(HttpRequest.BodyPublishers.ofString(Urls.form(form))));
+        return new Tokens(answer.path("id_token").asText(), answer.path("access_token").asText());
     }
 
     private JsonNode send(HttpRequest.Builder builder) {

@@ -11,6 +11,7 @@ import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.lazuli.identity.directory.Directory;
+import io.lazuli.identity.directory.Fact.Client;
 import io.lazuli.identity.directory.Fact.Discovery;
 import io.lazuli.identity.directory.Fact.Provider;
 import io.lazuli.identity.directory.Fact.Standing;
@@ -26,13 +27,18 @@ import io.lazuli.identity.token.Session;
 import io.lazuli.identity.token.Work;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.Failures;
 import io.lazuli.security.identity.IdentityException;
 import io.lazuli.security.identity.Login;
 import io.lazuli.security.identity.Principal;
+import io.lazuli.service.identity.SignInGroups;
 import java.text.ParseException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -53,12 +59,14 @@ public final class Providers implements BearerTokens.Outside {
 
     private final DirectoryLease lease;
     private final ProviderCalls calls;
+    private final SignInGroups groupsOfRoles;
     private final Randoms randoms;
     private final Clock clock;
     private final Work work = new Work("checks of outside tokens", MAX_CHECKS);
     private final Map<String, Fetch> fetches = new ConcurrentHashMap<>();
 
-    public Providers(Keys keys, ProviderCalls calls) {
+    public Providers(Keys keys, ProviderCalls calls, SignInGroups groupsOfRoles) {
+        this.groupsOfRoles = groupsOfRoles;
         this.lease = keys.lease();
         this.calls = calls;
         this.randoms = keys.randoms();
@@ -72,7 +80,7 @@ public final class Providers implements BearerTokens.Outside {
                 .orElseThrow(() -> IdentityException.refused("the token is signed by no issuer that this cloud trusts")))
                 .thenCompose(provider -> work.run(() -> {
                     JWTClaimsSet claims = checked(provider, token);
-                    OutsideUser user = OutsideUser.of(provider, claims);
+                    OutsideUser user = withinLimit(OutsideUser.of(provider, claims));
                     long issuedAtMillis = claims.getIssueTime() == null ? 0 : claims.getIssueTime().getTime();
                     return new LeasedLogin(lease, snapshot -> active(snapshot.directory(), user, issuedAtMillis),
                             draft -> user.remember(draft, randoms, clock.epochMillis(), issuedAtMillis),
@@ -81,9 +89,11 @@ public final class Providers implements BearerTokens.Outside {
     }
 
     private static Principal active(Directory directory, OutsideUser user, long issuedAtMillis) {
-        if (directory.find(Provider.class, user.provider().id()).filter(Provider::acceptTokens).isEmpty()) {
-            throw IdentityException.refused("the token's issuer is not trusted any more");
-        }
+        // An access token often has no address.
+        OutsideUser addressed = user.mail().isEmpty() ? user.completedBy(directory) : user;
+        directory.find(Provider.class, user.provider().id()).filter(Provider::acceptTokens)
+                .orElseThrow(() -> IdentityException.refused("the token's issuer is not trusted any more"))
+                .requireAdmitted(addressed.mail(), addressed.mailVerified());
         Standing standing = directory.standingOf(user.id());
         if (standing.disabled() || issuedAtMillis < Math.max(standing.epochAtMillis(), user.removedAtMillis(directory))) {
             throw IdentityException.refused("this user is disabled, or was signed out or removed");
@@ -98,10 +108,12 @@ public final class Providers implements BearerTokens.Outside {
      * @throws ProviderException or an {@link IdentityException} if nobody has signed in
      */
     public Session signIn(Provider provider, Map<String, String> grant, String nonce) {
-        String idToken = calls.redeem(provider, discovery(provider), lease.rows().secret(Secret.PROVIDER, provider.id()), grant);
+        Discovery discovery = discovery(provider);
+        ProviderCalls.Tokens tokens =
+                calls.redeem(provider, discovery, lease.rows().secret(Secret.PROVIDER, provider.id()), grant);
         JWTClaimsSet claims;
         try {
-            claims = checked(provider, SignedJWT.parse(idToken));
+            claims = checked(provider, SignedJWT.parse(tokens.id()));
         } catch (ParseException e) {
             throw new ProviderException("the provider has sent no signed id token");
         }
@@ -110,10 +122,49 @@ public final class Providers implements BearerTokens.Outside {
                 || claims.getAudience().size() > 1 && !party.equals(provider.clientId())) {
             throw IdentityException.refused("the provider's id token is for another client or another sign-in");
         }
-        OutsideUser user = OutsideUser.of(provider, claims);
+        OutsideUser ofToken = OutsideUser.of(provider, claims);
+        Optional<OutsideUser> complete = withUserInfo(ofToken, discovery, tokens.access());
+        OutsideUser user = withinLimit(complete.orElseGet(() -> ofToken.completedBy(lease.now().directory())));
+        provider.requireAdmitted(user.mail(), user.mailVerified());
         long nowMillis = clock.epochMillis();
-        return Session.begin(lease.change(draft -> user.store(draft, randoms, nowMillis)), nowMillis, randoms.number(),
-                List.of("fed"));
+        Standing standing = lease.change(draft -> complete.isEmpty() && user.groups().isEmpty()
+                ? user.storeWithoutGroups(draft, randoms, nowMillis) : user.store(draft, randoms, nowMillis));
+        return Session.begin(standing, nowMillis, randoms.number(), List.of("fed"));
+    }
+
+    /** It is empty if the endpoint fails. The id token has proved who it is, so the sign-in goes on. */
+    private Optional<OutsideUser> withUserInfo(OutsideUser user, Discovery discovery, String accessToken) {
+        if (discovery.userinfoEndpoint().isEmpty()) {
+            return Optional.of(user);
+        }
+        try {
+            JWTClaimsSet claims = calls.userInfo(discovery, accessToken);
+            if (!user.subject().equals(claims.getSubject())) {
+                throw new ProviderException("it is of another user than the id token");
+            }
+            return Optional.of(user.completedBy(OutsideUser.of(user.provider(), claims)));
+        } catch (ProviderException e) {
+            LOG.warn("A sign-in goes on without the userinfo of provider '{}': {}", user.provider().name(), e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    /** Keeps first the groups that have a grant, or that a client or a role names. */
+    private OutsideUser withinLimit(OutsideUser user) {
+        if (user.groups().size() <= OutsideUser.MAX_GROUPS) {
+            return user;
+        }
+        Provider provider = user.provider();
+        LOG.warn("The provider '{}' names {} groups for the user {}. Only {} count, first those that this cloud uses",
+                provider.name(), user.groups().size(), user.id(), OutsideUser.MAX_GROUPS);
+        Directory directory = lease.now().directory();
+        Set<String> named = new HashSet<>(Blocking.await(groupsOfRoles.ofAllRoles().exceptionally(failure -> {
+            LOG.warn("The groups of web roles are not known, so they do not come first: {}", Failures.cause(failure).toString());
+            return Set.of();
+        })));
+        directory.all(Client.class).forEach(client -> named.addAll(client.allowedGroups()));
+        return user.withFewerGroups(group -> named.contains(provider.name() + ":" + group)
+                || directory.grantsOf(Principals.outsideGroupId(provider, group)).findAny().isPresent());
     }
 
     /** As it was last read. It blocks. */
@@ -187,7 +238,7 @@ public final class Providers implements BearerTokens.Outside {
         } catch (ProviderException e) {
             LOG.info("the provider '{}' is away, and its keys are kept: {}", provider.name(), e.getMessage());
             next = known -> new Discovery(known.id(), known.authorizationEndpoint(), known.tokenEndpoint(), known.keys(),
-                    known.secretInBody(), e.getMessage());
+                    known.secretInBody(), e.getMessage(), known.userinfoEndpoint());
         }
         UnaryOperator<Discovery> decided = next;
         lease.apply(draft -> draft.before().find(Discovery.class, provider.id()).map(decided).ifPresent(draft::put));

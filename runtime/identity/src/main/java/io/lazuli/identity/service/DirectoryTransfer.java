@@ -171,6 +171,10 @@ record DirectoryTransfer(DirectoryLease lease, Keyring keyring, RowStore store, 
         if (cloud.find(head.getClass(), head.id()).isPresent() || !fits(cloud, head)) {
             return;
         }
+        if (head instanceof Client client && !client.allowedGroups().isEmpty()
+                || head instanceof Provider provider && !provider.domains().isEmpty()) {
+            lease.rows().requireIsolation("the limits of clients and providers");
+        }
         draft.put(head);
         if (head instanceof Fact.Named) {
             draft.put(new Arriving(head.id()));

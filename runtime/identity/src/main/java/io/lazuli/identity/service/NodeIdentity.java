@@ -20,6 +20,7 @@ import io.lazuli.identity.manage.GroupRoutes;
 import io.lazuli.identity.manage.Holders;
 import io.lazuli.identity.manage.IssuerRoutes;
 import io.lazuli.identity.manage.Management;
+import io.lazuli.identity.manage.RoleSecretRoutes;
 import io.lazuli.identity.manage.StoredGrants;
 import io.lazuli.identity.manage.UserRoutes;
 import io.lazuli.identity.outside.ProviderCalls;
@@ -50,6 +51,7 @@ import io.lazuli.service.audit.AuditTrail;
 import io.lazuli.service.blobs.DriveAddress;
 import io.lazuli.service.identity.IdentityGrants;
 import io.lazuli.service.identity.LivingDeployments;
+import io.lazuli.service.identity.SignInGroups;
 import io.lazuli.service.keys.Keyring;
 import io.lazuli.service.periodic.Periodic;
 import io.lazuli.service.projects.ProjectData;
@@ -81,7 +83,7 @@ public final class NodeIdentity implements Service {
         Tickets tickets = new Tickets(node.rows(), node.clock());
         ProviderCalls calls = new ProviderCalls(node.require(OutsideClient.class).trust());
         node.own(calls::close);
-        Providers providers = new Providers(keys, calls);
+        Providers providers = new Providers(keys, calls, () -> node.require(SignInGroups.class).ofAllRoles());
         BearerTokens tokens = new BearerTokens(seals, address, providers);
         SiteSignIn sites = new SiteSignIn(seals, address);
         Workloads workloads = new Workloads(keys, address, node.require(LivingDeployments.class), projects);
@@ -105,6 +107,7 @@ public final class NodeIdentity implements Service {
         node.backup(ItemKind.IDENTITY, new DirectoryTransfer(lease, keyring, node.rows(), projects, workloads));
         node.routes(routes -> {
             new UserRoutes(management, holders, credentials, address).addTo(routes);
+            new RoleSecretRoutes(management, workloads).addTo(routes);
             new GroupRoutes(management, holders).addTo(routes);
             new ClientRoutes(management, keys, address).addTo(routes);
             new IssuerRoutes(management, keys, calls, address).addTo(routes);

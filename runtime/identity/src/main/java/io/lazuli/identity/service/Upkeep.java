@@ -7,11 +7,13 @@ import io.lazuli.identity.directory.Draft;
 import io.lazuli.identity.directory.Fact.Asserted;
 import io.lazuli.identity.directory.Fact.Grant;
 import io.lazuli.identity.directory.Fact.Provider;
+import io.lazuli.identity.directory.Fact.Revoked;
 import io.lazuli.identity.directory.Fact.Workload;
 import io.lazuli.identity.directory.Tickets;
 import io.lazuli.identity.manage.StoredGrants;
 import io.lazuli.identity.outside.OutsideUser;
 import io.lazuli.identity.outside.Providers;
+import io.lazuli.identity.token.Claims;
 import io.lazuli.identity.token.Keys;
 import io.lazuli.identity.token.Workloads;
 import io.lazuli.kernel.Blocking;
@@ -26,6 +28,7 @@ record Upkeep(Keys keys, Tickets tickets, Workloads workloads, Providers provide
         long keyLifetimeMillis) {
 
     private static final int MAX_SEALED_PER_RUN = 1_000;
+    private static final int MAX_DELETED_PER_RUN = 1_000;
 
     /** Ends what a race or a crash has left of a deployment, an account or a project. */
     void followOwners() {
@@ -55,6 +58,9 @@ record Upkeep(Keys keys, Tickets tickets, Workloads workloads, Providers provide
         long oldestMillis = keys.clock().settledMillis() - OutsideUser.GROUPS_MILLIS;
         keys.lease().apply(draft -> draft.before().all(Asserted.class).filter(groups -> groups.atMillis() < oldestMillis)
                 .forEach(groups -> draft.delete(Asserted.class, groups.id())));
+        long settledMillis = keys.clock().settledMillis() - Claims.MAX_SKEW_MILLIS;
+        keys.lease().apply(draft -> draft.before().all(Revoked.class).filter(token -> token.expiresAtMillis() < settledMillis)
+                .limit(MAX_DELETED_PER_RUN).forEach(token -> draft.delete(Revoked.class, token.id())));
         keys.maintain(keyLifetimeMillis);
         sealClearSecrets();
         tickets.sweep();

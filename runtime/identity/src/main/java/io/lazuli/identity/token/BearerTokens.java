@@ -4,6 +4,7 @@ import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.lazuli.api.ApiJson;
+import io.lazuli.identity.directory.Fact.Revoked;
 import io.lazuli.identity.directory.Randoms;
 import io.lazuli.kernel.Clock;
 import io.lazuli.security.identity.Authenticator;
@@ -14,6 +15,7 @@ import java.text.ParseException;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -89,7 +91,22 @@ public final class BearerTokens implements Authenticator {
             throw IdentityException.refused("the token is not valid yet");
         }
         return LeasedLogin.of(seals.keys().lease(), own.token().getHeader().getKeyID(), Claims.sessionOf(own.claims()),
-                issuedAtMillis, own.claims().getExpirationTime().getTime());
+                Revoked.idOf(own.claims().getSubject(), own.token().serialize()), issuedAtMillis,
+                own.claims().getExpirationTime().getTime());
+    }
+
+    /** The claims of an access token of this issuer that has not expired; empty for any other text. It blocks. */
+    public Optional<JWTClaimsSet> accessClaims(String text) {
+        try {
+            return Optional.of(own(text, Claims.Use.ACCESS))
+                    .filter(claims -> claims.getExpirationTime().getTime() > clock.epochMillis());
+        } catch (IdentityException e) {
+            if (e.reason() != IdentityException.Reason.REFUSED) {
+                throw e;
+            }
+            LOG.debug("a text is no access token: {}", e.getMessage());
+            return Optional.empty();
+        }
     }
 
     /**

@@ -8,6 +8,7 @@ import io.lazuli.security.identity.Principal;
 import java.util.Date;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** The claims of the issuer's tokens. Their names are those of Entra. Pure. */
@@ -32,10 +33,16 @@ public final class Claims {
                 <= MAX_GROUP_CHARACTERS;
         return new JWTClaimsSet.Builder().subject(principal.id()).claim("oid", principal.id()).claim("tid", tenant)
                 .claim("idtyp", principal.kind() == Principal.Kind.USER ? "user" : "app").claim("idp", principal.provider())
-                .claim("principal", principal.text()).claim("preferred_username", principal.name())
-                .claim("name", principal.displayName().isEmpty() ? principal.name() : principal.displayName())
+                .claim("principal", principal.text()).claim("preferred_username", principal.userName())
+                .claim("name", principal.displayName().isEmpty() ? principal.userName() : principal.displayName())
                 .claim("email", principal.mail().isEmpty() ? null : principal.mail())
+                .claim("email_verified", principal.mailVerified().orElse(null))
                 .claim(fit ? "groups" : "hasgroups", fit ? principal.groups() : true);
+    }
+
+    /** The answer of the userinfo endpoint, which has all groups. */
+    public static Map<String, Object> userInfo(Principal principal, String tenant) {
+        return of(principal, tenant).claim("groups", principal.groups()).claim("hasgroups", null).build().toJSONObject();
     }
 
     /** Adds what a token is for, and when. */

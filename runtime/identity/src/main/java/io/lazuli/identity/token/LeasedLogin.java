@@ -44,12 +44,18 @@ public final class LeasedLogin implements Login {
         this.expiresAtMillis = expiresAtMillis;
     }
 
-    /** Of what one of the issuer's keys has signed or sealed. It ends with that key. */
-    static LeasedLogin of(DirectoryLease lease, String keyId, Session session, long issuedAtMillis, long expiresAtMillis) {
+    /**
+     * Of what one of the issuer's keys has signed or sealed. It ends with that key.
+     *
+     * @param revocationId under which it would be revoked; empty for a cookie
+     */
+    static LeasedLogin of(DirectoryLease lease, String keyId, Session session, String revocationId, long issuedAtMillis,
+            long expiresAtMillis) {
         return new LeasedLogin(lease, snapshot -> {
             if (snapshot.key(keyId).isEmpty()) {
                 throw IdentityException.refused("the issuer's keys were revoked; sign in again");
             }
+            snapshot.requireUnrevoked(revocationId);
             return snapshot.active(session);
         }, draft -> { }, Optional.of(session), issuedAtMillis, expiresAtMillis);
     }

@@ -101,7 +101,7 @@ public final class SiteSignIn implements BrowserSignIn {
                 .filter(any -> any.value().site().equals(digest(site)))
                 .orElseThrow(() -> IdentityException.refused("this session has ended; sign in again"));
         Session session = opened.value().session();
-        Login login = LeasedLogin.of(lease, opened.keyId(), session, session.beganAtMillis(), session.endMillis());
+        Login login = LeasedLogin.of(lease, opened.keyId(), session, "", session.beganAtMillis(), session.endMillis());
         cookies.put(cookie, new Resumed(site, CompletableFuture.completedFuture(login), session.endMillis()), cookie.length());
         return login;
     }

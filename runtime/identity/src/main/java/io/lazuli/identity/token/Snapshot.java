@@ -1,6 +1,9 @@
 package io.lazuli.identity.token;
 
 import io.lazuli.identity.directory.Directory;
+import io.lazuli.identity.directory.Fact.Client;
+import io.lazuli.identity.directory.Fact.Provider;
+import io.lazuli.identity.directory.Fact.Revoked;
 import io.lazuli.identity.directory.Fact.Standing;
 import io.lazuli.identity.directory.Principals;
 import io.lazuli.security.identity.IdentityException;
@@ -44,7 +47,7 @@ public final class Snapshot {
                 .orElse(keys.getFirst());
     }
 
-    /** @throws IdentityException if it is unknown or disabled */
+    /** @throws IdentityException if it is unknown or disabled, or outside the domains of its provider */
     public Principal active(String id) {
         Principal principal = principals.computeIfAbsent(id, unknown -> new Principals(directory).of(id).orElse(null));
         if (principal == null) {
@@ -53,7 +56,28 @@ public final class Snapshot {
         if (directory.standingOf(id).disabled()) {
             throw IdentityException.refused(principal.text() + " is disabled");
         }
+        if (principal.isOutside()) {
+            directory.named(Provider.class, principal.provider())
+                    .ifPresent(provider -> provider.requireAdmitted(principal.mail(), principal.mailVerified()));
+        }
         return principal;
+    }
+
+    /**
+     * @param client its name or id, or any other audience
+     * @throws IdentityException if that is a client whose limit to groups shuts the principal out
+     */
+    public void requireAdmitted(Principal principal, String client) {
+        directory.named(Client.class, client).filter(found -> !found.admits(principal)).ifPresent(found -> {
+            throw IdentityException.refused(principal.text() + " is in no group that may use the client '" + found.name() + "'");
+        });
+    }
+
+    /** @param id as {@link Revoked#idOf} gives it */
+    public void requireUnrevoked(String id) {
+        if (directory.find(Revoked.class, id).isPresent()) {
+            throw IdentityException.refused("the token was revoked");
+        }
     }
 
     /** @throws IdentityException also if all its sessions were ended after that date */
@@ -76,6 +100,7 @@ public final class Snapshot {
                 .filter(client -> client.epoch() == session.clientEpoch()).isEmpty()) {
             throw IdentityException.refused("the client of this session was disabled or removed; sign in again");
         }
+        requireAdmitted(principal, session.clientId());
         return principal;
     }
 }

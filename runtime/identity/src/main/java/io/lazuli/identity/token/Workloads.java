@@ -1,6 +1,7 @@
 package io.lazuli.identity.token;
 
 import com.nimbusds.jwt.JWTClaimsSet;
+import io.lazuli.api.ApiException;
 import io.lazuli.identity.directory.Draft;
 import io.lazuli.identity.directory.Fact.Standing;
 import io.lazuli.identity.directory.Fact.Workload;
@@ -8,12 +9,15 @@ import io.lazuli.identity.directory.Randoms;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.security.identity.IdentityException;
 import io.lazuli.security.identity.ManagedIdentities;
+import io.lazuli.security.identity.Principal;
 import io.lazuli.service.identity.LivingDeployments;
 import io.lazuli.service.projects.Projects;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /** The identities of deployments. Their facts follow the fabric: one is made on demand, and ends with its deployment. */
 public final class Workloads implements ManagedIdentities {
@@ -21,6 +25,8 @@ public final class Workloads implements ManagedIdentities {
     private static final int MAX_AT_ONCE = 1_024;
     private static final int MAX_RESOURCE_LENGTH = 256;
     private static final long MAX_CACHED_CHARACTERS = 4 << 20;
+    /** Of rolls that were not finished. */
+    private static final int MAX_FORMER_SECRETS = 4;
 
     /** SDKs have caches of their own. A gateway refuses a token that is older than its deployment. */
     private static final long REUSE_MILLIS = 1_000;
@@ -59,8 +65,11 @@ public final class Workloads implements ManagedIdentities {
                     && Math.abs(known.token().expiresAtMillis() - Claims.LIFETIME_MILLIS - nowMillis) < REUSE_MILLIS) {
                 return known.token();
             }
-            JWTClaimsSet.Builder claims = Claims.of(Blocking.await(lease.decide(snapshot -> snapshot.active(own.id()))),
-                    address.tenant()).claim("azp", own.id()).claim("appid", own.id());
+            Principal principal = Blocking.await(lease.decide(snapshot -> {
+                snapshot.requireAdmitted(snapshot.active(own.id()), Claims.audience(resource));
+                return snapshot.active(own.id());
+            }));
+            JWTClaimsSet.Builder claims = Claims.of(principal, address.tenant()).claim("azp", own.id()).claim("appid", own.id());
             long endMillis = nowMillis + Claims.LIFETIME_MILLIS;
             Claims.issued(claims, Claims.Use.ACCESS, address.issuer(), Claims.audience(resource), nowMillis, endMillis);
             String text = signer.sign(Claims.in(claims, Session.ofProgram(Standing.first(own.id(), 0), nowMillis)).build());
@@ -73,7 +82,11 @@ public final class Workloads implements ManagedIdentities {
     public CompletableFuture<String> roleSecret(Holder holder) {
         return work.run(() -> {
             Workload own = of(holder);
-            return secretOf(keys.founded(), own);
+            Snapshot founded = keys.founded();
+            // An instance that starts just after a roll must not get the former secret.
+            Workload newest = Blocking.await(lease.newest().exceptionally(outage -> founded)).directory()
+                    .find(Workload.class, own.id()).orElse(own);
+            return secretOf(founded, newest, newest.secretNumber());
         });
     }
 
@@ -81,14 +94,33 @@ public final class Workloads implements ManagedIdentities {
     public CompletableFuture<Boolean> isRoleSecret(String deployment, long createdAtMillis, String presented) {
         Predicate<Snapshot> fits = snapshot -> !snapshot.keys().isEmpty() && snapshot.directory()
                 .named(Workload.class, deployment).filter(own -> own.createdAtMillis() == createdAtMillis)
-                .filter(own -> Randoms.same(secretOf(snapshot, own), presented)).isPresent();
+                .filter(own -> IntStream.rangeClosed(own.oldestSecretNumber(), own.secretNumber())
+                        .anyMatch(number -> Randoms.same(secretOf(snapshot, own, number), presented))).isPresent();
         return lease.leased().thenCompose(
                 leased -> fits.test(leased) ? CompletableFuture.completedFuture(true) : lease.newest().thenApply(fits::test));
     }
 
     /** It ends with the identity, so a project keeps no way into a deployment that has left it. */
-    private static String secretOf(Snapshot snapshot, Workload own) {
-        return HexFormat.of().formatHex(snapshot.keys().getLast().derive("roles " + own.id()));
+    private static String secretOf(Snapshot snapshot, Workload own, int number) {
+        String purpose = "roles " + own.id() + (number == 0 ? "" : " " + number);
+        return HexFormat.of().formatHex(snapshot.keys().getLast().derive(purpose));
+    }
+
+    /** Instances that start from now on get a new secret. The former ones count until they are ended. It blocks. */
+    public void rollSecret(String deployment) {
+        changeSecrets(deployment, own -> own.withSecrets(
+                Math.max(own.oldestSecretNumber(), own.secretNumber() + 1 - MAX_FORMER_SECRETS), own.secretNumber() + 1));
+    }
+
+    /** It blocks. */
+    public void endFormerSecrets(String deployment) {
+        changeSecrets(deployment, own -> own.withSecrets(own.secretNumber(), own.secretNumber()));
+    }
+
+    private void changeSecrets(String deployment, UnaryOperator<Workload> change) {
+        lease.rows().requireIsolation("the roll of a deployment's secret");
+        lease.apply(draft -> draft.put(change.apply(living(draft, deployment).orElseThrow(
+                () -> new ApiException(404, "DeploymentNotFound", "there is no deployment '" + deployment + "'")))));
     }
 
     @Override
@@ -119,7 +151,7 @@ public final class Workloads implements ManagedIdentities {
         known.ifPresent(former -> draft.deleteAll(former.id()));
         return found.flatMap(deployment -> Blocking.await(projects.list()).stream()
                 .filter(project -> project.name().equals(deployment.project())).findAny().map(project -> draft.put(new Workload(
-                        keys.randoms().guid(), name, deployment.createdAtMillis(), project.name(), project.account()))));
+                        keys.randoms().guid(), name, deployment.createdAtMillis(), project.name(), project.account(), 0, 0))));
     }
 
     /** Whether its deployment still exists in its project. It blocks. */

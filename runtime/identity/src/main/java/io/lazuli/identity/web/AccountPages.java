@@ -31,7 +31,10 @@ record AccountPages(Issuer issuer, Authorizations visits) {
             return visits.ask(browser, Flow.ofAccount(task, issuer.clock().epochMillis()), "",
                     person.filter(user -> !user.isOutside()).map(Principal::name).orElse(""));
         }
-        Principal user = person.get();
+        return page(browser, person.get());
+    }
+
+    WebReply page(Browser browser, Principal user) {
         Page page = visits.page("You are signed in").text(Authorizations.nameOf(user))
                 .text("You can close this page, or open an application.");
         if (!user.groups().isEmpty()) {
@@ -43,7 +46,7 @@ record AccountPages(Issuer issuer, Authorizations visits) {
                     .link(totp ? "Replace your authenticator" : "Set up an authenticator",
                             Authorizations.ACCOUNT + "?change=totp");
         }
-        return page.form(SIGN_OUT, Map.of("binding", browser.binding())).submitPlainly("Sign out").reply(200);
+        return page.ownForm(SIGN_OUT, browser, Map.of()).submitPlainly("Sign out").reply(200);
     }
 
     /** The end-session endpoint of OpenID Connect. The person is asked, unless an id token of this session comes along. */
@@ -62,7 +65,7 @@ record AccountPages(Issuer issuer, Authorizations visits) {
             String farewell = issuer.seals().seal(new Farewell(url, issuer.clock().epochMillis() + Flow.LIFETIME_MILLIS));
             return visits.page("Sign out?")
                     .text("This signs " + Authorizations.nameOf(person.get().user()) + " out of all applications here.")
-                    .form(SIGN_OUT, Map.of("binding", browser.binding(), "farewell", farewell))
+                    .ownForm(SIGN_OUT, browser, Map.of("farewell", farewell))
                     .submit("Sign out").reply(200);
         }
         hinted.ifPresent(issuer.sites()::end);

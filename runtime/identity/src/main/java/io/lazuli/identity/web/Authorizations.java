@@ -119,7 +119,7 @@ final class Authorizations {
 
     private Page devicePage(Browser browser, String problem) {
         return page("Connect a device").text("Enter the code that your terminal or device shows.").problem(problem)
-                .form(DeviceCodes.PATH, Map.of("binding", browser.binding()))
+                .ownForm(DeviceCodes.PATH, browser, Map.of())
                 .field("Code", "code", "off", Names.cleaned(browser.request().get("code"))).submit("Continue");
     }
 
@@ -153,7 +153,7 @@ final class Authorizations {
     Page signInPage(Browser browser, Flow flow, String userName, String problem) {
         String sealed = issuer.seals().seal(flow);
         Page page = page("Sign in").text("to continue to " + flow.target()).problem(problem)
-                .form(SiteSignIn.PATH, Map.of("flow", sealed, "binding", browser.binding()))
+                .ownForm(SiteSignIn.PATH, browser, Map.of("flow", sealed))
                 .field("User name", "username", "username", Names.cleaned(userName))
                 .field("Password", "password", "current-password", "").submit("Sign in");
         List<Provider> providers = flow.task() != Flow.Task.NONE ? List.of()
@@ -184,23 +184,38 @@ final class Authorizations {
             return WebReply.redirect(issuer.sites().answer(flow.site(), person.session()));
         }
         if (flow.client() instanceof Flow.OfClient asking) {
-            if (!Clients.redirectsTo(issuer.clients().find(asking.clientId()).client(), asking.redirectUri())) {
+            Client client = issuer.clients().find(asking.clientId()).client();
+            if (!Clients.redirectsTo(client, asking.redirectUri())) {
                 throw expired();
+            }
+            if (!client.admits(person.user())) {
+                return backTo(asking, notAdmitted(browser, person).fields());
             }
             Consent consent = new Consent(asking.clientId(), person.session(), asking.scopes(), asking.nonce());
             return backTo(asking, Map.of("code", issuer.seals().seal(new TokenEndpoints.AuthorizationCode(
                     issuer.randoms().secret(), consent, asking.redirectUri(), asking.challenge(), nowMillis() + CODE_MILLIS))));
         }
         if (flow.deviceCode().isEmpty()) {
-            return WebReply.redirect(ACCOUNT);
+            // After a redirect, a browser without scripts would have lost its proof.
+            browser.showAt(ACCOUNT);
+            return new AccountPages(issuer, this).page(browser, person.user());
         }
         DeviceCodes.Device device = issuer.devices().waiting(flow.deviceCode()).orElseThrow(Authorizations::expired);
+        if (!issuer.clients().find(device.clientId()).client().admits(person.user())) {
+            issuer.devices().decide(flow.deviceCode(), Optional.empty());
+            throw notAdmitted(browser, person);
+        }
         return page("Is this your device?").text("You are about to sign in to " + flow.target() + " as " + nameOf(person.user())
                         + ". It has asked from the address " + device.address() + ", and shows this code:")
                 .code(DeviceCodes.shown(flow.deviceCode()))
-                .form(CONFIRM, Map.of("flow", issuer.seals().seal(flow), "binding", browser.binding())).submitOrCancel("Sign in")
+                .ownForm(CONFIRM, browser, Map.of("flow", issuer.seals().seal(flow))).submitOrCancel("Sign in")
                 .hint("Go on only if you have begun this yourself. Whoever has sent you a code would get your rights.")
                 .reply(200);
+    }
+
+    private OAuthException notAdmitted(Browser browser, Browser.SignedIn person) {
+        issuer.trail().refused(browser.request(), person.user().text(), 403, "NotInAllowedGroup");
+        return new OAuthException(403, "access_denied", "you are in no group that may use this application");
     }
 
     private WebReply backTo(Flow.OfClient client, Map<String, String> answer) {

@@ -4,6 +4,7 @@ import io.lazuli.identity.directory.Fact.User;
 import io.lazuli.identity.directory.Randoms;
 import io.lazuli.identity.directory.StoredName;
 import io.lazuli.identity.directory.Tickets;
+import io.lazuli.identity.directory.Urls;
 import io.lazuli.identity.token.Keys;
 import io.lazuli.identity.token.Session;
 import io.lazuli.security.identity.IdentityException;
@@ -12,18 +13,30 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** The cookies of one request, and those that its answer sets. It blocks. */
+/**
+ * The cookies of one request, and those that its answer sets. It blocks.
+ *
+ * <p>A browser sends cookies to all ports of a host. Where a role can get them that way, a session also needs a proof, which a
+ * script keeps in the storage of the issuer's origin and puts into its forms. Without scripts the proof is made here, and lasts
+ * from one form to the next.
+ */
 final class Browser {
 
     /** Gateways keep all cookies that begin so from applications. */
     private static final String PREFIX = "lazuli-auth-";
     private static final long YEAR_MILLIS = TimeUnit.DAYS.toMillis(365);
+    private static final Pattern PROOF = Pattern.compile("[A-Za-z0-9_-]{32,128}");
 
     /** The sign-in at the issuer, by which further applications need no password. */
     @StoredName("SessionCookie")
     record SessionCookie(Session session, long expiresAtMillis) implements Tickets.Ticket {}
+
+    /** As {@link SessionCookie}, but it counts only together with its proof. */
+    @StoredName("GuardedCookie")
+    record GuardedCookie(Session session, String proofDigest, long expiresAtMillis) implements Tickets.Ticket {}
 
     /** Says that this user has signed in here before. */
     @StoredName("KnownCookie")
@@ -32,16 +45,52 @@ final class Browser {
     record SignedIn(Session session, Principal user) {}
 
     private final Issuer issuer;
-    private final WebRequest request;
+    private WebRequest request;
     private final boolean secure;
     private final List<String> setCookies = new ArrayList<>();
+    private final String proof;
     private String secret;
+    private String address = "";
 
     Browser(Issuer issuer, WebRequest request) {
         this.issuer = issuer;
         this.request = request;
         this.secure = request.origin().startsWith("https:");
         this.secret = cookie("browser").orElse(null);
+        this.proof = Optional.of(request.get("proof")).filter(any -> request.method().equals("POST"))
+                .filter(PROOF.asMatchPredicate()).orElseGet(issuer.randoms()::secret);
+    }
+
+    /** Goes on with the request for which a page has fetched the proof. */
+    void resume(WebRequest asked) {
+        request = asked;
+    }
+
+    /** What the address bar shall show for the answer to a form, so that a reload asks for that. */
+    void showAt(String pathAndQuery) {
+        address = pathAndQuery;
+    }
+
+    /** It is empty to leave the address as it is. */
+    String address() {
+        return address;
+    }
+
+    String proof() {
+        return proof;
+    }
+
+    /** Whether a session that begins now gets a proof. Nodes of earlier versions would not know such a cookie. */
+    boolean guardsSessions() {
+        return Urls.sharesCookies(request.origin()) && issuer.lease().rows().supportsIsolation();
+    }
+
+    boolean hasGuardedSession() {
+        return guardedCookie().isPresent();
+    }
+
+    private Optional<GuardedCookie> guardedCookie() {
+        return cookie("session").flatMap(text -> issuer.seals().open(GuardedCookie.class, text));
     }
 
     WebRequest request() {
@@ -74,8 +123,11 @@ final class Browser {
 
     Optional<SignedIn> signedIn() {
         try {
-            return cookie("session").flatMap(text -> issuer.seals().open(SessionCookie.class, text))
-                    .map(cookie -> new SignedIn(cookie.session(), issuer.active(cookie.session())));
+            return guardedCookie().filter(cookie -> Randoms.same(cookie.proofDigest(), Randoms.digest(proof)))
+                    .map(GuardedCookie::session)
+                    .or(() -> cookie("session").flatMap(text -> issuer.seals().open(SessionCookie.class, text))
+                            .map(SessionCookie::session))
+                    .map(session -> new SignedIn(session, issuer.active(session)));
         } catch (IdentityException e) {
             if (e.reason() != IdentityException.Reason.REFUSED) {
                 throw e;
@@ -85,7 +137,9 @@ final class Browser {
     }
 
     void signIn(Session session) {
-        set("session", issuer.seals().seal(new SessionCookie(session, session.endMillis())), Session.LIFETIME_MILLIS);
+        Tickets.Ticket cookie = guardsSessions() ? new GuardedCookie(session, Randoms.digest(proof), session.endMillis())
+                : new SessionCookie(session, session.endMillis());
+        set("session", issuer.seals().seal(cookie), Session.LIFETIME_MILLIS);
         set("known", issuer.seals().seal(new KnownCookie(session.subjectId(), issuer.randoms().guid(),
                 issuer.clock().epochMillis() + Keys.MAX_USE_MILLIS)), Keys.MAX_USE_MILLIS);
     }

@@ -20,7 +20,7 @@ import java.util.function.UnaryOperator;
 record Clients(DirectoryLease lease, Clock clock) {
 
     static final Client COMMAND_LINE = new Client(IssuerApi.COMMAND_LINE_CLIENT, IssuerApi.COMMAND_LINE_CLIENT, false, List.of(),
-            List.of(Audiences.MANAGEMENT, Audiences.STORAGE, Audiences.WORKFLOWS), 0);
+            List.of(Audiences.MANAGEMENT, Audiences.STORAGE, Audiences.WORKFLOWS), 0, List.of());
 
     /** @param standing as it was before the secret was read */
     record Known(Client client, Standing standing) {}

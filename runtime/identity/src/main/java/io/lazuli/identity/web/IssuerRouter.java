@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -31,7 +32,9 @@ final class IssuerRouter {
     /** Clients that are not told a tenant use these. */
     private static final Set<String> ANY_TENANT = Set.of("common", "organizations");
     private static final Map<String, String> ASSETS = Map.of("/assets/style.css", "text/css", "/assets/icon.svg", "image/svg+xml",
-            "/assets/send.js", "text/javascript");
+            "/assets/send.js", "text/javascript", "/assets/own-form.js", "text/javascript");
+    /** Takes a browser's proof, and goes on with the GET that has needed it. */
+    private static final String RESUME = "/signin/resume";
 
     private final Issuer issuer;
     private final TokenEndpoints endpoints;
@@ -53,7 +56,7 @@ final class IssuerRouter {
         this.forms = Map.of(SiteSignIn.PATH, local::password, LocalSignIn.CODE, local::code,
                 LocalSignIn.NEW_PASSWORD, local::changePassword, Credentials.LINK_PATH, local::acceptInvitation,
                 DeviceCodes.PATH, visits::enterDeviceCode, Authorizations.CONFIRM, visits::confirmDevice,
-                AccountPages.SIGN_OUT, account::signOut);
+                AccountPages.SIGN_OUT, account::signOut, RESUME, this::resume);
     }
 
     WebReply handle(WebRequest request) {
@@ -71,17 +74,59 @@ final class IssuerRouter {
         if (!post && ASSETS.containsKey(request.path())) {
             return asset(request.path());
         }
-        Function<Browser, WebReply> handler = (post ? forms : pages)
-                .get(request.path().startsWith(IssuerAddress.CALLBACK) ? IssuerAddress.CALLBACK : request.path());
-        if (handler == null) {
-            throw notFound();
+        if (!post) {
+            return show(request);
         }
+        Function<Browser, WebReply> handler = Optional.ofNullable(forms.get(request.path())).orElseThrow(IssuerRouter::notFound);
         return inBrowser(request, browser -> {
-            if (post) {
-                browser.requireOwnForm();
-            }
+            browser.requireOwnForm();
             return handler.apply(browser);
         });
+    }
+
+    private Function<Browser, WebReply> pageAt(String path) {
+        Matcher parts = OF_TENANT.matcher(path);
+        if (!parts.matches()) {
+            return Optional.ofNullable(pages.get(path.startsWith(IssuerAddress.CALLBACK) ? IssuerAddress.CALLBACK : path))
+                    .orElseThrow(IssuerRouter::notFound);
+        }
+        return switch (String.valueOf(parts.group(4))) {
+            case "authorize" -> visits::authorize;
+            case "logout" -> account::endSession;
+            default -> throw notFound();
+        };
+    }
+
+    /** A GET has no proof. If it needs one, a page fetches it first. That page decides nothing, so it may be in a frame. */
+    private WebReply show(WebRequest request) {
+        Function<Browser, WebReply> handler = pageAt(request.path());
+        return inBrowser(request, browser -> !isOfBrowser(request.header("accept")) || !needsProof(browser)
+                ? handler.apply(browser)
+                : visits.page("One moment")
+                        .ownForm(RESUME, browser, Map.of("path", request.path(), "query", Urls.form(request.parameters())))
+                        .submit("Continue").sendingAtOnce().reply(200).allowingFrames());
+    }
+
+    private static boolean needsProof(Browser browser) {
+        String path = browser.request().path();
+        return path.startsWith(IssuerAddress.CALLBACK) ? browser.guardsSessions()
+                : (path.equals(Authorizations.ACCOUNT) || path.equals(SiteSignIn.PATH) || OF_TENANT.matcher(path).matches())
+                        && browser.hasGuardedSession();
+    }
+
+    private WebReply resume(Browser browser) {
+        WebRequest form = browser.request();
+        WebRequest asked = new WebRequest(
+                "GET", form.get("path"), WebRequest.parse(form.get("query")), form.headers(), form.origin(), form.client());
+        Function<Browser, WebReply> handler = pageAt(asked.path());
+        browser.resume(asked);
+        browser.showAt(Urls.with(asked.path(), asked.parameters()));
+        return handler.apply(browser);
+    }
+
+    /** Java's HttpURLConnection names HTML in its default too, but not XHTML. */
+    private static boolean isOfBrowser(String accept) {
+        return accept.contains("application/xhtml+xml");
     }
 
     private WebReply ofTenant(WebRequest request, String endpoint, boolean adfs) {
@@ -98,7 +143,7 @@ final class IssuerRouter {
             // A POST from another site comes without the cookies, and the GET after it comes with them.
             case "authorize", "logout" -> request.method().equals("POST")
                     ? WebReply.redirect(Urls.with(request.path(), request.parameters()))
-                    : inBrowser(request, endpoint.equals("logout") ? account::endSession : visits::authorize);
+                    : show(request);
             default -> throw notFound();
         };
     }
@@ -116,8 +161,7 @@ final class IssuerRouter {
                     OAuthException.invalidGrant(refused.getMessage());
             default -> new OAuthException(503, "temporarily_unavailable", Work.explained(failure).getMessage());
         };
-        // Java's HttpURLConnection names HTML in its default too, but not XHTML.
-        WebReply reply = !accept.contains("application/xhtml+xml") ? WebReply.json(error.status(), error.fields())
+        WebReply reply = !isOfBrowser(accept) ? WebReply.json(error.status(), error.fields())
                 : visits.page(error.status() == 503 ? "Try again in a moment" : "That did not work").problem(error.getMessage())
                         .reply(error.status() == 401 ? 400 : error.status());
         return error.status() == 503 || error.status() == 429 ? reply.with("Retry-After", "2") : reply;

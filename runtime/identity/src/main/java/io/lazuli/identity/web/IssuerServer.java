@@ -37,10 +37,10 @@ public final class IssuerServer {
     private static final int IDLE_SECONDS = 75;
     private static final int STOP_SECONDS = 5;
     private static final Pattern HOST = Pattern.compile("([A-Za-z0-9._-]{1,253}|\\[[0-9A-Fa-f:.]{2,45}])(:[0-9]{1,5})?");
-    private static final List<String> READ_HEADERS = List.of("authorization", "cookie", "origin", "sec-fetch-site");
+    private static final List<String> READ_HEADERS = List.of("accept", "authorization", "cookie", "origin", "sec-fetch-site");
     /** It has no {@code form-action}, because Chromium applies that to the redirects after a form too. */
     private static final String POLICY =
-            "default-src 'none'; style-src 'self'; img-src 'self'; script-src 'self'; base-uri 'none'; frame-ancestors 'none'";
+            "default-src 'none'; style-src 'self'; img-src 'self'; script-src 'self'; base-uri 'none'";
     private static final Logger LOG = LoggerFactory.getLogger(IssuerServer.class);
 
     private final Vertx vertx;
@@ -143,8 +143,11 @@ public final class IssuerServer {
         if (!response.headers().contains("Cache-Control")) {
             response.putHeader("Cache-Control", "no-store");
         }
+        if (!reply.framable()) {
+            response.putHeader("X-Frame-Options", "DENY");
+        }
         // Links carry secrets, so no other site gets a referrer.
-        return response.putHeader("Content-Security-Policy", POLICY).putHeader("X-Frame-Options", "DENY")
+        return response.putHeader("Content-Security-Policy", reply.framable() ? POLICY : POLICY + "; frame-ancestors 'none'")
                 .putHeader("X-Content-Type-Options", "nosniff").putHeader("Referrer-Policy", "same-origin").end(reply.body());
     }
 

@@ -107,7 +107,7 @@ final class LocalSignIn {
             page.text("Scan this with an authenticator app, or type the key into it. Then enter the six digits that it shows.")
                     .qrCode(uri).code(step.newSeed().replaceAll("(.{4})(?!$)", "$1 ")).link("Open an app on this device", uri);
         }
-        return page.problem(problem).form(CODE, Map.of("step", issuer.seals().seal(step), "binding", browser.binding()))
+        return page.problem(problem).ownForm(CODE, browser, Map.of("step", issuer.seals().seal(step)))
                 .field("Code", "code", "one-time-code", "").submit("Continue");
     }
 
@@ -189,7 +189,7 @@ final class LocalSignIn {
     private Page passwordPage(Browser browser, User user, String action, String token, String problem) {
         return visits.page("Choose a password").text("Your user name is " + user.name() + ". The password needs at least "
                         + UserApi.MIN_PASSWORD_LENGTH + " characters. A few unrelated words make a good one.").problem(problem)
-                .form(action, Map.of("token", token, "binding", browser.binding())).userName(user.name())
+                .ownForm(action, browser, Map.of("token", token)).userName(user.name())
                 .field("New password", "password", "new-password", "").field("Once more", "again", "new-password", "")
                 .submit("Set password");
     }

@@ -15,6 +15,7 @@ final class Page {
     private final String title;
     private final StringBuilder html = new StringBuilder();
     private boolean focused;
+    private String scripts = "";
 
     Page(String cloudName, String title) {
         this.cloudName = cloudName;
@@ -45,6 +46,15 @@ final class Page {
     /** An empty one is left out. */
     Page problem(String message) {
         return message.isEmpty() ? this : add("<p class=\"problem\" role=\"alert\">%s</p>", sentence(message));
+    }
+
+    /** A form that goes to the issuer itself, and so gets the browser's binding and proof. */
+    Page ownForm(String action, Browser browser, Map<String, String> hidden) {
+        Map<String, String> fields = new TreeMap<>(hidden);
+        fields.put("binding", browser.binding());
+        fields.put("proof", browser.proof());
+        scripts = "<script src=\"/assets/own-form.js\" data-address=\"" + escaped(browser.address()) + "\"></script>";
+        return form(action, fields);
     }
 
     /** @param hidden empty values are left out */
@@ -100,7 +110,8 @@ final class Page {
 
     /** The browser sends the form by itself. */
     Page sendingAtOnce() {
-        return add("<script src=\"/assets/send.js\"></script>");
+        scripts += "<script src=\"/assets/send.js\"></script>";
+        return this;
     }
 
     Page qrCode(String text) {
@@ -124,7 +135,7 @@ final class Page {
                 </head><body><main><p class="brand"><img src="/assets/icon.svg" alt="">%2$s</p><h1>%1$s</h1>
                 %3$s
                 </main></body></html>
-                """.formatted(escaped(title), escaped(cloudName), html));
+                """.formatted(escaped(title), escaped(cloudName), html + scripts));
     }
 
     private Page add(String template, String... texts) {

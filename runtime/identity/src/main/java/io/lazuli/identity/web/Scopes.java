@@ -7,7 +7,7 @@ import java.util.stream.Stream;
 /**
  * What a client asks for. Rights come from grants, so a scope only names an audience: it is {@code RESOURCE/ANYTHING}. Pure.
  *
- * @param words as they were asked for
+ * @param words as they were asked for. One that names no resource and is not known is left out, as OpenID Connect advises
  */
 record Scopes(List<String> words, String audience) {
 
@@ -25,7 +25,8 @@ record Scopes(List<String> words, String audience) {
         if (scope.length() + resource.length() > MAX_LENGTH || !(scope + resource).matches("[ !#-\\[\\]-~]*")) {
             throw invalid("a scope has at most " + MAX_LENGTH + " characters of ASCII");
         }
-        List<String> words = Stream.of(scope.split(" ")).filter(word -> !word.isEmpty()).distinct().toList();
+        List<String> words = Stream.of(scope.split(" ")).filter(word -> OF_OPENID.contains(word) || word.contains("/"))
+                .distinct().toList();
         List<String> audiences = Stream.concat(Stream.of(resource).filter(any -> !any.isEmpty()).map(Claims::audience),
                 words.stream().filter(word -> !OF_OPENID.contains(word)).map(Scopes::audienceOf)).distinct().toList();
         if (audiences.size() > 1) {

@@ -2,8 +2,10 @@ package io.lazuli.identity.web;
 
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jwt.JWTClaimsSet;
+import io.lazuli.api.ApiException;
 import io.lazuli.api.ApiJson;
 import io.lazuli.identity.directory.Fact.Client;
+import io.lazuli.identity.directory.Fact.Revoked;
 import io.lazuli.identity.directory.Fact.Standing;
 import io.lazuli.identity.directory.FencedRows;
 import io.lazuli.identity.directory.Randoms;
@@ -31,6 +33,7 @@ final class TokenEndpoints {
 
     private static final String DEVICE_GRANT = "urn:ietf:params:oauth:grant-type:device_code";
     private static final Pattern VERIFIER = Pattern.compile("[A-Za-z0-9._~-]{43,128}");
+    private static final int MAX_REVOKED_PER_PRINCIPAL = 1_000;
 
     /** @param challenge of PKCE; empty if a confidential client has sent none */
     @StoredName("AuthorizationCode")
@@ -70,7 +73,8 @@ final class TokenEndpoints {
         document.put("id_token_signing_alg_values_supported", List.of("RS256"));
         document.put("token_endpoint_auth_methods_supported", List.of("client_secret_post", "client_secret_basic", "none"));
         document.put("code_challenge_methods_supported", List.of("S256"));
-        document.put("claims_supported", List.of("sub", "oid", "tid", "name", "preferred_username", "email", "groups", "amr"));
+        document.put("claims_supported", List.of("sub", "oid", "tid", "name", "preferred_username", "email", "groups", "amr",
+                "email_verified"));
         document.put("request_uri_parameter_supported", false);
         return WebReply.json(200, document);
     }
@@ -108,7 +112,10 @@ final class TokenEndpoints {
 
     /** RFC 7009. A device's session is its own, so that ends too, and its access tokens with it. */
     WebReply revoke(WebRequest request) {
-        refreshTokens.open(request.get("token"), authenticate(request).client()).ifPresent(token -> {
+        Client client = authenticate(request).client();
+        String text = request.get("token");
+        issuer.tokens().accessClaims(text).ifPresent(claims -> revokeAccess(client, text, claims));
+        refreshTokens.open(text, client).ifPresent(token -> {
             refreshTokens.end(token.chain());
             if (token.consent().session().methods().contains(Authorizations.BY_DEVICE)) {
                 issuer.sites().end(token.consent().session());
@@ -117,15 +124,31 @@ final class TokenEndpoints {
         return WebReply.json(200, Map.of());
     }
 
+    private void revokeAccess(Client client, String token, JWTClaimsSet claims) {
+        if (!client.id().equals(claims.getClaim("azp"))) {
+            throw new OAuthException(400, "unauthorized_client", "this token was issued to another client");
+        }
+        if (!issuer.lease().rows().supportsIsolation()) {
+            throw new OAuthException(400, "unsupported_token_type", "access tokens can be revoked once all nodes are upgraded");
+        }
+        issuer.lease().apply(draft -> {
+            if (draft.before().withIdFrom(Revoked.class, claims.getSubject() + " ").count() >= MAX_REVOKED_PER_PRINCIPAL) {
+                throw ApiException.busy(MAX_REVOKED_PER_PRINCIPAL + " revoked tokens of this principal have not expired yet");
+            }
+            draft.put(new Revoked(Revoked.idOf(claims.getSubject(), token), claims.getExpirationTime().getTime()));
+        });
+    }
+
     WebReply userInfo(WebRequest request) {
         try {
-            JWTClaimsSet claims = issuer.tokens().own(
-                    request.authorization("Bearer").orElse(request.get("access_token")), Claims.Use.ACCESS);
+            String token = request.authorization("Bearer").orElse(request.get("access_token"));
+            JWTClaimsSet claims = issuer.tokens().own(token, Claims.Use.ACCESS);
             if (claims.getExpirationTime().getTime() <= issuer.clock().epochMillis()) {
                 throw IdentityException.refused("the token has expired");
             }
             Principal user = issuer.active(Claims.sessionOf(claims));
-            return WebReply.json(200, Claims.of(user, issuer.address().tenant()).build().toJSONObject());
+            Blocking.await(issuer.lease().newest()).requireUnrevoked(Revoked.idOf(user.id(), token));
+            return WebReply.json(200, Claims.userInfo(user, issuer.address().tenant()));
         } catch (IdentityException e) {
             if (e.reason() != IdentityException.Reason.REFUSED) {
                 throw e;
@@ -238,6 +261,7 @@ final class TokenEndpoints {
         }
 
         private Map<String, Object> access(Principal principal, Session session, Scopes scopes) {
+            Blocking.await(issuer.lease().newest()).requireAdmitted(principal, scopes.audience());
             Map<String, Object> answer = new LinkedHashMap<>();
             answer.put("token_type", "Bearer");
             answer.put("expires_in", TimeUnit.MILLISECONDS.toSeconds(endMillis(principal, session) - nowMillis));

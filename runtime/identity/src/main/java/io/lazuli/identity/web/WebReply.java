@@ -7,7 +7,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /** An answer of the issuer. Immutable. */
-record WebReply(int status, List<Map.Entry<String, String>> headers, String body) {
+record WebReply(int status, List<Map.Entry<String, String>> headers, String body, boolean framable) {
+
+    WebReply(int status, List<Map.Entry<String, String>> headers, String body) {
+        this(status, headers, body, false);
+    }
 
     static WebReply of(int status, String contentType, String body) {
         return new WebReply(status, List.of(Map.entry("Content-Type", contentType + "; charset=utf-8")), body);
@@ -23,6 +27,11 @@ record WebReply(int status, List<Map.Entry<String, String>> headers, String body
     }
 
     WebReply with(String name, String value) {
-        return new WebReply(status, Stream.concat(headers.stream(), Stream.of(Map.entry(name, value))).toList(), body);
+        return new WebReply(status, Stream.concat(headers.stream(), Stream.of(Map.entry(name, value))).toList(), body,
+                framable);
+    }
+
+    WebReply allowingFrames() {
+        return new WebReply(status, headers, body, true);
     }
 }

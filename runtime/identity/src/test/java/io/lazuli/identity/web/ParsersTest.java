@@ -65,7 +65,7 @@ class ParsersTest {
 
     @Test
     void onlyThePortOfALoopbackRedirectMayDiffer() {
-        Client client = new Client("id", "app", false, List.of("http://localhost/back"), List.of(), 0);
+        Client client = new Client("id", "app", false, List.of("http://localhost/back"), List.of(), 0, List.of());
         for (int i = 0; i < 20_000; i++) {
             String uri = "http://localhost" + (random.nextBoolean() ? ":" : "") + text() + (random.nextBoolean() ? "/back" : "");
             assertEquals(uri.matches("http://localhost(:[0-9]{1,5})?/back"), Clients.redirectsTo(client, uri), uri);

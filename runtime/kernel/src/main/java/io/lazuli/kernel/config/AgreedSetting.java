@@ -16,6 +16,8 @@ public enum AgreedSetting {
     CLOUD_NAME("lazuli.cloud.name", Kind.TEXT, false, "the nodes refuse each other"),
     MOVED(MovedAddresses.KEY, Kind.SET, false, "some nodes look for copies at former addresses"),
     MODE("lazuli.mode", Kind.TEXT, false, "only some nodes know the account devstoreaccount1"),
+    SECURE(DevelopmentMode.SECURE, Kind.TEXT, false, "some nodes take workflows without credentials"),
+    DEVELOPMENT_KEY(DevelopmentMode.ACCOUNT_KEY, Kind.SECRET, false, "a key of devstoreaccount1 counts at some nodes only"),
     ACCOUNTS("lazuli.accounts", Kind.ACCOUNTS, false, "a key that one node accepts is refused by another"),
     SHARDS("lazuli.fabric.shards", Kind.TEXT, false, "nodes look for a deployment in different places"),
     DOMAIN("lazuli.cloud.domain", Kind.TEXT, false, "a web role is found at some gateways only"),

@@ -4,6 +4,7 @@ import io.lazuli.api.backup.ItemKind;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.kernel.config.DevelopmentMode;
 import io.lazuli.meter.backup.BillingTransfer;
 import io.lazuli.meter.bill.Billing;
 import io.lazuli.meter.budget.BudgetWatch;
@@ -52,8 +53,8 @@ public final class NodeBilling implements Service {
         Budgets budgets = new Budgets(billing, node.documents());
         FabricService fabric = node.require(FabricService.class);
         OutsideHosts hosts = OutsideHosts.of(node.config(), WebhookClient.KEY);
-        WebhookClient webhooks =
-                new WebhookClient(node.require(OutsideClient.class), node.place().development() ? OutsideHosts.ANY : hosts);
+        WebhookClient webhooks = new WebhookClient(
+                node.require(OutsideClient.class), DevelopmentMode.isOpen(node.config()) ? OutsideHosts.ANY : hosts);
         BudgetWatch watch = new BudgetWatch(budgets, new FabricDeployments(fabric), webhooks, node.warnings(),
                 () -> node.formatLevel().hasReached(FormatLevel.ROLE_STATE) && node.leadsStore(), node.clock());
         long checkMillis = new SettingsReader(node.config()).millisIn("lazuli.billing.check-interval", 100, 3_600_000);

@@ -20,6 +20,9 @@ public interface IdentityGrants {
      */
     CompletionStage<AccessApi.Grant> add(String principal, String role, String scope, String project, String grantedBy);
 
+    /** Whether there is a user or a client that does not own the cloud. */
+    CompletionStage<Boolean> hasOthersThanOwners();
+
     /** Completes with those that it has removed, which may be none. */
     CompletionStage<List<AccessApi.Grant>> remove(String principal, Predicate<AccessApi.Grant> which);
 }

@@ -4,10 +4,12 @@ import io.lazuli.admin.access.Authority;
 import io.lazuli.admin.access.Identities;
 import io.lazuli.admin.tokens.AccessStore;
 import io.lazuli.admin.tokens.GrantRoutes;
+import io.lazuli.admin.tokens.IsolationRoutes;
 import io.lazuli.admin.tokens.TokenRoutes;
 import io.lazuli.api.Resource;
 import io.lazuli.api.Routes;
 import io.lazuli.api.access.AccessApi;
+import io.lazuli.api.access.IsolationApi;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.security.identity.Authenticator;
@@ -36,13 +38,15 @@ final class ScriptedAccess implements Documents, Projects {
     static Authority authority(Routes routes, Clock clock) {
         ScriptedAccess cloud = new ScriptedAccess();
         AccessStore store = new AccessStore(cloud, FormatLevel.at(FormatLevel.TEAMS), clock);
-        new TokenRoutes(store, cloud, clock, new Random(1), true).addTo(routes);
+        IsolationRoutes noGaps = new IsolationRoutes(() -> new IsolationApi.Findings(List.of()), store, null, cloud, clock);
+        noGaps.addTo(routes);
+        new TokenRoutes(store, cloud, clock, new Random(1), noGaps).addTo(routes);
         Script script = new Script();
         AccessApi.Grant ofAnn = new AccessApi.Grant("user/ann", "blob-data-reader", "account/shop/container/pics", "shop",
                 "admin", clock.epochMillis());
         new GrantRoutes(store, script.fake(IdentityGrants.class, Map.of("add", ofAnn, "remove", List.of(ofAnn),
-                "list", (Script.Reply) asked -> asked[0].equals("user/ann") ? List.of(ofAnn) : List.of())), cloud, clock)
-                .addTo(routes);
+                "list", (Script.Reply) asked -> asked[0].equals("user/ann") ? List.of(ofAnn) : List.of())), cloud, clock,
+                noGaps).addTo(routes);
         return new Authority(store, cloud, entry -> CompletableFuture.completedStage(null),
                 new Identities(script.fake(Authenticator.class, Map.of()), browsers(script, clock)));
     }

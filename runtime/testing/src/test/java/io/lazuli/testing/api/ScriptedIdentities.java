@@ -15,6 +15,7 @@ import io.lazuli.identity.manage.GroupRoutes;
 import io.lazuli.identity.manage.Holders;
 import io.lazuli.identity.manage.IssuerRoutes;
 import io.lazuli.identity.manage.Management;
+import io.lazuli.identity.manage.RoleSecretRoutes;
 import io.lazuli.identity.manage.UserRoutes;
 import io.lazuli.identity.token.DirectoryLease;
 import io.lazuli.identity.token.IssuerAddress;
@@ -54,13 +55,15 @@ final class ScriptedIdentities {
         Keys keys = new Keys(new DirectoryLease(new DirectoryRows(store, Keyring.NONE), clock), randoms, clock);
         // To add it by its route would ask the provider.
         keys.lease().apply(draft -> draft.put(new Fact.Provider(
-                randoms.guid(), "corp", "Corp", "https://sso.example", "lazuli", "groups", List.of("openid"), false)));
+                randoms.guid(), "corp", "Corp", "https://sso.example", "lazuli", "groups", List.of("openid"), false,
+                List.of(), false)));
         IssuerAddress address = new IssuerAddress("https://login.example", true, randoms.guid());
         Holders holders = new Holders(keys, new Workloads(keys, address,
                 untold.fake(LivingDeployments.class, Map.of("find", Optional.empty())), untold.fake(Projects.class, Map.of())));
         Management management = new Management();
         Credentials credentials = new Credentials(keys, new Tickets(store, clock), new Passwords(randoms));
         new UserRoutes(management, holders, credentials, address).addTo(routes);
+        new RoleSecretRoutes(management, holders.workloads()).addTo(routes);
         new GroupRoutes(management, holders).addTo(routes);
         new ClientRoutes(management, keys, address).addTo(routes);
         new DeviceRoutes(management, keys, new DeviceRows(keys.lease().rows(), new Tickets(store, clock)),
@@ -89,7 +92,7 @@ final class ScriptedIdentities {
             return ReadPoint.latest();
         };
         return script.fake(RowStore.class, Map.of(
-                "formatLevel", FormatLevel.at(FormatLevel.IDENTITIES), "claim", new Claim(1, ReadPoint.latest()),
+                "formatLevel", FormatLevel.at(FormatLevel.ISOLATION), "claim", new Claim(1, ReadPoint.latest()),
                 "get", (Script.Reply) given -> Optional.ofNullable(rows.get((byte[]) given[1])), "scan", scan, "commit", commit));
     }
 }

@@ -24,6 +24,8 @@ final class FakeProvider implements AutoCloseable {
     private final HttpServer server;
     volatile RSAKey key = newKey();
     volatile boolean away;
+    /** What its userinfo endpoint answers. Without a subject that endpoint fails. */
+    volatile Map<String, Object> userInfo = Map.of();
 
     FakeProvider() throws IOException {
         server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
@@ -31,9 +33,11 @@ final class FakeProvider implements AutoCloseable {
             String form = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
             byte[] body = ApiJson.write(switch (exchange.getRequestURI().getPath()) {
                 case "/keys" -> new JWKSet(key).toJSONObject();
-                case "/token" -> Map.of("id_token", form.replaceFirst("(?:.*&)?code=([^&]*).*", "$1"));
+                case "/userinfo" -> userInfo;
+                case "/token" -> Map.of("access_token", "opaque", "id_token", form.replaceFirst("(?:.*&)?code=([^&]*).*", "$1"));
                 default -> Map.of("issuer", issuer(), "authorization_endpoint", issuer() + "/authorize",
-                        "token_endpoint", issuer() + "/token", "jwks_uri", issuer() + "/keys");
+                        "token_endpoint", issuer() + "/token", "jwks_uri", issuer() + "/keys",
+                        "userinfo_endpoint", issuer() + "/userinfo");
             });
             exchange.sendResponseHeaders(away ? 503 : 200, body.length);
             exchange.getResponseBody().write(body);

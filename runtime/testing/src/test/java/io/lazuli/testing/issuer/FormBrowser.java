@@ -19,7 +19,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** As much of a browser as the issuer's pages need: cookies, forms, and redirects within one origin. */
+/** As much of a browser as the issuer's pages need: cookies, forms, their scripts, and redirects within one origin. */
 public final class FormBrowser {
 
     private static final HttpClient HTTP = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -29,6 +29,8 @@ public final class FormBrowser {
     final Map<String, String> cookies = new HashMap<>();
     /** Of the page that sends a form. */
     Optional<String> origin = Optional.empty();
+    /** What the script of the forms keeps in the origin's storage. */
+    private String proof;
     private URI at;
     private HttpResponse<String> last;
 
@@ -39,7 +41,9 @@ public final class FormBrowser {
     /** @param typed names and values by turns */
     public FormBrowser submit(String... typed) {
         Map<String, String> fields = new HashMap<>();
-        HIDDEN.matcher(text()).results().forEach(hidden -> fields.put(hidden.group(1), hidden.group(2)));
+        HIDDEN.matcher(text()).results().forEach(hidden -> fields.put(hidden.group(1), hidden.group(2).replace("&amp;", "&")));
+        proof = proof == null ? fields.get("proof") : proof;
+        fields.computeIfPresent("proof", (name, offered) -> proof);
         fields.putAll(pairs(typed));
         return go(post(at.resolve(find(ACTION)), fields).header("Origin", origin.orElse("http://" + at.getAuthority())));
     }
@@ -58,8 +62,16 @@ public final class FormBrowser {
     FormBrowser copy() {
         FormBrowser other = new FormBrowser();
         other.cookies.putAll(cookies);
+        other.proof = proof;
         other.at = at;
         other.last = last;
+        return other;
+    }
+
+    /** Another program that has got all cookies of this one. */
+    FormBrowser thief() {
+        FormBrowser other = new FormBrowser();
+        other.cookies.putAll(cookies);
         return other;
     }
 
@@ -88,6 +100,9 @@ public final class FormBrowser {
         at = last.uri();
         last.headers().allValues("Set-Cookie").stream().map(cookie -> cookie.split(";")[0].split("=", 2))
                 .forEach(parts -> cookies.put(parts[0], parts[1]));
+        if (text().contains("action=\"/signin/resume\"")) {
+            return submit();
+        }
         return last.headers().firstValue("Location").filter(url -> url.startsWith("/")).map(this::open).orElse(this);
     }
 

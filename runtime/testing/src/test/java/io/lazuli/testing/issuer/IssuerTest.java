@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.crypto.RSASSAVerifier;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
@@ -15,6 +16,7 @@ import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
 import io.lazuli.api.ApiJson;
 import io.lazuli.api.Empty;
+import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.api.identity.IssuerApi;
 import io.lazuli.api.identity.UserApi;
 import io.lazuli.cli.admin.AdminClient;
@@ -28,18 +30,23 @@ import io.lazuli.security.identity.Authenticator;
 import io.lazuli.security.identity.Delegations;
 import io.lazuli.security.identity.IdentityException;
 import io.lazuli.security.identity.Login;
+import io.lazuli.security.identity.ManagedIdentities;
 import io.lazuli.security.identity.Principal;
 import io.lazuli.security.identity.RoleGrant;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
+import io.lazuli.service.identity.LivingDeployments;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.TestCloud;
 import io.lazuli.testsupport.Area;
+import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.text.Normalizer;
 import java.util.Base64;
 import java.util.List;
@@ -49,13 +56,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The issuer of one node, as browsers and OAuth clients speak to it. */
 @Tag(Area.ACCESS)
@@ -89,7 +99,7 @@ class IssuerTest {
     @BeforeAll
     static void start() {
         cloud = TestCloud.startWith(() -> List.of(new Probe()), 1);
-        Await.until("the cloud knows identities", () -> cloud.formatLevel("node-1").hasReached(FormatLevel.IDENTITIES));
+        Await.until("the cloud knows identities", () -> cloud.formatLevel("node-1").hasReached(FormatLevel.ISOLATION));
         admin = cloud.admin();
         issuer = admin.call(IssuerApi.ISSUER, Empty.INSTANCE);
         discovery = get(issuer.issuer() + "/.well-known/openid-configuration");
@@ -376,6 +386,169 @@ class IssuerTest {
             admin.call(IssuerApi.REMOVE_PROVIDER, new UserApi.OfName("idp"));
             assertRefused("not trusted", token, Audiences.STORAGE);
         }
+    }
+
+    @Test
+    void theCookiesOfASessionOpenNothingWithoutTheProofInTheOriginsStorage() {
+        FormBrowser browser = signedIn("nia");
+        browser.thief().open(authorize("app")).shows("User name");
+        assertEquals("login_required", browser.thief().open(authorize("app", "prompt", "none")).sentBack("error"));
+        browser.thief().open(issuer.url()).shows("User name");
+        JsonNode device = post("device_authorization", "client_id", IssuerApi.COMMAND_LINE_CLIENT);
+        browser.thief().open(device.path("verification_uri").asText()).submit("code", device.path("user_code").asText())
+                .shows("User name");
+        assertEquals("user/nia", holder(redeem(browser.open(authorize("app", "prompt", "none")))).text());
+    }
+
+    @Test
+    void aRevokedAccessTokenEndsAndOnlyItsClientRevokesIt() {
+        JsonNode first = redeem(signedIn("ole").open(authorize("app")));
+        String token = first.path("access_token").asText();
+        client("nosy", "public");
+        assertEquals("unauthorized_client", error(post("revocation", "client_id", "nosy", "token", token)));
+        holder(first);
+        assertEquals("", error(post("revocation", "client_id", "app", "token", token)));
+        assertRefused("revoked", token, Audiences.STORAGE);
+        assertEquals("invalid_token", error(userInfo(first)));
+        assertEquals("user/ole", holder(refresh(first)).text());
+    }
+
+    @Test
+    void anUnknownScopeIsLeftOutAndACommonPasswordIsRefused() {
+        FormBrowser browser = signedIn("pia");
+        assertEquals("openid", redeem(browser.open(authorize("app", "scope", "openid roles"))).path("scope").asText());
+        browser.open("/account?change=password").signIn("pia", PASSWORD);
+        for (String common : List.of("password123", "Qwertyuiop1", "1234567890")) {
+            browser.submit("password", common, "again", common).shows("too easy to guess");
+        }
+    }
+
+    @Test
+    void whatIsNoPersonHasItsKindInEachNameOfItsToken() throws Exception {
+        JWTClaimsSet claims = SignedJWT.parse(
+                asClient("bob", client("bob", "confidential").secret()).path("access_token").asText()).getJWTClaimsSet();
+        assertEquals(List.of("client/bob", "client/bob"),
+                List.of(claims.getClaim("preferred_username"), claims.getClaim("name")));
+    }
+
+    @Test
+    void aClientThatIsLimitedToAGroupGivesAndTakesOnlyTheTokensOfItsMembers() {
+        cloud.command("group", "create", "payroll");
+        String id = client("wages", "public", Audiences.STORAGE).client().id();
+        cloud.command("client", "set", "wages", "--allow-group", "Payroll");
+        FormBrowser browser = signedIn("quin");
+        assertEquals("access_denied", browser.open(authorize("wages")).sentBack("error"));
+        JsonNode device = post("device_authorization", "client_id", "wages");
+        browser.open(device.path("verification_uri").asText()).submit("code", device.path("user_code").asText())
+                .shows("in no group");
+        assertEquals("invalid_grant", error(post("token", "grant_type", "client_credentials", "client_id", "outsider",
+                "client_secret", client("outsider", "confidential").secret(), "scope", id + "/.default")));
+
+        cloud.command("group", "add", "payroll", "quin");
+        JsonNode tokens = redeem(browser.open(authorize("wages")), "client_id", "wages");
+        assertEquals("user/quin", holder(tokens).text());
+        cloud.command("group", "create", "auditors");
+        cloud.command("client", "set", "wages", "--allow-group", "auditors");
+        assertRefused("in no group", tokens.path("access_token").asText(), Audiences.STORAGE);
+    }
+
+    @Test
+    void theMarkOfAnAddressIsPassedOnAndALimitToDomainsNeedsIt() throws Exception {
+        try (FakeProvider provider = new FakeProvider()) {
+            trust("mail", provider, true);
+            Map<String, Object> unverified = Map.of("email", "bob@example.org", "email_verified", false);
+            Map<String, Object> unmarked = Map.of("email", "cy@Example.org");
+            JsonNode tokens = redeem(signInAt("mail", provider, "eve", unverified));
+            assertEquals(false, SignedJWT.parse(tokens.path("id_token").asText()).getJWTClaimsSet().getClaim("email_verified"));
+            assertEquals(Optional.of(false), holder(tokens).mailVerified());
+            assertFalse(userInfo(redeem(signInAt("mail", provider, "cy", unmarked))).has("email_verified"));
+
+            cloud.command("provider", "set", "mail", "--domain", "@EXAMPLE.org");
+            assertRefused("verified", tokens.path("access_token").asText(), Audiences.STORAGE);
+            signInAt("mail", provider, "cy", unmarked).shows("verified");
+            for (String mail : List.of("a@example.org.evil.test", "a@sub.example.org", "a@evil.test@example.org", "")) {
+                signInAt("mail", provider, "far", Map.of("email", mail, "email_verified", true)).shows("only addresses at");
+            }
+            assertRefused("only addresses at", provider.sign(provider.claims("far", Audiences.STORAGE, nowMillis())),
+                    Audiences.STORAGE);
+            holder(redeem(signInAt("mail", provider, "di", Map.of("email", "di@example.org", "email_verified", "true"))));
+            cloud.command("provider", "set", "mail", "--mails-verified");
+            holder(redeem(signInAt("mail", provider, "cy", unmarked)));
+            signInAt("mail", provider, "eve", unverified).shows("verified");
+        }
+    }
+
+    @Test
+    void theUserInfoOfAProviderCompletesAUserAndItsFailureTakesNothingAway() throws Exception {
+        try (FakeProvider provider = new FakeProvider()) {
+            trust("lean", provider, false);
+            provider.userInfo = Map.of("sub", "fay", "name", "Fay", "email", "fay@example.org", "email_verified", false,
+                    "realm", Map.of("roles", List.of("Sales")));
+            List<Object> fay = List.of("Fay", "fay@example.org", Optional.of(false), List.of("lean:Sales"));
+            Function<Principal, List<Object>> told =
+                    user -> List.of(user.displayName(), user.mail(), user.mailVerified(), user.groups());
+            assertEquals(fay, told.apply(holder(redeem(signInAt("lean", provider, "fay", Map.of())))));
+            assertEquals(List.of("", "", Optional.empty(), List.of()),
+                    told.apply(holder(redeem(signInAt("lean", provider, "another", Map.of())))));
+            provider.userInfo = Map.of();
+            assertEquals(fay, told.apply(holder(redeem(signInAt("lean", provider, "fay", Map.of("email", "fay@example.org"))))));
+        }
+    }
+
+    @Test
+    void ofTooManyGroupsThoseInUseAreKeptAndTheUserInfoHasAllThatAreKept(@TempDir Path site) throws Exception {
+        try (FakeProvider provider = new FakeProvider()) {
+            trust("big", provider, false);
+            cloud.command("grant", "group/big:z-granted", "reader", "--scope", "project/default");
+            cloud.command("client", "create", "narrow", "--allow-group", "big:z-of-client");
+            deploySite(site, "board", "big:z-of-role");
+            List<String> used = List.of("z-granted", "z-of-client", "z-of-role");
+            JsonNode tokens = redeem(signInAt("big", provider, "gus", Map.of("realm", Map.of("roles", Stream.concat(
+                    used.stream(), IntStream.range(0, 300).mapToObj(number -> "a-department-" + number)).toList()))));
+
+            assertEquals(true, SignedJWT.parse(tokens.path("id_token").asText()).getJWTClaimsSet().getClaim("hasgroups"));
+            List<String> groups = userInfo(tokens).path("groups").valueStream().map(JsonNode::asText).toList();
+            assertEquals(200, groups.size());
+            assertEquals(used.stream().map(group -> "big:" + group).toList(), groups.subList(197, 200));
+        }
+    }
+
+    @Test
+    void theSecretOfOneDeploymentIsRolledByARestart(@TempDir Path site) throws Exception {
+        deploySite(site, "notes", "writers");
+        ManagedIdentities identities = NODE.get().require(ManagedIdentities.class);
+        long createdAtMillis =
+                Blocking.await(NODE.get().require(LivingDeployments.class).find("notes")).orElseThrow().createdAtMillis();
+        Supplier<String> secret =
+                () -> Blocking.await(identities.roleSecret(new ManagedIdentities.Holder("notes", createdAtMillis, "default")));
+        Predicate<String> counts = presented -> Blocking.await(identities.isRoleSecret("notes", createdAtMillis, presented));
+        String first = secret.get();
+        admin.call(IssuerApi.ROLL_ROLE_SECRET, new OfDeployment("notes"));
+        assertNotEquals(first, secret.get());
+        assertTrue(counts.test(first), "instances that have not restarted yet still pass");
+
+        cloud.command("restart", "notes", "--roll-secret", "--min-ready", "0s");
+        assertFalse(counts.test(first));
+        assertTrue(counts.test(secret.get()));
+    }
+
+    private static void deploySite(Path folder, String name, String group) throws IOException {
+        Files.writeString(folder.resolve("index.html"), name);
+        cloud.command("deploy", folder.toString(), "--name", name, "--sign-in", "required", "--key", "sign-in-groups=" + group);
+    }
+
+    private static FormBrowser signInAt(String name, FakeProvider provider, String subject, Map<String, Object> inIdToken)
+            throws JOSEException {
+        FormBrowser browser = new FormBrowser().open(authorize("app", "domain_hint", name));
+        JWTClaimsSet.Builder claims = provider.claims(subject, "lazuli", nowMillis()).claim("nonce", browser.sentBack("nonce"));
+        inIdToken.forEach(claims::claim);
+        return browser.open(Urls.with(issuer.url() + "/signin/callback/" + name,
+                Map.of("state", browser.sentBack("state"), "code", provider.sign(claims))));
+    }
+
+    private static JsonNode userInfo(JsonNode tokens) {
+        return json(HttpRequest.newBuilder(endpoint("userinfo"))
+                .header("Authorization", "Bearer " + tokens.path("access_token").asText()));
     }
 
     private static void trust(String name, FakeProvider provider, boolean acceptTokens) {

@@ -3,6 +3,7 @@ package io.lazuli.storage.service;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.PeerRoutes;
+import io.lazuli.kernel.config.DevelopmentMode;
 import io.lazuli.net.client.OutsideClient;
 import io.lazuli.net.tls.CloudTls;
 import io.lazuli.security.ConfiguredAccounts;
@@ -81,8 +82,8 @@ public final class NodeStorage implements Service {
                 node.clock());
         node.closeBeforeActors(chunks);
         CopySourceSettings copying = CopySourceSettings.of(node.config());
-        RemoteSources copySources = new RemoteSources(
-                node.require(OutsideClient.class), node.place().development() ? copying.fromAnywhere() : copying, node.clock());
+        RemoteSources copySources = new RemoteSources(node.require(OutsideClient.class),
+                DevelopmentMode.isOpen(node.config()) ? copying.fromAnywhere() : copying, node.clock());
         node.own(copySources);
         PartitionSettings settings = PartitionSettings.of(node.config());
         Partitions.Services services =

@@ -1,6 +1,7 @@
 /** Notices that the node that served the page is gone. All that this needs is loaded with the page. */
 import { api } from '../api.js';
 import { latest, publish, subscribe } from '../live.js';
+import { fragmentFor } from '../session.js';
 import { button } from '../ui/button.js';
 import { h, patch, setChildren } from '../ui/dom.js';
 import { formatTime } from '../ui/format.js';
@@ -29,7 +30,7 @@ export function lostNodeBanner(onLost) {
     const others = consoles.filter(other => other !== own && other.alive).slice(0, MAX_LINKS);
     patch(element, notice({
       tone: 'bad', title: `${own?.id ?? 'The node that serves this page'} does not answer.`,
-      actions: others.map(({ id, url }) => button(`Open on ${id}`, { href: `${url.origin}/${location.hash}`, small: true })),
+      actions: others.map(({ id, url }) => button(`Open on ${id}`, { href: `${url.origin}/${fragmentFor(url)}`, small: true })),
     }, `What you see is from before ${formatTime(lostAtMillis).slice(11)}. The page goes on when the node is back.`));
   }
 
@@ -59,7 +60,7 @@ export function lostNodeBanner(onLost) {
   addEventListener('lazuli:navigate', show);
   // A filter changes the address without an event.
   for (const name of ['pointerenter', 'focusin']) {
-    element.addEventListener(name, () => element.querySelectorAll('a').forEach(link => { link.hash = location.hash; }));
+    element.addEventListener(name, () => element.querySelectorAll('a').forEach(link => { link.hash = fragmentFor(link); }));
   }
   return element;
 }

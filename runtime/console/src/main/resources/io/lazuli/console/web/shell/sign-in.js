@@ -20,6 +20,20 @@ export async function finishAtIssuer() {
   }
 }
 
+/** Hands in the code of an address from `lazuli console`, if there is one. Gives the reason if that fails. */
+export async function signInByLink() {
+  const [, token] = /^#link=(\w+)$/.exec(location.hash) ?? [];
+  if (!token) return undefined;
+  history.replaceState(null, '', '/');
+  try {
+    await api.post('/session', { token });
+    return undefined;
+  } catch (error) {
+    return error.status === 401 ? 'This address was used already, or has expired. Run "lazuli console" again.'
+      : sentence(error.message);
+  }
+}
+
 /** Leads to the issuer, or asks for a token. The view that the address names follows either. */
 export function signInPage(reason, onSignedIn) {
   const token = field({ label: 'Token', name: 'token', type: 'password', required: true,
@@ -61,5 +75,6 @@ export function signInPage(reason, onSignedIn) {
       problem, button('Continue with your account', { icon: 'user', kind: 'primary', onclick: goToIssuer }),
       h('div', { class: 'or' }, 'or'), token, submit,
       h('p', { class: 'hint' }, 'An owner makes a token with ', h('code', 'lazuli token create'), '. The setting ',
-        h('code', 'lazuli.admin.token'), ' of the nodes works too.')));
+        h('code', 'lazuli.admin.token'), ' of the nodes works too, and so does ', h('code', 'lazuli console'),
+        ' on their machine.')));
 }

@@ -11,6 +11,7 @@ import io.lazuli.fabric.service.ComputeNodes;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.service.Descriptor;
+import io.lazuli.service.IsolationGaps;
 import io.lazuli.service.RowKind;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
@@ -27,7 +28,6 @@ import java.time.Duration;
 public final class NodeProjects implements Service {
 
     private static final Duration UPKEEP_INTERVAL = Duration.ofSeconds(5);
-    private static final String ADMIN_TOKEN = "lazuli.admin.token";
 
     @Override
     public Descriptor describe() {
@@ -43,7 +43,7 @@ public final class NodeProjects implements Service {
         CloudProjects projects = new CloudProjects(node.require(StoredProjects.class), fabric, node.require(AccountOwners.class),
                 node.require(DatabaseOwners.class), node.require(ConfiguredAccounts.class).home().account());
         ProjectChanges changes = new ProjectChanges(projects, new ComputeNodes(node.system()), new AccountContents(node),
-                node.config().hasPath(ADMIN_TOKEN) && !node.config().getString(ADMIN_TOKEN).isEmpty());
+                IsolationGaps.of(node));
         ProjectUpkeep upkeep = new ProjectUpkeep(changes);
         node.provide(Projects.class, projects);
         node.provide(DeploymentAccounts.class, new EntityAccounts(fabric));

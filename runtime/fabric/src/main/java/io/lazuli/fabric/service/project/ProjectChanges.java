@@ -13,6 +13,7 @@ import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectEntry.Phase;
 import io.lazuli.fabric.project.StoredProjects;
 import io.lazuli.fabric.service.ComputeNodes;
+import io.lazuli.service.IsolationGaps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -31,10 +32,8 @@ import org.slf4j.LoggerFactory;
  * change   store it ▶ tell each deployment of a new sandbox
  * remove   close it ▶ look at what it owns ▶ store that it is removed ▶ forget its data, delete its account ▶ free the name
  * </pre>
- *
- * @param hasAdminToken whether {@code lazuli.admin.token} is set
  */
-record ProjectChanges(CloudProjects projects, ComputeNodes nodes, AccountContents contents, boolean hasAdminToken) {
+record ProjectChanges(CloudProjects projects, ComputeNodes nodes, AccountContents contents, IsolationGaps gaps) {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProjectChanges.class);
     private static final int MIN_ACCOUNT_CHARS = 3;
@@ -74,10 +73,7 @@ record ProjectChanges(CloudProjects projects, ComputeNodes nodes, AccountContent
             warnings.add("project '" + entry.name() + "' has no sandbox: its code runs as the nodes' user, so whoever "
                     + "operates it can own the cloud");
         }
-        if (!hasAdminToken) {
-            warnings.add("lazuli.admin.token is not set, so every program on loopback owns the cloud, and roles are on "
-                    + "loopback too; set it on all nodes to keep projects apart");
-        }
+        warnings.addAll(gaps.get().warnings());
         return warnings;
     }
 

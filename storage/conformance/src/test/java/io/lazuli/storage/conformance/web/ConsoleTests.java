@@ -63,6 +63,7 @@ abstract class ConsoleTests {
         APIResponse session = page.request().post(origin + "/api/v1/session",
                 RequestOptions.create().setHeader("Origin", origin).setData(Map.of("token", TOKEN)));
         assertTrue(session.ok(), session::text);
+        page.addInitScript("localStorage['lazuli-session-secret'] ??= '" + session.headers().get("lazuli-session-secret") + "'");
     }
 
     @AfterEach

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.WaitUntilState;
 import com.nimbusds.jose.JWSAlgorithm;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.source.ImmutableJWKSet;
@@ -172,6 +173,24 @@ class WebSignInIT {
     }
 
     @Test
+    void theFragmentOutlastsThePasswordFormAndTheCookiesAloneSignNobodyIn() {
+        create("jo", "staff", "bosses");
+        page.navigate(wiki + "/notes#monday");
+        signIn("jo");
+        isIn("jo");
+        assertThat(page).hasURL(wiki + "/notes#monday");
+        page.navigate(board + "/plans#may");
+        isIn("jo");
+        assertThat(page).hasURL(board + "/plans#may");
+
+        try (Page thief = chromium.newPage()) {
+            thief.context().addCookies(page.context().cookies(cloud.admin().call(IssuerApi.ISSUER).url()));
+            thief.navigate(wiki);
+            assertThat(thief.locator("[name=password]")).isVisible();
+        }
+    }
+
+    @Test
     void theAssertionVerifiesWithThePublishedKeysAndIsNoBearerToken() throws Exception {
         String id = create("dan", "staff");
         page.navigate(wiki);
@@ -275,9 +294,16 @@ class WebSignInIT {
 
     /** A visitor is told to try again while the cloud heals, and is never asked for the password. */
     private static int answerToVisit(Page visitor, String address) {
-        int status = visitor.navigate(address).status();
+        int status = visit(visitor, address);
         assertTrue(status == 503 || (status == 200 && visitor.url().startsWith(address)), status + " at " + visitor.url());
         return status;
+    }
+
+    /** Returns the status of the page at which the browser stays. On its way one page of the issuer sends itself. */
+    private static int visit(Page visitor, String address) {
+        visitor.navigate(address, new Page.NavigateOptions().setWaitUntil(WaitUntilState.COMMIT));
+        return ((Number) visitor.waitForFunction("() => document.readyState === 'complete' && !document.title.startsWith('One')"
+                + " && performance.getEntriesByType('navigation')[0].responseStatus").jsonValue()).intValue();
     }
 
     private static String create(String name, String... groups) {
@@ -317,8 +343,10 @@ class WebSignInIT {
 
     /** Other nodes learn of it within seconds. */
     private void isOutOf(String application) {
-        Await.until("the sign-in page is shown", () -> !page.navigate(application).url().startsWith(application)
-                && page.locator("[name=password]").count() == 1);
+        Await.until("the sign-in page is shown", () -> {
+            visit(page, application);
+            return !page.url().startsWith(application) && page.locator("[name=password]").count() == 1;
+        });
     }
 
     /** Leaves a picture in {@code target}. */

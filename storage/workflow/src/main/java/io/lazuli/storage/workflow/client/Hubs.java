@@ -1,6 +1,7 @@
 package io.lazuli.storage.workflow.client;
 
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.partition.routing.PartitionCaller;
 import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.store.RowStore;
@@ -121,7 +122,8 @@ public final class Hubs {
             int group = groups.stream().min(Comparator.comparingLong(
                     candidate -> others.stream().filter(other -> other.getGroup() == candidate).count())).orElse(0);
             return HubEntry.newBuilder().setName(hub.name()).setGroup(group).setNumber(needs.random().nextLong(1, Long.MAX_VALUE))
-                    .setCreatedMillis(needs.clock().epochMillis()).setRetentionMillis(retentionMillis).build();
+                    .setCreatedMillis(needs.clock().epochMillis()).setRetentionMillis(retentionMillis)
+                    .setOfAccountOnly(needs.store().formatLevel().hasReached(FormatLevel.ISOLATION)).build();
         });
     }
 

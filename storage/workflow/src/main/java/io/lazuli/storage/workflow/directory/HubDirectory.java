@@ -142,6 +142,16 @@ public final class HubDirectory {
                 .filter(entry -> entry.getNumber() == place.number()).ifPresent(entry -> edit.delete(Standing.STAGED, entry)));
     }
 
+    /** Notes that the programs of other accounts have nothing in this hub. It does nothing to a later one of its name. */
+    public CompletionStage<Boolean> markOfAccountOnly(String account, HubEntry known) {
+        return change(account, edit -> {
+            Optional<HubEntry> live =
+                    edit.named(Standing.LIVE, known.getName()).filter(entry -> entry.getNumber() == known.getNumber());
+            live.ifPresent(entry -> edit.put(Standing.LIVE, entry.toBuilder().setOfAccountOnly(true).build()));
+            return live.isPresent();
+        });
+    }
+
     /**
      * Changes for how long a hub keeps finished workflows. False if there is no such hub.
      *

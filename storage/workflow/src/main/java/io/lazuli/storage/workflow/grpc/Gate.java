@@ -12,8 +12,10 @@ import io.lazuli.security.identity.SecondLook;
 import io.lazuli.storage.workflow.AccessToken;
 import io.lazuli.storage.workflow.HubName;
 import io.lazuli.storage.workflow.Right;
+import io.lazuli.storage.workflow.SignedHubName;
 import io.lazuli.storage.workflow.client.HubClient;
 import io.lazuli.storage.workflow.client.Hubs;
+import io.lazuli.storage.workflow.client.LegacyHubs;
 import io.vertx.grpc.common.GrpcStatus;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -29,9 +31,13 @@ import java.util.regex.Pattern;
  * Decides by the metadata of a call which hub it means, and whether it may do what it asks.
  *
  * @param homeAccount whose hubs are meant if neither a token nor the call names another
+ * @param legacyHubs empty in production mode, which has none
  */
-public record Gate(
-        Hubs hubs, AccountKeys keys, Optional<Authenticator> identities, String homeAccount, boolean development, Clock clock) {
+public record Gate(Hubs hubs, AccountKeys keys, Optional<Authenticator> identities, String homeAccount, Mode mode,
+        Optional<LegacyHubs> legacyHubs, Clock clock) {
+
+    /** Hubs appear at their first use, except in production. Only {@code OPEN} takes calls without a credential. */
+    public enum Mode { OPEN, SECURED, PRODUCTION }
 
     private static final Set<String> AUDIENCES = Set.of(Audiences.WORKFLOWS, Audiences.STORAGE);
     private static final Pattern JWT = Pattern.compile("[\\w-]*\\.([\\w-]*)\\.[\\w-]*");
@@ -50,19 +56,28 @@ public record Gate(
         String bearer = Objects.requireNonNullElse(BearerToken.of(authorization), "");
         String named = hubHeader == null ? "" : hubHeader.strip();
         try {
-            return isOfIdentity(bearer) ? byRoles(named, bearer, right)
-                    : CompletableFuture.completedFuture(new Pass(byKey(named, bearer, right), null));
+            Optional<SignedHubName> signed = SignedHubName.parse(named);
+            if (signed.isPresent() && !bearer.startsWith(AccessToken.PREFIX) && !isOfIssuer(bearer)) {
+                return bySignedName(signed.get(), right);
+            }
+            String plain = signed.map(name -> name.hub().name()).orElse(named);
+            return isOfIdentity(bearer) ? byRoles(plain, bearer, right)
+                    : CompletableFuture.completedFuture(new Pass(byKey(plain, bearer, right), null));
         } catch (RuntimeException refused) {
             return CompletableFuture.failedFuture(refused);
         }
     }
 
-    /** A client that was set up for Azure sends a token of Entra, which development mode does not need. */
+    /** A client that was set up for Azure sends a token of Entra, which an open cloud does not need. */
     private boolean isOfIdentity(String bearer) {
         if (identities.isEmpty() || bearer.startsWith(AccessToken.PREFIX) || bearer.indexOf('.') < 0) {
             return false;
         }
-        return !development || claimsOf(bearer).contains(identities.get().tenantId());
+        return mode != Mode.OPEN || isOfIssuer(bearer);
+    }
+
+    private boolean isOfIssuer(String bearer) {
+        return identities.filter(issuer -> claimsOf(bearer).contains(issuer.tenantId())).isPresent();
     }
 
     /** The text of a JWT's claims, not verified; empty if it is no JWT. */
@@ -77,7 +92,7 @@ public record Gate(
                 SecondLook.judge(login.current(), login::newest, principal -> {
                     HubName hub = HubRoles.hubOf(named, principal, homeAccount);
                     require(principal, hub, right);
-                    boolean creates = development || principal.kind() == Principal.Kind.DEPLOYMENT
+                    boolean creates = mode != Mode.PRODUCTION || principal.kind() == Principal.Kind.DEPLOYMENT
                             && hub.deployment().filter(principal.name()::equals).isPresent();
                     return new Pass(creates ? hubs.creatingClient(hub, () -> isStillIn(login, hub)) : hubs.client(hub), login);
                 }));
@@ -107,8 +122,23 @@ public record Gate(
         }
     }
 
+    private CompletableFuture<Pass> bySignedName(SignedHubName name, Right right) {
+        if (!name.isSignedBy(keys)) {
+            throw new CallException(GrpcStatus.UNAUTHENTICATED,
+                    "the connection string is none of this cloud, or its account key was rolled");
+        }
+        requireKeysOn(name.hub().account());
+        if (right != null && !SignedHubName.RIGHTS.contains(right)) {
+            throw new CallException(GrpcStatus.PERMISSION_DENIED, "a connection string lacks the right '" + right.word() + "'");
+        }
+        Pass own = new Pass(hubs.creatingClient(name.hub(), () -> name.isSignedBy(keys)), null);
+        return legacyHubs.map(legacy -> legacy.inPlaceOf(name.hub())
+                        .thenApply(found -> found.map(hub -> new Pass(hubs.client(hub), null)).orElse(own)))
+                .orElseGet(() -> CompletableFuture.completedFuture(own));
+    }
+
     private HubClient byKey(String named, String bearer, Right right) {
-        if (development && !bearer.startsWith(AccessToken.PREFIX)) {
+        if (mode == Mode.OPEN && !bearer.startsWith(AccessToken.PREFIX)) {
             return hubs.creatingClient(new HubName(homeAccount, named.isEmpty() ? HubName.DEFAULT : named));
         }
         AccessToken token = verified(bearer);
@@ -121,7 +151,7 @@ public record Gate(
         if (right != null && !token.rights().contains(right)) {
             throw new CallException(GrpcStatus.PERMISSION_DENIED, "the token lacks the right '" + right.word() + "'");
         }
-        return development || hub.deployment().isPresent() && !token.hub().isEmpty()
+        return mode != Mode.PRODUCTION || hub.deployment().isPresent() && !token.hub().isEmpty()
                 ? hubs.creatingClient(hub, () -> AccessToken.verified(bearer, keys).isPresent()) : hubs.client(hub);
     }
 
@@ -133,10 +163,14 @@ public record Gate(
         AccessToken token = AccessToken.verified(bearer, keys).orElseThrow(() -> new CallException(GrpcStatus.UNAUTHENTICATED,
                 "the token is none of this cloud, or its account key was rolled; 'lazuli workflow token' makes one"));
         requireBefore(token.endMillis());
-        if (keys.areOff(token.account())) {
-            throw new CallException(GrpcStatus.PERMISSION_DENIED, "KeyBasedAuthenticationNotPermitted: account '"
-                    + token.account() + "' has switched its keys off, so it needs the token of an identity");
-        }
+        requireKeysOn(token.account());
         return token;
+    }
+
+    private void requireKeysOn(String account) {
+        if (keys.areOff(account)) {
+            throw new CallException(GrpcStatus.PERMISSION_DENIED, "KeyBasedAuthenticationNotPermitted: account '"
+                    + account + "' has switched its keys off, so it needs the token of an identity");
+        }
     }
 }

@@ -268,12 +268,25 @@ final class TaskHubService {
                 : gate.admit(call.header("taskhub"), call.header("authorization"), right);
     }
 
-    /** @throws CallException once the token of a worker's stream has ended, or its key counts no more */
+    /**
+     * A stream also ends when its credential leads to another hub now. An answer that has to wait for the store is not waited
+     * for, and its failure says nothing of the credential.
+     *
+     * @throws CallException once the token of a worker's stream has ended, or its key counts no more
+     */
     private void requireToken(Call<?> call) {
         if (call.pass.login() != null) {
             gate.requireBefore(call.pass.login().expiresAtMillis());
-        } else if (admitAgain(call, Right.WORK).handle((pass, failure) -> failure).join() instanceof Throwable refused) {
-            throw CallException.of(refused);
+            return;
         }
+        CompletableFuture<Gate.Pass> again = gate.admit(call.header("taskhub"), call.header("authorization"), Right.WORK);
+        if (again.isCompletedExceptionally()) {
+            throw CallException.of(again.exceptionNow());
+        }
+        again.thenAccept(pass -> {
+            if (!pass.hub().name().equals(call.hub.name())) {
+                context.runOnContext(now -> call.fail(new CallException(GrpcStatus.UNAVAILABLE, "the hub has been replaced")));
+            }
+        });
     }
 }

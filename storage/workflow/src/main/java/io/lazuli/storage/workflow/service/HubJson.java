@@ -43,6 +43,9 @@ final class HubJson {
         if (header.getPaused()) {
             json.put("pausedAt", iso(header.getPausedSinceMillis()));
         }
+        if (entry.getOfAccountOnly()) {
+            json.put("ofAccountOnly", true);
+        }
         ObjectNode counts = json.putObject("counts");
         Stream.of(Phase.values()).forEach(phase -> counts.put(phase.word(), header.getCountsOrDefault(phase.code(), 0)));
         return json;
@@ -51,7 +54,7 @@ final class HubJson {
     static HubEntry entry(HubPlace place, ObjectNode properties) {
         return HubEntry.newBuilder().setName(place.name().name()).setGroup(place.group()).setNumber(place.number())
                 .setCreatedMillis(millis(properties, "createdAt")).setRetentionMillis(number(properties, "retentionMillis"))
-                .build();
+                .setOfAccountOnly(properties.path("ofAccountOnly").asBoolean()).build();
     }
 
     /** Of a hub that has been paused since the backup, or for longer. */

@@ -2,6 +2,7 @@ package io.lazuli.storage.workflow.service;
 
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.WorkflowPorts;
+import io.lazuli.kernel.config.DevelopmentMode;
 import io.lazuli.net.listen.ClientPorts;
 import io.lazuli.net.listen.PortSecurity;
 import io.lazuli.security.AccountKeys;
@@ -13,10 +14,14 @@ import io.lazuli.service.Port;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.Steps;
+import io.lazuli.service.projects.Projects;
 import io.lazuli.storage.workflow.client.Hubs;
+import io.lazuli.storage.workflow.client.LegacyHubs;
 import io.lazuli.storage.workflow.grpc.Gate;
 import io.lazuli.storage.workflow.grpc.WorkflowPort;
+import io.lazuli.storage.workflow.service.manage.HubsOfDeployments;
 import io.vertx.core.Vertx;
+import java.util.Optional;
 
 /**
  * The gRPC port of an edge node. The nodes of one machine also share one, beside their shared gateway, because an SDK knows one
@@ -39,12 +44,19 @@ public final class NodeWorkflowPort implements Service {
         OptionalPorts ports = new OptionalPorts(node, PORT, WorkflowPorts.shared(node.config()), "workflows",
                 number -> WorkflowPorts.isOfAnotherService(node.config(), number));
         String identity = ports.owner();
-        WorkflowPort port =
-                new WorkflowPort(node.require(Vertx.class), security, identity, () -> new Gate(node.require(Hubs.class),
-                node.require(AccountKeys.class), node.all(Authenticator.class).stream().findFirst(),
-                node.require(ConfiguredAccounts.class).home().account(), node.place().development(), node.clock()));
+        WorkflowPort port = new WorkflowPort(node.require(Vertx.class), security, identity, () -> gateOf(node));
         ports.open(WorkflowPort.IDENTITY_PATH, port::listen, port::stop);
         security.loopback().ifPresent(
                 loopback -> Steps.await(port.listenOnLoopback(loopback), TIMEOUT_MILLIS, "the workflow port on loopback"));
+    }
+
+    private static Gate gateOf(ServiceContext node) {
+        Hubs hubs = node.require(Hubs.class);
+        String home = node.require(ConfiguredAccounts.class).home().account();
+        Gate.Mode mode = !node.place().development() ? Gate.Mode.PRODUCTION
+                : DevelopmentMode.isOpen(node.config()) ? Gate.Mode.OPEN : Gate.Mode.SECURED;
+        LegacyHubs legacy = new LegacyHubs(hubs, home, HubsOfDeployments.of(node.require(Projects.class), home)::has);
+        return new Gate(hubs, node.require(AccountKeys.class), node.all(Authenticator.class).stream().findFirst(), home, mode,
+                Optional.of(legacy).filter(any -> mode != Gate.Mode.PRODUCTION), node.clock());
     }
 }

@@ -34,7 +34,7 @@ class GateTest {
                 new Hubs.Needs(null, store, directory, null, null, () -> List.of(0), clock, Runnable::run, Seeds.random()));
         List<SigningKey> keys = new ArrayList<>(List.of(new SigningKey(new byte[SigningKey.MIN_KEY_BYTES])));
         String token = new AccessToken("shop", "", Set.of(Right.READ), 0).signedWith(keys.getFirst());
-        HubClient client = new Gate(hubs, account -> keys, Optional.empty(), "home", true, clock)
+        HubClient client = new Gate(hubs, account -> keys, Optional.empty(), "home", Gate.Mode.OPEN, Optional.empty(), clock)
                 .admit("orders", "Bearer " + token, Right.READ).join().hub();
         Blocking.await(client.check());
 

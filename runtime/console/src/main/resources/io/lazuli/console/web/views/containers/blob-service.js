@@ -2,7 +2,7 @@
  * Requests of the blob service. A place is `{ account, container }`. A blob adds `name`, and `snapshot` or `formerVersion`
  * if it is not the current state. The entries of listings are blobs in this sense.
  */
-import { request, storage, storageUrl, storageXml, xmlText } from '../../api.js';
+import { request, storage, storageUrl, storageXml, ticketed, xmlText } from '../../api.js';
 
 /** The service may answer with nothing but a marker. After this many such answers the page is shown as it is. */
 const MAX_EMPTY_ANSWERS = 5;
@@ -14,9 +14,18 @@ export const WITH_DELETED = 'deleted,deletedwithversions';
 const stateQuery = blob => ({ snapshot: blob.snapshot, versionid: blob.formerVersion });
 export const blobUrl = (blob, query) =>
   storageUrl(blob.account, 'blob', `${blob.container}/${blob.name}`, { ...stateQuery(blob), ...query });
-export const downloadLink = blob => ({ href: blobUrl(blob, { 'lazuli-download': 1 }), download: '' });
 export const currentOf = ({ account, container, name }) => ({ account, container, name });
 export const isFormer = blob => Boolean(blob.snapshot || blob.formerVersion);
+
+/** The attributes of a link that saves the blob. */
+export function downloadLink(blob) {
+  const href = blobUrl(blob, { 'lazuli-download': 1 });
+  const onclick = async event => {
+    event.preventDefault();
+    Object.assign(document.createElement('a'), { href: await ticketed(href), download: '' }).click();
+  };
+  return { href, download: '', onclick };
+}
 
 const children = element => Object.fromEntries([...element?.children ?? []].map(child => [child.tagName, child.textContent]));
 const child = (element, tag) => [...element.children].find(candidate => candidate.tagName === tag);

@@ -1,4 +1,5 @@
 /** Shows raster images, and the start of any text. HTML and SVG are text here: nothing of a blob runs or loads anything. */
+import { ticketed } from '../../api.js';
 import { card, emptyState, formatBytes, h } from '../../ui/index.js';
 import { blobUrl, readStart } from './blob-service.js';
 import { decode, encodingOf, ENCODINGS } from './text-sample.js';
@@ -21,12 +22,12 @@ export async function preview(blob, signal) {
   return NO_TEXT_TYPE.test(type) ? unknownKind() : text(blob, await readStart(blob, MAX_TEXT_BYTES, signal));
 }
 
-function image(blob) {
+async function image(blob) {
   if (blob.sizeBytes > MAX_IMAGE_BYTES) return none('This image is too large for a preview', 'Download it to open it.');
   const size = h('span', 'Image');
   // Within one page a browser reuses the image of an address, also after the blob was replaced.
   const picture = h('img', {
-    src: blobUrl(blob, { etag: blob.properties.Etag }), alt: `Preview of ${blob.name}`,
+    src: await ticketed(blobUrl(blob, { etag: blob.properties.Etag })), alt: `Preview of ${blob.name}`,
     onload: () => { size.textContent = `${picture.naturalWidth} × ${picture.naturalHeight} pixels`; },
     onerror: () => element.replaceWith(none('This image cannot be shown', 'Download it to open it.')),
   });

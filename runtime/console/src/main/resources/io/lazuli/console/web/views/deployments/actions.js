@@ -1,7 +1,7 @@
 /** Changes of a deployment, each with the question that comes before it. They take the `live` of detail.js. */
 import { api, path } from '../../api.js';
 import { confirmDestroy, field, formDialog, h, notice, patch, toast } from '../../ui/index.js';
-import { changeQuery, newRequestId, policy, policyFields, sendChange } from './changes.js';
+import { changeQuery, newRequestId, policy, policyFields, sendChange, showWarnings } from './changes.js';
 import { instanceName, shortDigest } from './parts.js';
 
 const FATES = {
@@ -19,7 +19,8 @@ export function begun(live, message) {
 
 /** Updates the deployment with the package that it has. */
 export async function applyChange(live, pairs) {
-  const { effect, version } = await sendChange('post', `${live.base}/config`, pairs);
+  const { effect, version, warnings } = await sendChange('post', `${live.base}/config`, pairs);
+  showWarnings({ warnings });
   begun(live, effect === 'unchanged' ? 'Nothing changes.' : `Updating to version ${version}.`);
 }
 
@@ -112,6 +113,11 @@ export function restartAll(live) {
   });
 }
 
+const weakenField = () => field({
+  label: 'Take its sign-in also if that lets more people in', name: 'weakenSignIn', type: 'checkbox',
+  hint: 'Otherwise each role keeps the protection that it has now.',
+});
+
 export function rollBack(live, { version, packageDigest }) {
   const requestId = newRequestId();
   return formDialog({
@@ -119,11 +125,13 @@ export function rollBack(live, { version, packageDigest }) {
     fields: [
       h('p', `${live.name} returns to the package `, shortDigest(packageDigest),
         ` and to the settings, memory and routes of version ${version}, step by step and as a new version.`),
-      notice({}, 'The numbers of instances stay. Migrations are not undone.'), policyFields(),
+      notice({}, 'The numbers of instances stay. Migrations are not undone.'), weakenField(), policyFields(),
     ],
     async onsubmit(values) {
-      const query = changeQuery([['version', version], ...policy(values), ['requestId', requestId]]);
-      const { effect } = await api.post(`${live.base}/rollback${query}`, {});
+      const query = changeQuery([['version', version], ...policy(values), ['requestId', requestId],
+        ...values.weakenSignIn ? [['weakenSignIn', true]] : []]);
+      const { effect, warnings } = await api.post(`${live.base}/rollback${query}`, {});
+      showWarnings({ warnings });
       begun(live, effect === 'unchanged' ? `Nothing changes: ${live.name} runs this already.`
         : `Rolling back to version ${version}.`);
     },
@@ -136,7 +144,7 @@ export const cancelUpdate = (live, version, before = live.history.current) => co
   recovery: 'You can make the same update again.',
   async action() {
     // Naming the version before is right even if the update has ended meanwhile, well or badly.
-    await api.post(`${live.base}/rollback`, {}, { query: { version: before } });
+    showWarnings(await api.post(`${live.base}/rollback`, {}, { query: { version: before } }));
     begun(live, `Undoing version ${version}.`);
   },
 });
@@ -153,10 +161,10 @@ export function swap(live) {
     title: `Make version ${staged} live?`, submit: 'Swap',
     fields: [
       h('p', `The web roles of version ${staged} get the requests at once. Then the other roles are updated step by step.`),
-      notice({}, `Version ${current} stays staged, so you can swap back.`),
+      notice({}, `Version ${current} stays staged, so you can swap back.`), weakenField(),
     ],
-    async onsubmit() {
-      await api.post(`${live.base}/swap`, {}, { query: { requestId } });
+    async onsubmit({ weakenSignIn }) {
+      showWarnings(await api.post(`${live.base}/swap`, {}, { query: { requestId, weakenSignIn: weakenSignIn || null } }));
       begun(live, `Swapping to version ${staged}.`);
     },
   });

@@ -1,6 +1,6 @@
 /** A change of a deployment, as pairs of name and value: what it sets, and how careful its update is. */
 import { api } from '../../api.js';
-import { field, h } from '../../ui/index.js';
+import { button, dialog, field, h, notice, sentence } from '../../ui/index.js';
 
 const UPDATE_DOMAINS = 5;
 const PROPERTIES = ['instances', 'memory', 'routes'];
@@ -71,3 +71,14 @@ export function shownValue(value) {
   if (value === null) return h('span', { class: 'muted' }, '–');
   return value === '' ? h('span', { class: 'muted' }, 'empty') : h('code', { class: 'wrap' }, h('bdi', value));
 }
+
+/** They stay until they are closed, because a toast goes before such a text is read. */
+export function showWarnings({ warnings }) {
+  if (!warnings) return;
+  const element = dialog({
+    title: 'Accepted, with warnings', body: notice({ tone: 'warn' }, sentences(warnings)),
+    actions: button('OK', { onclick: () => element.close() }),
+  });
+}
+
+export const sentences = lines => lines.map(line => h('div', { class: 'wrap' }, sentence(line)));

@@ -6,7 +6,9 @@ import {
   button, dialog, dropZone, field, formDialog, formatBytes, h, notice, progress, sentence, setChildren, table, toast, userText,
 } from '../../ui/index.js';
 import { projectField } from '../projects/parts.js';
-import { assignments, moreOptions, newRequestId, policy, policyFields, references, sendChange, shownValue } from './changes.js';
+import {
+  assignments, moreOptions, newRequestId, policy, policyFields, references, sendChange, sentences, shownValue, showWarnings,
+} from './changes.js';
 import { sha256 } from './digest.js';
 import { folderArchive, isFolder } from './folder.js';
 import { deploymentHref, projectOf, shortDigest } from './parts.js';
@@ -86,17 +88,6 @@ export async function deployFiles(files, name) {
     },
   });
   if (target && (!target.existing || await confirmUpdate(target))) navigate(deploymentHref(target.name));
-}
-
-const sentences = lines => lines.map(line => h('div', { class: 'wrap' }, sentence(line)));
-
-/** They stay until they are closed, because a toast goes before such a text is read. */
-function showWarnings({ warnings }) {
-  if (!warnings) return;
-  const element = dialog({
-    title: 'Accepted, with warnings', body: notice({ tone: 'warn' }, sentences(warnings)),
-    actions: button('OK', { onclick: () => element.close() }),
-  });
 }
 
 const plainName = text => text.normalize('NFD').replace(/\p{M}/gu, '').toLowerCase().replace(/[^a-z0-9]+/g, '-').slice(0, 63)

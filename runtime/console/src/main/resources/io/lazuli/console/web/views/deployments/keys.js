@@ -18,6 +18,7 @@ const HINTS = {
   'sign-in': 'For a web role: required lets only users in who have signed in; optional lets everybody in; off knows no users.',
   'sign-in-groups': 'The groups that may sign in, such as staff,corp:Sales.',
   'sign-in-exempt': 'The paths that need no sign-in, such as /health,/public.',
+  'sign-in-origins': 'The origins whose pages may call it with a token, such as https://app.example.org.',
   'start-timeout': 'How long an instance may take to become Ready, such as 10m.',
   schedule: 'For a job: when it runs, such as 0 3 * * * or @daily.',
 };

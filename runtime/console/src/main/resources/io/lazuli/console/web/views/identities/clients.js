@@ -51,7 +51,7 @@ export async function showClients(view) {
   view.root.append(live.trouble, card({ flush: true }, list));
 }
 
-const listFields = ({ redirectUris = [], resources = [] } = {}) => [
+const listFields = ({ redirectUris = [], resources = [], allowedGroups = [] } = {}) => [
   field({
     label: 'Redirect URIs', name: 'redirectUris', type: 'textarea', rows: 2, mono: true, value: redirectUris.join('\n'),
     hint: 'Where a browser may return after a sign-in. One in each line.',
@@ -60,9 +60,16 @@ const listFields = ({ redirectUris = [], resources = [] } = {}) => [
     label: 'Resources', name: 'resources', type: 'textarea', rows: 2, mono: true, value: resources.join('\n'),
     hint: 'For which it gets tokens in a user\'s name, such as https://storage.azure.com. One in each line.',
   }),
+  field({
+    label: 'Only for these groups', name: 'allowedGroups', type: 'textarea', rows: 2, mono: true, value: allowedGroups.join('\n'),
+    hint: 'Local groups or PROVIDER:VALUE, one in each line. Without any, everybody may sign in to it.',
+  }),
 ];
 
-const lists = ({ redirectUris, resources }) => ({ redirectUris: wordsOf(redirectUris), resources: wordsOf(resources) });
+const lists = ({ redirectUris, resources, allowedGroups }) => ({
+  redirectUris: wordsOf(redirectUris), resources: wordsOf(resources),
+  allowedGroups: allowedGroups.split('\n').map(line => line.trim()).filter(Boolean),
+});
 
 const showSecret = ({ client, secret, issuer }) => showResult(`The client ${client.name}`, [
   secret && h('p', 'Copy the secret now. The cloud keeps only its hash, so it is not shown again.'),

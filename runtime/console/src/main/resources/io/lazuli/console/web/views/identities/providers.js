@@ -68,13 +68,22 @@ const setProvider = ({ providers, redirectUri }, known) => formDialog({
     field({ label: 'Groups claim', name: 'groupsClaim', value: known?.groupsClaim ?? 'groups', hint: 'Dots lead into objects.' }),
     field({ label: 'Scopes', name: 'scopes', required: true, value: known?.scopes.join(' ') ?? 'openid profile email' }),
     field({ label: 'Accept its own access tokens here', name: 'acceptTokens', type: 'checkbox', checked: known?.acceptTokens }),
+    field({
+      label: 'Only for verified addresses at', name: 'domains', value: known?.domains?.join(' '),
+      hint: 'Domains such as example.org. Without any, everybody with an account there can sign in to every client.',
+    }),
+    field({
+      label: 'An address without a mark counts as verified', name: 'mailsVerified', type: 'checkbox',
+      checked: known?.mailsVerified, hint: 'Only if its users cannot choose their addresses.',
+    }),
   ],
-  onsubmit({ name, issuer, displayName, clientId, clientSecret, groupsClaim, scopes, acceptTokens }) {
+  onsubmit({ name, issuer, displayName, clientId, clientSecret, groupsClaim, scopes, acceptTokens, domains, mailsVerified }) {
     const chosen = known?.name ?? checkedName(name);
     if (!known && providers.some(one => one.name === chosen.toLowerCase())) throw new Error('A provider has this name already.');
     return directory.put(path`/providers/${chosen}`, {
       issuer, displayName: displayName.trim() || undefined, clientId: clientId.trim(), clientSecret: clientSecret || undefined,
       groupsClaim: groupsClaim.trim() || undefined, scopes: wordsOf(scopes), acceptTokens,
+      domains: wordsOf(domains.replaceAll(',', ' ')), mailsVerified,
     });
   },
 });

@@ -3,6 +3,7 @@ import { chosenProject, identity, mayAnywhere, mayHaveDevices, mayInCloud, mayWi
 import { api, apiUrl } from '../../api.js';
 import { href } from '../../links.js';
 import { latest, poll, subscribe } from '../../live.js';
+import { secretHeader } from '../../session.js';
 import { button, card, emptyState, errorState, h, loadingState, loadStyles, pageHeader, patch } from '../../ui/index.js';
 import { NO_TROUBLES, readTroubles } from '../deployments/troubles.js';
 import { loadCharts } from './charts.js';
@@ -69,7 +70,7 @@ async function overview(view) {
   /** The answer of a cloud that is not ready is a 503 with the reasons. */
   async function readReasons() {
     if (cloud.status?.ready !== false) return;
-    const readiness = await (await fetch(apiUrl('/ready'), { signal })).json();
+    const readiness = await (await fetch(apiUrl('/ready'), { signal, headers: secretHeader() })).json();
     cloud.reasons = readiness.serves ? [] : readiness.reasons ?? [];
     show();
   }

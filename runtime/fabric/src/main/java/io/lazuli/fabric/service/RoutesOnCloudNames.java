@@ -1,0 +1,29 @@
+package io.lazuli.fabric.service;
+
+import io.lazuli.api.access.IsolationApi;
+import io.lazuli.fabric.api.FabricService;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.Route;
+import io.lazuli.host.WebRoleInfo;
+import java.util.List;
+import java.util.Set;
+
+/** Finds, for the doctor, the web roles that serve a host name of the cloud itself. Pure. */
+final class RoutesOnCloudNames {
+
+    private static final int MAX_FINDINGS = 30;
+
+    private RoutesOnCloudNames() {}
+
+    static IsolationApi.Findings in(List<FabricService.DeploymentInfo> deployments, Set<String> cloudNames, String cloudDomain) {
+        return new IsolationApi.Findings(deployments.stream().flatMap(deployment -> deployment.roles().stream()
+                        .filter(role -> role.kind() == RoleKind.WEB)
+                        .map(role -> new WebRoleInfo(deployment.name(), role.name(), role.routes(), "")))
+                .flatMap(role -> role.allRoutes(cloudDomain).stream().map(Route::host).distinct().filter(cloudNames::contains)
+                        .map(host -> new IsolationApi.Finding(
+                                role.deployment() + "/" + role.role() + " serves " + host + ", a name of the cloud itself",
+                                "it gets the cookies of that name, and can pass for the cloud's own pages",
+                                "give it another route or name, unless you trust its team as you trust an owner of the cloud")))
+                .limit(MAX_FINDINGS).toList());
+    }
+}

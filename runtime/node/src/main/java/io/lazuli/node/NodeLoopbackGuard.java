@@ -1,0 +1,62 @@
+package io.lazuli.node;
+
+import io.lazuli.kernel.MemberFacts;
+import io.lazuli.kernel.SharedPorts;
+import io.lazuli.kernel.files.SystemErrors;
+import io.lazuli.service.Descriptor;
+import io.lazuli.service.Service;
+import io.lazuli.service.ServiceContext;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.StandardProtocolFamily;
+import java.net.StandardSocketOptions;
+import java.nio.channels.SocketChannel;
+import java.util.Set;
+import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Holds the ports for clients at {@code [::1]} too, while the node listens at {@code 127.0.0.1}. Browsers and curl try that
+ * address first for {@code localhost} and the names below it, so a role that listened there would get their requests. The
+ * sockets accept nothing, and clients go on to the node's address.
+ */
+final class NodeLoopbackGuard implements Service {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeLoopbackGuard.class);
+
+    @Override
+    public Descriptor describe() {
+        return Descriptor.named("loopback-guard").onlyOn(MemberFacts.EDGE);
+    }
+
+    @Override
+    public void start(ServiceContext node) {
+        if (!Set.of("127.0.0.1", "localhost").contains(node.place().bindHost())) {
+            return;
+        }
+        Set<Integer> shared = SharedPorts.of(node.config());
+        Set<Integer> ports = new TreeSet<>(shared);
+        node.endpoints().values().stream().filter(address -> address.contains("://"))
+                .forEach(address -> ports.add(Integer.valueOf(address.substring(address.lastIndexOf(':') + 1))));
+        ports.forEach(port -> hold(node, port, shared.contains(port)));
+    }
+
+    private static void hold(ServiceContext node, int port, boolean shared) {
+        try {
+            SocketChannel socket = node.own(SocketChannel.open(StandardProtocolFamily.INET6));
+            // With SO_REUSEADDR, anybody could listen beside a socket that does not listen.
+            socket.setOption(StandardSocketOptions.SO_REUSEADDR, false);
+            if (shared) {
+                socket.setOption(StandardSocketOptions.SO_REUSEPORT, true);
+            }
+            socket.bind(new InetSocketAddress("::1", port));
+        } catch (IOException | UnsupportedOperationException e) {
+            if (e instanceof IOException failure && SystemErrors.isAddressInUse(failure)) {
+                LOG.warn("Another program has [::1]:{}, and may get the requests for localhost at that port", port);
+            } else {
+                LOG.debug("[::1]:{} is not held, because this machine lacks that address", port, e);
+            }
+        }
+    }
+}

@@ -1,0 +1,36 @@
+package io.lazuli.service;
+
+import io.lazuli.kernel.FormatRange;
+import io.lazuli.kernel.MemberFacts;
+import java.util.List;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.cluster.Member;
+import org.apache.pekko.cluster.typed.Cluster;
+
+/** What this node knows of the cluster's members now, itself included. Any thread. */
+public record ClusterMembers(ActorSystem<?> system) {
+
+    /** The compute nodes that run as root, by name. Nodes of earlier versions do not tell. */
+    public List<String> computeNodesOfRoot() {
+        return all().filter(member -> member.hasRole(MemberFacts.AS_ROOT) && member.hasRole(MemberFacts.COMPUTE))
+                .map(member -> MemberFacts.ofClusterRoles(member.getRoles()).node().value()).distinct().sorted().toList();
+    }
+
+    /** Their values of {@code lazuli.node.host}. */
+    public Stream<String> hosts() {
+        return all().flatMap(member -> member.address().getHost().stream());
+    }
+
+    /** This holds some seconds before the cloud reaches that format level. */
+    public boolean allUnderstand(int formatLevel) {
+        return all().allMatch(member -> FormatRange.ofClusterRoles(member.getRoles()).highest() >= formatLevel);
+    }
+
+    private Stream<Member> all() {
+        Cluster cluster = Cluster.get(system);
+        return Stream.concat(
+                Stream.of(cluster.selfMember()), StreamSupport.stream(cluster.state().getMembers().spliterator(), false));
+    }
+}
