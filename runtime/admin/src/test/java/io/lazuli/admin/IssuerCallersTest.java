@@ -11,6 +11,7 @@ import io.lazuli.api.Endpoint;
 import io.lazuli.api.Permission;
 import io.lazuli.api.RouteTable;
 import io.lazuli.api.Target;
+import io.lazuli.api.server.ServerApi;
 import io.lazuli.security.identity.IdentityException;
 import io.lazuli.security.identity.Principal;
 import io.lazuli.security.identity.RoleGrant;
@@ -36,6 +37,8 @@ class IssuerCallersTest extends AdminTest {
 
     private final FakeIssuer issuer = store.issuer;
     private final Semaphore arrived = new Semaphore(0);
+    /** What the page has in its storage. */
+    private String sessionSecret = "none";
 
     @Override
     RouteTable routes() {
@@ -140,12 +143,15 @@ class IssuerCallersTest extends AdminTest {
         assertEquals("{\"url\":\"/\"}", arrival.body());
         assertEquals("user/ann", store.entries.getLast().principal());
         String cookie = cookieOf(arrival);
+        assertFalse(fromPage(api, cookie, "GET", "/whoami", "").body().contains("user/ann"), "the cookie alone is nobody");
+        sessionSecret = arrival.headers().firstValue(ServerApi.SECRET_HEADER).orElseThrow();
 
         AdminApi other = start(settings(Optional.empty(), 30_000));
         assertTrue(fromPage(other, cookie, "GET", "/whoami", "").body().contains("\"user/ann\",\"by\":\"session\""));
         get(other.stop());
         assertError(403, "Forbidden",
-                HTTP.send(request("/session").header("Cookie", cookie).DELETE().build(), BodyHandlers.ofString()));
+                HTTP.send(request("/session").headers("Cookie", cookie, ServerApi.SECRET_HEADER, sessionSecret).DELETE().build(),
+                        BodyHandlers.ofString()));
         assertFalse(issuer.holders.isEmpty());
         assertTrue(cookieOf(fromPage(api, cookie, "DELETE", "/session", "")).endsWith("="));
         assertError(401, "Unauthorized", fromPage(api, cookie, "GET", "/status", ""));
@@ -180,12 +186,12 @@ class IssuerCallersTest extends AdminTest {
                 BodyHandlers.ofString());
     }
 
-    private static HttpResponse<String> fromPage(AdminApi node, String cookie, String method, String path, String body)
+    private HttpResponse<String> fromPage(AdminApi node, String cookie, String method, String path, String body)
             throws Exception {
         String origin = "http://127.0.0.1:" + node.port();
         return HTTP.send(HttpRequest.newBuilder(URI.create(origin + Endpoint.BASE + path))
-                .headers("Origin", origin, "Cookie", cookie).method(method, BodyPublishers.ofString(body)).build(),
-                BodyHandlers.ofString());
+                .headers("Origin", origin, "Cookie", cookie, ServerApi.SECRET_HEADER, sessionSecret)
+                .method(method, BodyPublishers.ofString(body)).build(), BodyHandlers.ofString());
     }
 
     private static String cookieOf(HttpResponse<String> answer) {

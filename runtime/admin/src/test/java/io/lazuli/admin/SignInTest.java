@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.admin.access.Sessions;
 import io.lazuli.admin.access.SignInAttempts;
 import io.lazuli.admin.settings.ConsoleSetup;
+import io.lazuli.api.server.ServerApi;
 import io.lazuli.kernel.ManualClock;
 import io.vertx.core.json.JsonObject;
 import java.net.http.HttpRequest;
@@ -52,9 +53,34 @@ class SignInTest extends AdminTest {
         HttpResponse<String> signedIn = signIn(" " + TOKEN + "\n", "Origin", origin());
         assertTrue(setCookie(signedIn).endsWith("; Max-Age=43200; Path=/api/v1; HttpOnly; SameSite=Strict"));
         assertFalse(setCookie(signedIn).contains(TOKEN));
-        assertState(true, true, with("GET", "/session", "Cookie", cookie(signedIn)));
-        assertEquals(200, status(cookie(signedIn)));
-        assertEquals(200, with("GET", "/status", "Cookie", cookie(signedIn), "Authorization", "Basic cHJveHk=").statusCode());
+        assertState(true, true, ofSession(signedIn, "/session"));
+        assertEquals(200, ofSession(signedIn, "/status").statusCode());
+        assertEquals(200, with("GET", "/status", "Cookie", cookie(signedIn), ServerApi.SECRET_HEADER, secret(signedIn),
+                "Authorization", "Basic cHJveHk=").statusCode());
+    }
+
+    @Test
+    void aBrowsersCookieOpensNothingWithoutItsSecretOrATicketForThatPath() throws Exception {
+        HttpResponse<String> signedIn = signIn(TOKEN, "Origin", origin());
+        String cookie = cookie(signedIn);
+        assertEquals(401, status(cookie));
+        assertEquals(401, with("GET", "/status", "Cookie", cookie, ServerApi.SECRET_HEADER, "a".repeat(32)).statusCode());
+
+        String ticket = "?lazuli-ticket=" + new JsonObject(HTTP.send(request("/session/ticket")
+                .headers("Origin", origin(), "Cookie", cookie, ServerApi.SECRET_HEADER, secret(signedIn))
+                .POST(HttpRequest.BodyPublishers.ofString("{\"path\": \"/api/v1/status\"}")).build(),
+                HttpResponse.BodyHandlers.ofString()).body()).getString("ticket");
+        assertEquals(200, with("GET", "/status" + ticket, "Cookie", cookie).statusCode());
+        assertEquals(401, with("GET", "/accounts" + ticket, "Cookie", cookie).statusCode());
+        assertEquals(401, call("GET", "/status" + ticket).statusCode());
+    }
+
+    private HttpResponse<String> ofSession(HttpResponse<String> signedIn, String path) throws Exception {
+        return with("GET", path, "Cookie", cookie(signedIn), ServerApi.SECRET_HEADER, secret(signedIn));
+    }
+
+    private static String secret(HttpResponse<String> signedIn) {
+        return signedIn.headers().firstValue(ServerApi.SECRET_HEADER).orElseThrow();
     }
 
     @Test

@@ -189,8 +189,9 @@ final class ClusterUpdateService implements UpdateService {
         Cause cause = state.versions().history().getLast().cause() == Cause.STAGE ? Cause.SET : Cause.ROLLBACK;
         Overrides overrides = staged.overrides().and(lost.keeping());
         return prepare(state, cause, staged.packageDigest(), overrides, change)
-                .thenCompose(checked -> actors.reached(checked.formatLevel(), checked.feature()))
-                .thenCompose(level -> actors.change(state.name(), new DeploymentRequest.DiscardStaged()))
+                .thenCompose(checked -> actors.reached(checked.formatLevel(), checked.feature())
+                        .thenCompose(level -> preflight(state, cause, checked, change)))
+                .thenCompose(passed -> actors.change(state.name(), new DeploymentRequest.DiscardStaged()))
                 .thenCompose(now -> start(now, cause, staged.packageDigest(), current -> overrides, change))
                 .thenApply(accepted -> accepted.warning(kept(
                         lost, staged.number(), ". So the instances are replaced step by step, and no version stays staged")));
@@ -234,10 +235,15 @@ final class ClusterUpdateService implements UpdateService {
     private CompletionStage<Accepted> cancel(DeploymentState state, Change change) {
         Update update = state.update().orElseThrow();
         int version = update.target().number();
-        List<String> warnings =
-                update.cause() == Cause.STAGE ? List.of() : new SignInChanges(update.target().roles(), state.roles()).warnings();
+        boolean serves = update.cause() != Cause.STAGE && update.stage() != UpdateStage.MIGRATING
+                && update.stage() != UpdateStage.REVERTING;
+        SignInChanges lost = new SignInChanges(serves ? update.target().roles() : List.of(), state.roles());
+        if (lost.opensAny() && !change.weakenSignIn()) {
+            throw new FabricException(FabricErrorCode.UPDATE_CONFLICT, "without the update to version " + version + ", "
+                    + lost.clauses().collect(Collectors.joining(", and ")) + "; add --weaken-sign-in to cancel it all the same");
+        }
         return actors.change(state.name(), new DeploymentRequest.CancelUpdate(change.requestId(), version))
-                .thenApply(changed -> new Accepted(Effect.CANCELLING, version, warnings));
+                .thenApply(changed -> new Accepted(Effect.CANCELLING, version, lost.warnings()));
     }
 
     @Override

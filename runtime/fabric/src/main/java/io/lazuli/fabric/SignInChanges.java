@@ -26,23 +26,26 @@ final class SignInChanges {
                     .filter(group -> before.groups().isEmpty() ? group.contains(":") : !before.groups().contains(group)).toList();
         }
 
+        boolean hasWeakerMode() {
+            return after.mode().compareTo(before.mode()) < 0;
+        }
+
         boolean losesGroups() {
             return after.groups().isEmpty() && !before.groups().isEmpty();
         }
 
         List<String> newExemptions() {
-            return after.exempt().stream()
+            return after.mode().compareTo(before.mode()) > 0 ? List.of() : after.exempt().stream()
                     .filter(path -> before.exempt().stream().noneMatch(known -> (path + "/").startsWith(known + "/"))).toList();
         }
 
         /** It is empty if nobody gains. */
         List<String> openings() {
             List<String> openings = new ArrayList<>();
-            int stricter = after.mode().compareTo(before.mode());
-            if (stricter < 0) {
+            if (hasWeakerMode()) {
                 openings.add(after.isOn() ? "makes its sign-in optional" : "has no sign-in");
             }
-            if (stricter <= 0 && after.isOn()) {
+            if (before.isOn() && after.isOn()) {
                 if (losesGroups()) {
                     openings.add("lets all local users in");
                 }
@@ -55,7 +58,7 @@ final class SignInChanges {
         /** What is stricter afterwards stays so. */
         Map<String, String> keysThatKeep() {
             Map<String, String> keys = new TreeMap<>();
-            if (after.mode() != before.mode()) {
+            if (hasWeakerMode()) {
                 keys.put(IdentityConf.SIGN_IN, before.mode().name().toLowerCase(Locale.ROOT));
             }
             if (!after.isOn() || losesGroups() || !newGroups().isEmpty()) {

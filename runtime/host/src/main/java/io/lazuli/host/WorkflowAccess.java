@@ -1,6 +1,6 @@
 package io.lazuli.host;
 
-import io.lazuli.host.log.Mask;
+import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
@@ -28,14 +28,14 @@ public record WorkflowAccess(String connectionString, String token) {
         WorkflowAccess of(InstanceSpec spec, StorageAccess storage, String endpoint);
     }
 
-    /** SDKs write the name of their hub into logs, so this hides its signature. */
-    public Mask mask() {
-        return Mask.of(SIGNATURE.matcher(connectionString).results().map(MatchResult::group).toList());
+    /** SDKs write the name of their hub into logs, which must hide these. */
+    public List<String> signatures() {
+        return SIGNATURE.matcher(connectionString).results().map(MatchResult::group).toList();
     }
 
     /** Without the secrets. */
     @Override
     public String toString() {
-        return "WorkflowAccess[" + mask().apply(connectionString) + "]";
+        return "WorkflowAccess[" + SIGNATURE.matcher(connectionString).replaceAll("[hidden]") + "]";
     }
 }

@@ -48,7 +48,7 @@ public record CodeSpec(
 
     /** Hides what the cloud has given the code and no reader of its log may see. */
     public Mask mask() {
-        return grant.mask().and(place.workflows().mask());
+        return grant.mask().and(Mask.of(place.workflows().signatures()));
     }
 
     /** Errors are stored and shown to readers. So this also hides the plain settings that look like secrets. */

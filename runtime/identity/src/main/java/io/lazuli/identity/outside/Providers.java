@@ -15,6 +15,7 @@ import io.lazuli.identity.directory.Fact.Client;
 import io.lazuli.identity.directory.Fact.Discovery;
 import io.lazuli.identity.directory.Fact.Provider;
 import io.lazuli.identity.directory.Fact.Standing;
+import io.lazuli.identity.directory.Fact.User;
 import io.lazuli.identity.directory.Principals;
 import io.lazuli.identity.directory.Randoms;
 import io.lazuli.identity.directory.Secret;
@@ -125,10 +126,14 @@ public final class Providers implements BearerTokens.Outside {
         OutsideUser ofToken = OutsideUser.of(provider, claims);
         Optional<OutsideUser> complete = withUserInfo(ofToken, discovery, tokens.access());
         OutsideUser user = withinLimit(complete.orElseGet(() -> ofToken.completedBy(lease.now().directory())));
-        provider.requireAdmitted(user.mail(), user.mailVerified());
+        if (lease.now().directory().find(User.class, user.id()).isEmpty()) {
+            // A stranger takes no place. One who is known is stored first, so that all else of theirs ends too.
+            provider.requireAdmitted(user.mail(), user.mailVerified());
+        }
         long nowMillis = clock.epochMillis();
         Standing standing = lease.change(draft -> complete.isEmpty() && user.groups().isEmpty()
                 ? user.storeWithoutGroups(draft, randoms, nowMillis) : user.store(draft, randoms, nowMillis));
+        provider.requireAdmitted(user.mail(), user.mailVerified());
         return Session.begin(standing, nowMillis, randoms.number(), List.of("fed"));
     }
 

@@ -6,6 +6,7 @@ import io.lazuli.identity.directory.Fact.Provider;
 import io.lazuli.identity.directory.Fact.Revoked;
 import io.lazuli.identity.directory.Fact.Standing;
 import io.lazuli.identity.directory.Principals;
+import io.lazuli.security.identity.Audiences;
 import io.lazuli.security.identity.IdentityException;
 import io.lazuli.security.identity.Principal;
 import java.util.List;
@@ -64,13 +65,16 @@ public final class Snapshot {
     }
 
     /**
-     * @param client its name or id, or any other audience
+     * @param client its name, its id or {@code api://ID}, or any other audience. {@code api://NAME} is a deployment
      * @throws IdentityException if that is a client whose limit to groups shuts the principal out
      */
     public void requireAdmitted(Principal principal, String client) {
-        directory.named(Client.class, client).filter(found -> !found.admits(principal)).ifPresent(found -> {
-            throw IdentityException.refused(principal.text() + " is in no group that may use the client '" + found.name() + "'");
-        });
+        Optional<Client> found = directory.named(Client.class, client)
+                .or(() -> directory.find(Client.class, client.replace(Audiences.ofDeployment(""), "")));
+        if (found.isPresent() && !found.get().admits(principal)) {
+            throw IdentityException.refused(
+                    principal.text() + " is in no group that may use the client '" + found.get().name() + "'");
+        }
     }
 
     /** @param id as {@link Revoked#idOf} gives it */

@@ -68,6 +68,15 @@ class KeptSignInTest {
     }
 
     @Test
+    void anUpdateThatAddsASignInIsCancelledOnlyWithTheOption() throws Exception {
+        deploy("notes", "first", "instances = 2");
+        cloud.run("set", "notes", "--sign-in", "required", "--pause-after", "1", "--min-ready", "0s");
+        String refusal = cloud.run("rollback", "notes").error();
+        assertTrue(refusal.contains("add --weaken-sign-in"), refusal);
+        assertTrue(change("rollback", "notes", "--weaken-sign-in").contains(OPENS));
+    }
+
+    @Test
     void eachWayOfLettingMorePeopleInIsNamed() throws Exception {
         deploy("board", "first", "sign-in = required, sign-in-groups = [staff, bosses]");
         assertFalse(change("set", "board", "--key", "sign-in-groups=staff").contains(OPENS));

@@ -441,8 +441,11 @@ class IssuerTest {
         JsonNode device = post("device_authorization", "client_id", "wages");
         browser.open(device.path("verification_uri").asText()).submit("code", device.path("user_code").asText())
                 .shows("in no group");
-        assertEquals("invalid_grant", error(post("token", "grant_type", "client_credentials", "client_id", "outsider",
-                "client_secret", client("outsider", "confidential").secret(), "scope", id + "/.default")));
+        String secret = client("outsider", "confidential").secret();
+        for (String audience : List.of("wages", id, "api://" + id)) {
+            assertEquals("invalid_grant", error(post("token", "grant_type", "client_credentials", "client_id", "outsider",
+                    "client_secret", secret, "scope", audience + "/.default")));
+        }
 
         cloud.command("group", "add", "payroll", "quin");
         JsonNode tokens = redeem(browser.open(authorize("wages")), "client_id", "wages");
@@ -471,7 +474,10 @@ class IssuerTest {
             }
             assertRefused("only addresses at", provider.sign(provider.claims("far", Audiences.STORAGE, nowMillis())),
                     Audiences.STORAGE);
-            holder(redeem(signInAt("mail", provider, "di", Map.of("email", "di@example.org", "email_verified", "true"))));
+            tokens = redeem(signInAt("mail", provider, "di", Map.of("email", "di@example.org", "email_verified", "true")));
+            holder(tokens);
+            signInAt("mail", provider, "di", Map.of("email", "di@left.test", "email_verified", true)).shows("only addresses at");
+            assertRefused("only addresses at", tokens.path("access_token").asText(), Audiences.STORAGE);
             cloud.command("provider", "set", "mail", "--mails-verified");
             holder(redeem(signInAt("mail", provider, "cy", unmarked)));
             signInAt("mail", provider, "eve", unverified).shows("verified");

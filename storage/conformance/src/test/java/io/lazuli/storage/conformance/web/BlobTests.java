@@ -113,7 +113,7 @@ abstract class BlobTests extends ConsoleTests {
         BlobContainerClient container = openNewContainer("synced");
         APIResponse keeps = page.request().put(
                 origin + "/api/v1/storage/devstoreaccount1/blob/synced?restype=container&comp=keepversions",
-                RequestOptions.create().setHeader("Origin", origin));
+                RequestOptions.create().setHeader("Authorization", "Bearer " + TOKEN));
         assertTrue(keeps.ok(), keeps::text);
         upload(text("plan.txt", "first"));
         assertThat(uploads()).containsText("Uploaded 1 file");

@@ -60,10 +60,18 @@ abstract class ConsoleTests {
                 complaints.add("asked for " + request.url());
             }
         });
+        beginSession(TOKEN);
+    }
+
+    /** As the sign-in page does it: the browser gets the cookie, and the storage of the console's origin the secret. */
+    final void beginSession(String token) {
         APIResponse session = page.request().post(origin + "/api/v1/session",
-                RequestOptions.create().setHeader("Origin", origin).setData(Map.of("token", TOKEN)));
+                RequestOptions.create().setHeader("Origin", origin).setData(Map.of("token", token)));
         assertTrue(session.ok(), session::text);
-        page.addInitScript("localStorage['lazuli-session-secret'] ??= '" + session.headers().get("lazuli-session-secret") + "'");
+        page.addInitScript("""
+                if (location.origin === '%1$s' && !localStorage['given %2$s']) {
+                  localStorage['given %2$s'] = localStorage['lazuli-session-secret'] = '%2$s';
+                }""".formatted(origin, session.headers().get("lazuli-session-secret")));
     }
 
     @AfterEach

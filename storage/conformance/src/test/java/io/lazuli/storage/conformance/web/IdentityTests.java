@@ -201,8 +201,7 @@ abstract class IdentityTests extends ConsoleTests {
         api("PUT", "/groups/onlookers", Map.of());
         api("PUT", "/users/onlooker", Map.of("groups", List.of("onlookers")));
         String token = api("PUT", "/tokens/onlooker", Map.of("role", "reader", "scope", "cloud")).path("secret").asText();
-        page.request().post(origin + "/api/v1/session",
-                RequestOptions.create().setHeader("Origin", origin).setData(Map.of("token", token)));
+        beginSession(token);
         List<String> refused = new ArrayList<>();
         page.onResponse(response -> {
             if (response.status() >= 400) {

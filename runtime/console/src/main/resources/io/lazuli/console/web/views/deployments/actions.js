@@ -140,11 +140,11 @@ export function rollBack(live, { version, packageDigest }) {
 
 export const cancelUpdate = (live, version, before = live.history.current) => confirmDestroy({
   title: `Undo the update to version ${version}?`, submit: 'Undo update',
-  text: 'The instances that have the new version get the old one back. Migrations are not undone.',
+  text: 'The instances that have the new version get the old one back, with its sign-in. Migrations are not undone.',
   recovery: 'You can make the same update again.',
   async action() {
     // Naming the version before is right even if the update has ended meanwhile, well or badly.
-    showWarnings(await api.post(`${live.base}/rollback`, {}, { query: { version: before } }));
+    showWarnings(await api.post(`${live.base}/rollback`, {}, { query: { version: before, weakenSignIn: true } }));
     begun(live, `Undoing version ${version}.`);
   },
 });
