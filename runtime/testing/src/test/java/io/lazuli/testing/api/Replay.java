@@ -72,6 +72,7 @@ final class Replay {
                     .replaceAll("(?<=127\\.0\\.0\\.1|node\\.example):" + cloud.storagePort() + "/(shop|\")", ":{port}/$1")
                     .replaceAll("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}", "{uuid}")
                     .replaceAll("(\\?token=\\{uuid}\\.|lazuli~)[\\w-]{43}", "$1{secret}")
+                    .replaceAll("(\"ticket\":\")\\p{XDigit}+", "$1{ticket}")
                     .replaceAll("(set-cookie: [^=]+)=[^;]+", "$1={session}");
             return new Exchange(exchange.given().collect(Collectors.joining("\n")) + "\n" + seen);
         }

@@ -55,9 +55,11 @@ final class ScriptedAccess implements Documents, Projects {
     private static BrowserSignIn browsers(Script script, Clock clock) {
         Principal ann = new Principal(Principal.Kind.USER, "1", "ann", "", "", Principal.LOCAL, List.of(), List.of());
         Login login = script.fake(Login.class,
-                Map.of("current", CompletableFuture.completedFuture(ann), "expiresAtMillis", clock.epochMillis() + 60_000));
+                Map.of("current", CompletableFuture.completedFuture(ann), "expiresAtMillis", clock.epochMillis() + 60_000,
+                        "issuedAtMillis", clock.epochMillis(), "isInPerson", true));
         return script.fake(BrowserSignIn.class, Map.of(
                 "begin", CompletableFuture.completedFuture("https://login.example/authorize"),
+                "resume", CompletableFuture.completedFuture(login),
                 "finish", CompletableFuture.completedFuture(new BrowserSignIn.Arrival("of-ann", "/#/tokens", login))));
     }
 

@@ -63,7 +63,9 @@ final class ScriptedIdentities {
         Management management = new Management();
         Credentials credentials = new Credentials(keys, new Tickets(store, clock), new Passwords(randoms));
         new UserRoutes(management, holders, credentials, address).addTo(routes);
-        new RoleSecretRoutes(management, holders.workloads()).addTo(routes);
+        new RoleSecretRoutes(management, new Workloads(keys, address,
+                untold.fake(LivingDeployments.class, Map.of("find", Optional.of(new LivingDeployments.Deployment("shop", 1)))),
+                new ScriptedAccess())).addTo(routes);
         new GroupRoutes(management, holders).addTo(routes);
         new ClientRoutes(management, keys, address).addTo(routes);
         new DeviceRoutes(management, keys, new DeviceRows(keys.lease().rows(), new Tickets(store, clock)),
