@@ -2,9 +2,9 @@ package io.lazuli.security;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
+import io.lazuli.kernel.DevelopmentMode;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.SettingsReader;
-import io.lazuli.kernel.config.DevelopmentMode;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -3,7 +3,7 @@ package io.lazuli.service;
 import com.typesafe.config.Config;
 import io.lazuli.api.access.IsolationApi;
 import io.lazuli.api.access.IsolationApi.Finding;
-import io.lazuli.kernel.config.DevelopmentMode;
+import io.lazuli.kernel.DevelopmentMode;
 import io.lazuli.net.tls.TlsSettings;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.lazuli.cli.local;
 
 import com.typesafe.config.ConfigUtil;
 import io.lazuli.cli.terminal.CliException;
-import io.lazuli.kernel.config.DevelopmentMode;
+import io.lazuli.kernel.DevelopmentMode;
 import io.lazuli.kernel.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -2,9 +2,9 @@ package io.lazuli.meter.service;
 
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.fabric.api.FabricService;
+import io.lazuli.kernel.DevelopmentMode;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.SettingsReader;
-import io.lazuli.kernel.config.DevelopmentMode;
 import io.lazuli.meter.backup.BillingTransfer;
 import io.lazuli.meter.bill.Billing;
 import io.lazuli.meter.budget.BudgetWatch;

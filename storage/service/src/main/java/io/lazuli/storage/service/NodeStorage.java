@@ -1,9 +1,9 @@
 package io.lazuli.storage.service;
 
 import io.lazuli.api.backup.ItemKind;
+import io.lazuli.kernel.DevelopmentMode;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.PeerRoutes;
-import io.lazuli.kernel.config.DevelopmentMode;
 import io.lazuli.net.client.OutsideClient;
 import io.lazuli.net.tls.CloudTls;
 import io.lazuli.security.ConfiguredAccounts;

@@ -1,8 +1,8 @@
 package io.lazuli.storage.workflow.service;
 
+import io.lazuli.kernel.DevelopmentMode;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.WorkflowPorts;
-import io.lazuli.kernel.config.DevelopmentMode;
 import io.lazuli.net.listen.ClientPorts;
 import io.lazuli.net.listen.PortSecurity;
 import io.lazuli.security.AccountKeys;

@@ -1,7 +1,6 @@
-package io.lazuli.kernel.config;
+package io.lazuli.kernel;
 
 import com.typesafe.config.Config;
-import io.lazuli.kernel.SettingsReader;
 import java.util.Optional;
 
 /** Reads how far development mode opens a node. The configuration may lack the defaults. */
