@@ -42,8 +42,6 @@ public final class UpdateApi {
             "Shows what an update to a stored package would change; settings that look like secrets are masked")
             .on(Target.DEPLOYMENT);
 
-    private static final String WEAKEN_SIGN_IN = "Whether roles get that version's sign-in also where it lets more people in";
-
     private UpdateApi() {}
 
     /** What an update shall change, and how. A client leaves null what it does not give. */
@@ -85,10 +83,11 @@ public final class UpdateApi {
             @InPath @Named(Name.DEPLOYMENT) String name,
             @InQuery(value = "0 for the one before", fallback = "0") @Range Integer version,
             @InQuery Change change,
-            @InQuery(WEAKEN_SIGN_IN) Boolean weakenSignIn) {}
+            @InQuery("Whether roles get that version's sign-in also where it lets more people in") Boolean weakenSignIn) {}
 
     public record Swap(
-            @InPath @Named(Name.DEPLOYMENT) String name, @InQuery Change change, @InQuery(WEAKEN_SIGN_IN) Boolean weakenSignIn) {}
+            @InPath @Named(Name.DEPLOYMENT) String name, @InQuery Change change,
+            @InQuery("Whether roles get that version's sign-in also where it lets more people in") Boolean weakenSignIn) {}
 
     public record Diff(
             @InPath @Named(Name.DEPLOYMENT) String name,
