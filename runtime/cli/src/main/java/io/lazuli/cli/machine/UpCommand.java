@@ -36,7 +36,8 @@ import picocli.CommandLine.Option;
     "Nodes that run already are left alone. If most nodes are ready, a problem of the others is only a warning."})
 public final class UpCommand extends CloudCommand {
 
-    @Option(names = "--nodes", paramLabel = "N", description = "Number of nodes; a larger number than before adds nodes (default: as before, or 1).")
+    @Option(names = "--nodes", paramLabel = "N",
+            description = "Number of nodes; a larger number than before adds nodes (default: as before, or 1).")
     private Integer nodes;
 
     @Option(names = "--port-offset", paramLabel = "K", description = "Number to add to every port of a new cloud (default: 0).")
@@ -143,7 +144,8 @@ public final class UpCommand extends CloudCommand {
         for (LocalNode node : result.nodes()) {
             table.row(
                     node.id(), node.process().map(process -> Long.toString(process.pid())).orElse("-"),
-                    node.conf().endpoints().get("blob"), node.conf().endpoints().get("queue"), node.conf().endpoints().get("table"), node.conf().endpoints().get("admin"),
+                    node.conf().endpoints().get("blob"), node.conf().endpoints().get("queue"),
+                            node.conf().endpoints().get("table"), node.conf().endpoints().get("admin"),
                     result.started().contains(node) ? "started" : "");
         }
         console().print(table.toString());
@@ -151,7 +153,8 @@ public final class UpCommand extends CloudCommand {
                 + (result.nodes().getFirst().conf().adminToken().isPresent() ? "; 'lazuli console' signs you in" : ""));
         int gatewayPort = result.nodes().getFirst().conf().sharedGatewayPort();
         if (gatewayPort != 0) {
-            console().print("Web roles: " + result.nodes().getFirst().conf().scheme("gateway") + "://NAME.localhost:" + gatewayPort + "/");
+            console().print("Web roles: " + result.nodes().getFirst().conf().scheme("gateway") + "://NAME.localhost:"
+                    + gatewayPort + "/");
         }
         console().print("Workflows: " + result.nodes().getFirst().conf().workflowUrl() + " (gRPC)");
         console().print("SQL databases: port " + result.nodes().getFirst().conf().databasePort()
