@@ -18,6 +18,7 @@ import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
 import io.lazuli.kernel.DatabasePorts;
+import io.lazuli.kernel.DevelopmentMode;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatRange;
 import io.lazuli.kernel.IdentityPorts;
@@ -82,7 +83,7 @@ class ArchitectureTest {
     void commandLineSpeaksOnlyTheAdminApiAndKnowsWhereANodeKeepsItsData() {
         check(noClasses().that().resideInAPackage("io.lazuli.cli..").should().dependOnClassesThat(resideInAPackage(OURS)
                 .and(not(belongToAnyOf(FormatLevel.class, FormatRange.class, NodeId.class, SettingsException.class,
-                        WorkflowPorts.class, DatabasePorts.class, IdentityPorts.class, WebDavPorts.class)))
+                        DevelopmentMode.class, WorkflowPorts.class, DatabasePorts.class, IdentityPorts.class, WebDavPorts.class)))
                 .and(not(resideInAnyPackage("io.lazuli.cli..", "io.lazuli.kernel.files..", "io.lazuli.kernel.config..",
                         "io.lazuli.kernel.pacing..", "io.lazuli.backup..", "io.lazuli.api..", "io.lazuli.packing..",
                         "io.lazuli.sync..", CLIENT, NET)))));
