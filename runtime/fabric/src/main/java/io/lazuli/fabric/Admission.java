@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * What the rules of projects say to one request for one revision of a deployment. Pure.
@@ -99,19 +100,21 @@ record Admission(DeploymentRequest request, Terms terms, Optional<Controller.Gro
 
     /** A route on the address of a node would answer the load balancer that asks whether the node is ready. */
     private static void refuseNewAddresses(Footprint before, Footprint after) {
-        after.hosts().stream().filter(IP_ADDRESS.asMatchPredicate()).filter(host -> !before.hosts().contains(host)).findAny()
-                .ifPresent(address -> {
-                    throw new FabricException(FabricErrorCode.FORBIDDEN,
-                            "a route on the IP address " + address + " needs the role operator in the cloud; use a host name");
-                });
+        newHosts(before, after).filter(IP_ADDRESS.asMatchPredicate()).findAny().ifPresent(address -> {
+            throw new FabricException(FabricErrorCode.FORBIDDEN,
+                    "a route on the IP address " + address + " needs the role operator in the cloud; use a host name");
+        });
     }
 
     private static void refuseCloudNames(Footprint before, Footprint after, Set<String> cloudNames) {
-        after.hosts().stream().filter(cloudNames::contains).filter(host -> !before.hosts().contains(host)).findAny()
-                .ifPresent(host -> {
-                    throw new FabricException(FabricErrorCode.FORBIDDEN, host + " is a name of the cloud itself, which only an"
-                            + " owner of the cloud gives out; choose another route, or another name for the deployment");
-                });
+        newHosts(before, after).filter(cloudNames::contains).findAny().ifPresent(host -> {
+            throw new FabricException(FabricErrorCode.FORBIDDEN, host + " is a name of the cloud itself, which only an"
+                    + " owner of the cloud gives out; choose another route, or another name for the deployment");
+        });
+    }
+
+    private static Stream<String> newHosts(Footprint before, Footprint after) {
+        return after.hosts().stream().filter(host -> !before.hosts().contains(host));
     }
 
     /** A deploy that names a project must not update another project's deployment, nor create one where it has no grant. */

@@ -145,7 +145,7 @@ public final class UpCommand extends CloudCommand {
             table.row(
                     node.id(), node.process().map(process -> Long.toString(process.pid())).orElse("-"),
                     node.conf().endpoints().get("blob"), node.conf().endpoints().get("queue"),
-                            node.conf().endpoints().get("table"), node.conf().endpoints().get("admin"),
+                    node.conf().endpoints().get("table"), node.conf().endpoints().get("admin"),
                     result.started().contains(node) ? "started" : "");
         }
         console().print(table.toString());

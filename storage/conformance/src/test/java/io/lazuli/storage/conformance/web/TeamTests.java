@@ -33,6 +33,7 @@ abstract class TeamTests extends ConsoleTests {
         assertThat(dialog()).containsText("can take over the cloud");
         dialogButton("Create").click();
         assertThat(page.getByLabel("Most instances")).hasCount(0);
+        closeTheWarningThatTeamsAreNotKeptApart();
         open("/projects/garden");
         assertThat(page.getByText("of at most 7")).isVisible();
         open("/storage");
@@ -75,6 +76,7 @@ abstract class TeamTests extends ConsoleTests {
         button("Grant to gardener").click();
         dialog().getByLabel("Scope").selectOption("account/seeds");
         dialogButton("Grant").click();
+        closeTheWarningThatTeamsAreNotKeptApart();
         button("Take away reader of account seeds from token/gardener").click();
         dialogButton("Take away").click();
         assertThat(row("account seeds")).hasCount(0);
@@ -85,6 +87,12 @@ abstract class TeamTests extends ConsoleTests {
         page.keyboard().press("Escape");
         assertThat(row("seeds")).hasCount(0);
         api("DELETE", "/accounts/seeds", null);
+    }
+
+    /** The cloud of these tests has a token, but none of the rest of {@code lazuli secure}. */
+    private void closeTheWarningThatTeamsAreNotKeptApart() {
+        assertThat(dialog()).containsText("Teams are not kept apart");
+        dialogButton("Close").click();
     }
 
     private void readTheAuditLog() {
