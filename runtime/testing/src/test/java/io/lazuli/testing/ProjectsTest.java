@@ -56,7 +56,7 @@ class ProjectsTest {
         worker = zip("worker", "roles.work { kind = worker, command = [sh, run.sh], settings.WORD = none }");
         site = zip("site", "roles.web { kind = web, command = [sh, run.sh] }");
         Output created = cloud.command("project", "create", "blue-team", "--no-sandbox");
-        assertTrue(created.error().contains("roles are on loopback too"), created.error());
+        assertTrue(created.error().contains("teams are not kept apart, because lazuli.admin.token is not set"), created.error());
         cloud.command("project", "create", "green", "--no-sandbox");
     }
 

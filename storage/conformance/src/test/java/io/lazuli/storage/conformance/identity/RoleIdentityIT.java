@@ -206,7 +206,7 @@ class RoleIdentityIT {
         cloud.command("set", "pair", "--sign-in", "required", "--min-ready", "0");
         Await.until("strangers are refused", () -> get("pair", "").statusCode() == 401);
         Await.until("a caller passes", () -> cloud.command("logs", "pair").text().contains("pair@[hidden]/web/ answers 200"));
-        cloud.command("rollback", "pair", "--min-ready", "0");
+        cloud.command("rollback", "pair", "--weaken-sign-in", "--min-ready", "0");
         Await.until("everybody is let in", () -> get("pair", "").statusCode() == 200);
         String logs = cloud.command("logs", "pair").text();
         assertFalse(logs.contains("answers 401") || logs.contains("answers 403"), logs);
