@@ -7,21 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.crypto.RSASSAVerifier;
 import com.nimbusds.jose.jwk.JWK;
 import com.nimbusds.jose.jwk.JWKSet;
-import com.nimbusds.jose.jwk.RSAKey;
 import com.nimbusds.jwt.JWTClaimsSet;
 import com.nimbusds.jwt.SignedJWT;
-import io.lazuli.api.ApiJson;
 import io.lazuli.api.Empty;
 import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.api.identity.IssuerApi;
 import io.lazuli.api.identity.UserApi;
-import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.identity.credential.Totp;
-import io.lazuli.identity.directory.Randoms;
 import io.lazuli.identity.directory.Urls;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.FormatLevel;
@@ -41,11 +36,9 @@ import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.TestCloud;
 import io.lazuli.testsupport.Area;
-import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
 import java.util.Base64;
@@ -54,33 +47,21 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The issuer of one node, as browsers and OAuth clients speak to it. */
 @Tag(Area.ACCESS)
-class IssuerTest {
+class IssuerTest extends IssuerFixture {
 
-    private static final String PASSWORD = "grüne Äpfel & 100% Birnen";
-    private static final String REDIRECT = "http://127.0.0.1:1/callback";
-    private static final String VERIFIER = "v".repeat(43);
     private static final Pattern SEED = Pattern.compile("secret=([A-Z2-7]+)");
-    private static final AtomicReference<ServiceContext> NODE = new AtomicReference<>();
-
-    private static TestCloud cloud;
-    private static AdminClient admin;
-    private static IssuerApi.Issuer issuer;
-    private static JsonNode discovery;
 
     /** Hands the test what the node's services check tokens with. */
     private static final class Probe implements Service {
@@ -110,6 +91,9 @@ class IssuerTest {
     static void stop() {
         cloud.close();
     }
+
+    @Nested
+    class OutsideProviders extends OutsideProviderTests {}
 
     @Test
     void anInvitationWorksOnceAndItsUserGetsTokensThatThePublishedKeysVerify() throws Exception {
@@ -340,55 +324,6 @@ class IssuerTest {
     }
 
     @Test
-    void anOutsideUserIsItsIssuerAndSubjectAndItsGroupsAreItsProviders() throws Exception {
-        try (FakeProvider provider = new FakeProvider()) {
-            trust("corp", provider, false);
-            user("kim");
-            FormBrowser browser = new FormBrowser();
-            Function<String, JWTClaimsSet.Builder> claims = nonce -> provider.claims("Sub/1", "lazuli", nowMillis())
-                    .claim("nonce", nonce).claim("preferred_username", "kim").claim("realm", Map.of("roles", List.of("Staff")));
-            String state = leave(browser).sentBack("state");
-            comeBack(browser, state, provider.sign(claims.apply("another"))).shows("another sign-in");
-            browser.open(Urls.with(issuer.url() + "/signin/callback/other", Map.of("state", leave(browser).sentBack("state"),
-                    "code", provider.sign(claims.apply(browser.sentBack("nonce")))))).shows("another provider");
-            state = leave(browser).sentBack("state");
-            String code = provider.sign(claims.apply(browser.sentBack("nonce")));
-            comeBack(new FormBrowser(), state, code).shows("has expired");
-            Principal user = holder(redeem(comeBack(browser, state, code)));
-            assertEquals(List.of("user/corp:Sub/1", List.of("corp:Staff")), List.of(user.text(), user.groups()));
-            comeBack(browser, state, code).shows("has expired");
-            assertRefused("no issuer that this cloud trusts",
-                    provider.sign(provider.claims("Sub/1", Audiences.STORAGE, nowMillis())), Audiences.STORAGE);
-            setDisabled("corp:Sub/1", true);
-            browser.open(issuer.url()).shows("User name");
-        }
-    }
-
-    @Test
-    void aProvidersOwnTokensCountByItsNewKeysAndByTheKeptOnesWhileItIsAway() throws Exception {
-        try (FakeProvider provider = new FakeProvider(); FakeProvider stranger = new FakeProvider()) {
-            trust("idp", provider, true);
-            provider.key = FakeProvider.newKey();
-            assertEquals("user/idp:a",
-                    holder(provider.sign(provider.claims("a", Audiences.STORAGE, nowMillis())), Audiences.STORAGE)
-                    .text());
-            provider.away = true;
-            String token = provider.sign(provider.claims("b", Audiences.STORAGE + "/", nowMillis()));
-            assertEquals("user/idp:b", holder(token, Audiences.STORAGE).text());
-            assertRefused("another audience", token, Audiences.MANAGEMENT);
-            assertRefused("expired", provider.sign(provider.claims("b", Audiences.STORAGE, 0)), Audiences.STORAGE);
-            stranger.key = new RSAKey.Builder(stranger.key).keyID(provider.key.getKeyID()).build();
-            assertRefused("not signed", stranger.sign(provider.claims("b", Audiences.STORAGE, nowMillis())), Audiences.STORAGE);
-            setDisabled("idp:b", true);
-            assertRefused("disabled", token, Audiences.STORAGE);
-            admin.call(UserApi.REMOVE_USER, new UserApi.OfName("idp:b"));
-            assertRefused("removed", token, Audiences.STORAGE);
-            admin.call(IssuerApi.REMOVE_PROVIDER, new UserApi.OfName("idp"));
-            assertRefused("not trusted", token, Audiences.STORAGE);
-        }
-    }
-
-    @Test
     void theCookiesOfASessionOpenNothingWithoutTheProofInTheOriginsStorage() {
         FormBrowser browser = signedIn("nia");
         browser.thief().open(authorize("app")).shows("User name");
@@ -456,70 +391,6 @@ class IssuerTest {
     }
 
     @Test
-    void theMarkOfAnAddressIsPassedOnAndALimitToDomainsNeedsIt() throws Exception {
-        try (FakeProvider provider = new FakeProvider()) {
-            trust("mail", provider, true);
-            Map<String, Object> unverified = Map.of("email", "bob@example.org", "email_verified", false);
-            Map<String, Object> unmarked = Map.of("email", "cy@Example.org");
-            JsonNode tokens = redeem(signInAt("mail", provider, "eve", unverified));
-            assertEquals(false, SignedJWT.parse(tokens.path("id_token").asText()).getJWTClaimsSet().getClaim("email_verified"));
-            assertEquals(Optional.of(false), holder(tokens).mailVerified());
-            assertFalse(userInfo(redeem(signInAt("mail", provider, "cy", unmarked))).has("email_verified"));
-
-            cloud.command("provider", "set", "mail", "--domain", "@EXAMPLE.org");
-            assertRefused("verified", tokens.path("access_token").asText(), Audiences.STORAGE);
-            signInAt("mail", provider, "cy", unmarked).shows("verified");
-            for (String mail : List.of("a@example.org.evil.test", "a@sub.example.org", "a@evil.test@example.org", "")) {
-                signInAt("mail", provider, "far", Map.of("email", mail, "email_verified", true)).shows("only addresses at");
-            }
-            assertRefused("only addresses at", provider.sign(provider.claims("far", Audiences.STORAGE, nowMillis())),
-                    Audiences.STORAGE);
-            tokens = redeem(signInAt("mail", provider, "di", Map.of("email", "di@example.org", "email_verified", "true")));
-            holder(tokens);
-            signInAt("mail", provider, "di", Map.of("email", "di@left.test", "email_verified", true)).shows("only addresses at");
-            assertRefused("only addresses at", tokens.path("access_token").asText(), Audiences.STORAGE);
-            cloud.command("provider", "set", "mail", "--mails-verified");
-            holder(redeem(signInAt("mail", provider, "cy", unmarked)));
-            signInAt("mail", provider, "eve", unverified).shows("verified");
-        }
-    }
-
-    @Test
-    void theUserInfoOfAProviderCompletesAUserAndItsFailureTakesNothingAway() throws Exception {
-        try (FakeProvider provider = new FakeProvider()) {
-            trust("lean", provider, false);
-            provider.userInfo = Map.of("sub", "fay", "name", "Fay", "email", "fay@example.org", "email_verified", false,
-                    "realm", Map.of("roles", List.of("Sales")));
-            List<Object> fay = List.of("Fay", "fay@example.org", Optional.of(false), List.of("lean:Sales"));
-            Function<Principal, List<Object>> told =
-                    user -> List.of(user.displayName(), user.mail(), user.mailVerified(), user.groups());
-            assertEquals(fay, told.apply(holder(redeem(signInAt("lean", provider, "fay", Map.of())))));
-            assertEquals(List.of("", "", Optional.empty(), List.of()),
-                    told.apply(holder(redeem(signInAt("lean", provider, "another", Map.of())))));
-            provider.userInfo = Map.of();
-            assertEquals(fay, told.apply(holder(redeem(signInAt("lean", provider, "fay", Map.of("email", "fay@example.org"))))));
-        }
-    }
-
-    @Test
-    void ofTooManyGroupsThoseInUseAreKeptAndTheUserInfoHasAllThatAreKept(@TempDir Path site) throws Exception {
-        try (FakeProvider provider = new FakeProvider()) {
-            trust("big", provider, false);
-            cloud.command("grant", "group/big:z-granted", "reader", "--scope", "project/default");
-            cloud.command("client", "create", "narrow", "--allow-group", "big:z-of-client");
-            deploySite(site, "board", "big:z-of-role");
-            List<String> used = List.of("z-granted", "z-of-client", "z-of-role");
-            JsonNode tokens = redeem(signInAt("big", provider, "gus", Map.of("realm", Map.of("roles", Stream.concat(
-                    used.stream(), IntStream.range(0, 300).mapToObj(number -> "a-department-" + number)).toList()))));
-
-            assertEquals(true, SignedJWT.parse(tokens.path("id_token").asText()).getJWTClaimsSet().getClaim("hasgroups"));
-            List<String> groups = userInfo(tokens).path("groups").valueStream().map(JsonNode::asText).toList();
-            assertEquals(200, groups.size());
-            assertEquals(used.stream().map(group -> "big:" + group).toList(), groups.subList(197, 200));
-        }
-    }
-
-    @Test
     void theSecretOfOneDeploymentIsRolledByARestart(@TempDir Path site) throws Exception {
         deploySite(site, "notes", "writers");
         ManagedIdentities identities = NODE.get().require(ManagedIdentities.class);
@@ -536,119 +407,5 @@ class IssuerTest {
         cloud.command("restart", "notes", "--roll-secret", "--min-ready", "0s");
         assertFalse(counts.test(first));
         assertTrue(counts.test(secret.get()));
-    }
-
-    private static void deploySite(Path folder, String name, String group) throws IOException {
-        Files.writeString(folder.resolve("index.html"), name);
-        cloud.command("deploy", folder.toString(), "--name", name, "--sign-in", "required", "--key", "sign-in-groups=" + group);
-    }
-
-    private static FormBrowser signInAt(String name, FakeProvider provider, String subject, Map<String, Object> inIdToken)
-            throws JOSEException {
-        FormBrowser browser = new FormBrowser().open(authorize("app", "domain_hint", name));
-        JWTClaimsSet.Builder claims = provider.claims(subject, "lazuli", nowMillis()).claim("nonce", browser.sentBack("nonce"));
-        inIdToken.forEach(claims::claim);
-        return browser.open(Urls.with(issuer.url() + "/signin/callback/" + name,
-                Map.of("state", browser.sentBack("state"), "code", provider.sign(claims))));
-    }
-
-    private static JsonNode userInfo(JsonNode tokens) {
-        return json(HttpRequest.newBuilder(endpoint("userinfo"))
-                .header("Authorization", "Bearer " + tokens.path("access_token").asText()));
-    }
-
-    private static void trust(String name, FakeProvider provider, boolean acceptTokens) {
-        admin.call(IssuerApi.SET_PROVIDER, new IssuerApi.SetProvider(name,
-                new IssuerApi.ProviderSettings(provider.issuer(), null, "lazuli", "secret", "realm.roles", null, acceptTokens)));
-    }
-
-    private static FormBrowser leave(FormBrowser browser) {
-        return browser.open(browser.open(authorize("app")).find(Pattern.compile("href=\"([^\"]*)\">Sign in with corp")));
-    }
-
-    private static FormBrowser comeBack(FormBrowser browser, String state, String code) {
-        return browser.open(Urls.with(issuer.url() + "/signin/callback/corp", Map.of("state", state, "code", code)));
-    }
-
-    private static void user(String name) {
-        admin.call(UserApi.CREATE_USER, new UserApi.CreateUser(name, new UserApi.NewUser("", "", List.of(), false, PASSWORD)));
-    }
-
-    private static void setDisabled(String name, boolean disabled) {
-        admin.call(UserApi.CHANGE_USER, new UserApi.ChangeUser(name, new UserApi.UserChange(null, null, disabled, null)));
-    }
-
-    private static FormBrowser signedIn(String name) {
-        user(name);
-        return new FormBrowser().open(issuer.url()).signIn(name, PASSWORD).shows("You are signed in");
-    }
-
-    private static IssuerApi.ClientSecret client(String name, String type, String... resources) {
-        return admin.call(IssuerApi.CREATE_CLIENT,
-                new IssuerApi.CreateClient(name, new IssuerApi.NewClient(type, List.of(REDIRECT), List.of(resources))));
-    }
-
-    private static String authorize(String client, String... others) {
-        Map<String, String> query = FormBrowser.pairs("client_id", client, "redirect_uri", REDIRECT, "response_type", "code",
-                "scope", "openid offline_access " + Audiences.STORAGE + "/.default", "code_challenge", Randoms.digest(VERIFIER),
-                "code_challenge_method", "S256");
-        query.putAll(FormBrowser.pairs(others));
-        return Urls.with(endpoint("authorization").toString(), query);
-    }
-
-    private static JsonNode redeem(FormBrowser browser, String... others) {
-        return post("token",
-                Stream.concat(Stream.of("grant_type", "authorization_code", "client_id", "app", "redirect_uri", REDIRECT,
-                "code", browser.sentBack("code"), "code_verifier", VERIFIER), Stream.of(others)).toArray(String[]::new));
-    }
-
-    private static JsonNode refresh(JsonNode tokens) {
-        return post("token", "grant_type", "refresh_token", "client_id", "app", "refresh_token",
-                tokens.path("refresh_token").asText());
-    }
-
-    private static JsonNode asClient(String name, String secret) {
-        return post("token", "grant_type", "client_credentials", "client_id", name, "client_secret", secret,
-                "scope", Audiences.STORAGE + "/.default");
-    }
-
-    private static String error(JsonNode answer) {
-        return answer.path("error").asText();
-    }
-
-    private static Principal holder(JsonNode tokens) {
-        assertTrue(tokens.has("access_token"), tokens::toString);
-        return holder(tokens.path("access_token").asText(), Audiences.STORAGE);
-    }
-
-    private static Principal holder(String token, String audience) {
-        return Blocking.await(NODE.get().require(Authenticator.class).verify(token, Set.of(audience))
-                .thenCompose(Login::current));
-    }
-
-    private static void assertRefused(String why, String token, String audience) {
-        IdentityException refusal = assertThrows(IdentityException.class, () -> holder(token, audience));
-        assertEquals(IdentityException.Reason.REFUSED, refusal.reason());
-        assertTrue(refusal.getMessage().contains(why), refusal.getMessage());
-    }
-
-    private static long nowMillis() {
-        return NODE.get().clock().epochMillis();
-    }
-
-    private static URI endpoint(String name) {
-        return URI.create(discovery.path(name + "_endpoint").asText());
-    }
-
-    private static JsonNode post(String endpoint, String... fields) {
-        return json(FormBrowser.post(endpoint(endpoint), FormBrowser.pairs(fields)));
-    }
-
-    private static JsonNode get(String url) {
-        return json(HttpRequest.newBuilder(URI.create(url)));
-    }
-
-    private static JsonNode json(HttpRequest.Builder request) {
-        return ApiJson.tree(FormBrowser.send(request).body());
     }
 }
