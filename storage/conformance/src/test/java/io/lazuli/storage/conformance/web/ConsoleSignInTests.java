@@ -52,6 +52,7 @@ abstract class ConsoleSignInTests extends ConsoleTests {
         dialog().getByLabel("Role").selectOption("blob-data-reader");
         dialog().getByLabel("Only this container").fill("apples");
         dialogButton("Grant").click();
+        closeTheWarningThatTeamsAreNotKeptApart();
         button("Take away blob-data-reader of account orchard, container apples from user/keeper").click();
         dialogButton("Take away").click();
         assertThat(row("apples")).hasCount(0);

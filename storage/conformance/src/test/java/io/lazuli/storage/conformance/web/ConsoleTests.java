@@ -1,5 +1,6 @@
 package io.lazuli.storage.conformance.web;
 
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -117,6 +118,12 @@ abstract class ConsoleTests {
 
     Locator dialogButton(String name) {
         return dialog().getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName(name).setExact(true));
+    }
+
+    /** The cloud of these tests has a token, but none of the rest of {@code lazuli secure}. */
+    void closeTheWarningThatTeamsAreNotKeptApart() {
+        assertThat(dialog()).containsText("Teams are not kept apart");
+        dialogButton("Close").click();
     }
 
     /** The rows of tables that contain a text. */

@@ -74,6 +74,7 @@ abstract class IdentityTests extends ConsoleTests {
         button("Grant a role").click();
         dialog().getByLabel("Scope").selectOption("cloud");
         dialogButton("Grant").click();
+        closeTheWarningThatTeamsAreNotKeptApart();
         assertThat(row("the cloud")).containsText("reader");
         button("Take user/lovelace out").click();
         dialogButton("Take out").click();

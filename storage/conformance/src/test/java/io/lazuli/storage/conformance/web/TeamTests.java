@@ -89,12 +89,6 @@ abstract class TeamTests extends ConsoleTests {
         api("DELETE", "/accounts/seeds", null);
     }
 
-    /** The cloud of these tests has a token, but none of the rest of {@code lazuli secure}. */
-    private void closeTheWarningThatTeamsAreNotKeptApart() {
-        assertThat(dialog()).containsText("Teams are not kept apart");
-        dialogButton("Close").click();
-    }
-
     private void readTheAuditLog() {
         link("Audit log").click();
         assertThat(row("POST /accounts/seeds/move").first()).containsText("Done");
