@@ -187,8 +187,9 @@ public sealed interface Fact {
     @StoredName("Revoked")
     record Revoked(String id, long expiresAtMillis) implements Fact {
 
+        /** It goes by the signed text, because the parser takes several spellings of a signature, and spaces around all. */
         public static String idOf(String principalId, String token) {
-            return principalId + " " + Randoms.digest(token.substring(token.lastIndexOf('.') + 1));
+            return principalId + " " + Randoms.digest(token.substring(0, token.lastIndexOf('.')).trim());
         }
     }
 

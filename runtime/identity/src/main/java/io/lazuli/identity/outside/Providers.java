@@ -90,8 +90,8 @@ public final class Providers implements BearerTokens.Outside {
     }
 
     private static Principal active(Directory directory, OutsideUser user, long issuedAtMillis) {
-        // An access token often has no address.
-        OutsideUser addressed = user.mail().isEmpty() ? user.completedBy(directory) : user;
+        // An access token often has no address, or no mark for it.
+        OutsideUser addressed = user.mailVerified().isEmpty() ? user.completedBy(directory) : user;
         directory.find(Provider.class, user.provider().id()).filter(Provider::acceptTokens)
                 .orElseThrow(() -> IdentityException.refused("the token's issuer is not trusted any more"))
                 .requireAdmitted(addressed.mail(), addressed.mailVerified());
@@ -99,7 +99,7 @@ public final class Providers implements BearerTokens.Outside {
         if (standing.disabled() || issuedAtMillis < Math.max(standing.epochAtMillis(), user.removedAtMillis(directory))) {
             throw IdentityException.refused("this user is disabled, or was signed out or removed");
         }
-        return new Principals(directory).of(user.asUser(0), user.groups());
+        return new Principals(directory).of(addressed.asUser(0), user.groups());
     }
 
     /**

@@ -25,8 +25,8 @@ public final class Workloads implements ManagedIdentities {
     private static final int MAX_AT_ONCE = 1_024;
     private static final int MAX_RESOURCE_LENGTH = 256;
     private static final long MAX_CACHED_CHARACTERS = 4 << 20;
-    /** Of rolls that were not finished. */
-    private static final int MAX_FORMER_SECRETS = 4;
+    /** Of rolls whose restart was refused or has failed. Running instances may still have the oldest. */
+    private static final int MAX_FORMER_SECRETS = 32;
 
     /** SDKs have caches of their own. A gateway refuses a token that is older than its deployment. */
     private static final long REUSE_MILLIS = 1_000;
@@ -66,8 +66,9 @@ public final class Workloads implements ManagedIdentities {
                 return known.token();
             }
             Principal principal = Blocking.await(lease.decide(snapshot -> {
-                snapshot.requireAdmitted(snapshot.active(own.id()), Claims.audience(resource));
-                return snapshot.active(own.id());
+                Principal active = snapshot.active(own.id());
+                snapshot.requireAdmitted(active, Claims.audience(resource));
+                return active;
             }));
             JWTClaimsSet.Builder claims = Claims.of(principal, address.tenant()).claim("azp", own.id()).claim("appid", own.id());
             long endMillis = nowMillis + Claims.LIFETIME_MILLIS;

@@ -58,13 +58,13 @@ record AccountPages(Issuer issuer, Authorizations visits) {
         String url = Optional.of(hint.map(claims -> claims.getAudience().getFirst()).orElse(request.get("client_id")))
                 .filter(id -> !id.isEmpty() && Clients.redirectsTo(issuer.clients().find(id).client(), wanted))
                 .map(id -> Urls.with(wanted, Map.of("state", request.get("state")))).orElse("");
-        Optional<Browser.SignedIn> person = browser.signedIn();
+        Optional<Browser.SignedIn> person = browser.namedByCookie();
         Optional<Session> hinted = hint.map(Claims::sessionOf);
         if (person.isPresent() && hinted.filter(session -> session.subjectId().equals(person.get().user().id())
                 && session.number() == person.get().session().number()).isEmpty()) {
             String farewell = issuer.seals().seal(new Farewell(url, issuer.clock().epochMillis() + Flow.LIFETIME_MILLIS));
-            return visits.page("Sign out?")
-                    .text("This signs " + Authorizations.nameOf(person.get().user()) + " out of all applications here.")
+            String whom = browser.signedIn().map(proven -> Authorizations.nameOf(proven.user())).orElse("you");
+            return visits.page("Sign out?").text("This signs " + whom + " out of all applications here.")
                     .ownForm(SIGN_OUT, browser, Map.of("farewell", farewell))
                     .submit("Sign out").reply(200);
         }
@@ -73,7 +73,7 @@ record AccountPages(Issuer issuer, Authorizations visits) {
     }
 
     WebReply signOut(Browser browser) {
-        return signOut(browser, browser.signedIn(),
+        return signOut(browser, browser.namedByCookie(),
                 issuer.seals().open(Farewell.class, browser.request().get("farewell")).map(Farewell::url).orElse(""));
     }
 

@@ -169,7 +169,7 @@ final class Authorizations {
     WebReply signIn(Browser browser, Flow flow, Session session) {
         Principal user = issuer.active(session);
         // A session that is replaced could not be signed out any more. The same person keeps theirs, with all its applications.
-        Optional<Session> before = browser.signedIn().map(Browser.SignedIn::session);
+        Optional<Session> before = browser.namedByCookie().map(Browser.SignedIn::session);
         before.filter(other -> !other.subjectId().equals(user.id())).ifPresent(issuer.sites()::end);
         Session kept = before.filter(own -> own.subjectId().equals(user.id()))
                 .map(own -> new Session(own.subjectId(), own.epoch(), own.number(), session.beganAtMillis(), session.methods()))

@@ -122,9 +122,17 @@ final class Browser {
     }
 
     Optional<SignedIn> signedIn() {
+        return signedIn(guardedCookie().filter(cookie -> Randoms.same(cookie.proofDigest(), Randoms.digest(proof))));
+    }
+
+    /** Whom the cookie names, also without its proof. That is enough to end a session, and for nothing else. */
+    Optional<SignedIn> namedByCookie() {
+        return signedIn(guardedCookie());
+    }
+
+    private Optional<SignedIn> signedIn(Optional<GuardedCookie> guarded) {
         try {
-            return guardedCookie().filter(cookie -> Randoms.same(cookie.proofDigest(), Randoms.digest(proof)))
-                    .map(GuardedCookie::session)
+            return guarded.map(GuardedCookie::session)
                     .or(() -> cookie("session").flatMap(text -> issuer.seals().open(SessionCookie.class, text))
                             .map(SessionCookie::session))
                     .map(session -> new SignedIn(session, issuer.active(session)));

@@ -336,14 +336,23 @@ class IssuerTest extends IssuerFixture {
     }
 
     @Test
+    void aBrowserThatHasLostTheProofStillSignsOut() {
+        FormBrowser browser = signedIn("noa");
+        JsonNode tokens = redeem(browser.open(authorize("app")));
+        browser.thief().open(endpoint("end_session").toString()).shows("This signs you out").submit().shows("You are signed out");
+        assertEquals("invalid_grant", error(refresh(tokens)));
+    }
+
+    @Test
     void aRevokedAccessTokenEndsAndOnlyItsClientRevokesIt() {
         JsonNode first = redeem(signedIn("ole").open(authorize("app")));
         String token = first.path("access_token").asText();
         client("nosy", "public");
         assertEquals("unauthorized_client", error(post("revocation", "client_id", "nosy", "token", token)));
         holder(first);
-        assertEquals("", error(post("revocation", "client_id", "app", "token", token)));
+        assertEquals("", error(post("revocation", "client_id", "app", "token", token + "\n")));
         assertRefused("revoked", token, Audiences.STORAGE);
+        assertEquals("invalid_token", error(post("userinfo", "access_token", token + "=")));
         assertEquals("invalid_token", error(userInfo(first)));
         assertEquals("user/ole", holder(refresh(first)).text());
     }

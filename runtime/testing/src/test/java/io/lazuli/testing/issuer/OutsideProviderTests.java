@@ -85,6 +85,8 @@ abstract class OutsideProviderTests extends IssuerFixture {
             JsonNode tokens = redeem(signInAt("mail", provider, "eve", unverified));
             assertEquals(false, SignedJWT.parse(tokens.path("id_token").asText()).getJWTClaimsSet().getClaim("email_verified"));
             assertEquals(Optional.of(false), holder(tokens).mailVerified());
+            assertEquals(Optional.of(false), holder(provider.sign(provider.claims("eve", Audiences.STORAGE, nowMillis())
+                    .claim("email", "bob@example.org")), Audiences.STORAGE).mailVerified());
             assertFalse(userInfo(redeem(signInAt("mail", provider, "cy", unmarked))).has("email_verified"));
 
             cloud.command("provider", "set", "mail", "--domain", "@EXAMPLE.org");
