@@ -18,12 +18,12 @@ import io.lazuli.fabric.deployment.Terms;
 import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectTable;
 import io.lazuli.host.Isolation;
+import io.lazuli.host.Route;
 import io.lazuli.host.Tenancy;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * What the rules of projects say to one request for one revision of a deployment. Pure.
@@ -74,13 +74,15 @@ record Admission(DeploymentRequest request, Terms terms, Optional<Controller.Gro
 
         Quotas quotas = project.map(ProjectEntry::quotas).orElse(Quotas.NONE);
         // Another project may have taken the host names of what the default project has removed.
-        Footprint before = Footprint.of(creates ? DeploymentState.absent(state.name()) : state, settings.cloudDomain());
+        DeploymentState former = creates ? DeploymentState.absent(state.name()) : state;
+        Footprint before = Footprint.of(former, settings.cloudDomain());
         Footprint after = Footprint.of(next, settings.cloudDomain());
         if (!trusted) {
             refuseNewAddresses(before, after);
         }
         if (!requester.caller().mayInCloud(Permission.OWN) && !(request instanceof DeploymentRequest.SetTenancy)) {
-            refuseCloudNames(before, after, cloudNames);
+            refuseCloudNames(Footprint.routes(former, settings.cloudDomain()), Footprint.routes(next, settings.cloudDomain()),
+                    cloudNames);
         }
         boolean grows = arrives || !before.hosts().containsAll(after.hosts())
                 || (!quotas.equals(Quotas.NONE) && after.isLargerThan(before));
@@ -100,21 +102,20 @@ record Admission(DeploymentRequest request, Terms terms, Optional<Controller.Gro
 
     /** A route on the address of a node would answer the load balancer that asks whether the node is ready. */
     private static void refuseNewAddresses(Footprint before, Footprint after) {
-        newHosts(before, after).filter(IP_ADDRESS.asMatchPredicate()).findAny().ifPresent(address -> {
-            throw new FabricException(FabricErrorCode.FORBIDDEN,
-                    "a route on the IP address " + address + " needs the role operator in the cloud; use a host name");
-        });
+        after.hosts().stream().filter(IP_ADDRESS.asMatchPredicate()).filter(host -> !before.hosts().contains(host)).findAny()
+                .ifPresent(address -> {
+                    throw new FabricException(FabricErrorCode.FORBIDDEN,
+                            "a route on the IP address " + address + " needs the role operator in the cloud; use a host name");
+                });
     }
 
-    private static void refuseCloudNames(Footprint before, Footprint after, Set<String> cloudNames) {
-        newHosts(before, after).filter(cloudNames::contains).findAny().ifPresent(host -> {
-            throw new FabricException(FabricErrorCode.FORBIDDEN, host + " is a name of the cloud itself, which only an"
-                    + " owner of the cloud gives out; choose another route, or another name for the deployment");
-        });
-    }
-
-    private static Stream<String> newHosts(Footprint before, Footprint after) {
-        return after.hosts().stream().filter(host -> !before.hosts().contains(host));
+    /** Whoever has been given one path of such a name must not take the others. */
+    private static void refuseCloudNames(Set<Route> before, Set<Route> after, Set<String> cloudNames) {
+        after.stream().filter(route -> !before.contains(route)).map(Route::host).filter(cloudNames::contains).findAny()
+                .ifPresent(host -> {
+                    throw new FabricException(FabricErrorCode.FORBIDDEN, host + " is a name of the cloud itself, which only an"
+                            + " owner of the cloud gives out; choose another route, or another name for the deployment");
+                });
     }
 
     /** A deploy that names a project must not update another project's deployment, nor create one where it has no grant. */

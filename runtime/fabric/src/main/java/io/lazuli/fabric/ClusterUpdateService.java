@@ -192,7 +192,13 @@ final class ClusterUpdateService implements UpdateService {
                 .thenCompose(checked -> actors.reached(checked.formatLevel(), checked.feature())
                         .thenCompose(level -> preflight(state, cause, checked, change)))
                 .thenCompose(passed -> actors.change(state.name(), new DeploymentRequest.DiscardStaged()))
-                .thenCompose(now -> start(now, cause, staged.packageDigest(), current -> overrides, change))
+                .thenCompose(now -> start(now, cause, staged.packageDigest(), current -> overrides, change)
+                        .exceptionally(failure -> {
+                            throw Failures.cause(failure) instanceof FabricException refused
+                                    ? new FabricException(refused.code(), refused.getMessage() + ". Version " + staged.number()
+                                            + " is no longer staged; deploy it again")
+                                    : Failures.unchecked(failure);
+                        }))
                 .thenApply(accepted -> accepted.warning(kept(
                         lost, staged.number(), ". So the instances are replaced step by step, and no version stays staged")));
     }

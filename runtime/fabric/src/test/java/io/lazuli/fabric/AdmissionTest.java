@@ -41,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** The rules of projects for one deployment, from the admission to the entity's stored state. */
@@ -145,12 +146,14 @@ class AdmissionTest {
 
     @Test
     void onlyAnOwnerOfTheCloudGivesOutItsOwnNames() {
-        RoleSpec routed = new RoleSpec("web", RoleKind.WEB, "", Isolation.PROCESS, 128, 1, Map.of(), 1,
-                new RoleOptions(List.of("serve"), "", 60_000, 0, List.of(Route.parse("Login.example.org/help")), true));
+        Function<String, RoleSpec> at = route -> new RoleSpec("web", RoleKind.WEB, "", Isolation.PROCESS, 128, 1, Map.of(), 1,
+                new RoleOptions(List.of("serve"), "", 60_000, 0, List.of(Route.parse(route)), true));
+        RoleSpec routed = at.apply("Login.example.org/help");
         assertRefused(FabricErrorCode.FORBIDDEN, FREE, deploy(routed), TEAM);
 
         DeploymentState allowed = after(FREE, deploy(routed), Requester.within("open"));
         assertTrue(after(allowed, update(allowed, Cause.DEPLOY, routed), TEAM).update().isPresent());
+        assertRefused(FabricErrorCode.FORBIDDEN, allowed, update(allowed, Cause.DEPLOY, at.apply("login.example.org")), TEAM);
     }
 
     @Test

@@ -79,7 +79,7 @@ export async function readIdentity() {
 /** Fails in a cloud without a majority; what was known stays. */
 export async function readProjects(signal) {
   // The node would refuse it, and record that in the audit log.
-  if (!mayAnywhere('reader')) return [];
+  if (readsNothing()) return [];
   const told = await api.get('/projects', { query: { project: null }, signal });
   const before = state();
   projects = told.projects;

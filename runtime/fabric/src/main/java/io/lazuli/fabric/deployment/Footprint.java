@@ -22,7 +22,8 @@ import java.util.stream.Stream;
 public record Footprint(Tenancy tenancy, int instances, long memoryMib, Set<String> hosts) {
 
     public static Footprint of(DeploymentState state, String cloudDomain) {
-        return new Footprint(state.tenancy(), instances(state), memoryMib(state), hosts(state, cloudDomain));
+        return new Footprint(state.tenancy(), instances(state), memoryMib(state),
+                routes(state, cloudDomain).stream().map(Route::host).collect(Collectors.toUnmodifiableSet()));
     }
 
     public static int instances(DeploymentState state) {
@@ -52,7 +53,7 @@ public record Footprint(Tenancy tenancy, int instances, long memoryMib, Set<Stri
     }
 
     /** The default names go with the name of the deployment, and those for staging count before anything is staged. */
-    private static Set<String> hosts(DeploymentState state, String cloudDomain) {
+    public static Set<Route> routes(DeploymentState state, String cloudDomain) {
         if (!state.tenure().held()) {
             return Set.of();
         }
@@ -60,7 +61,7 @@ public record Footprint(Tenancy tenancy, int instances, long memoryMib, Set<Stri
                         Stream.of(new WebRoleInfo(state.name(), WebRoleInfo.MAIN_ROLE, List.of(), "")),
                         state.allVersions().flatMap(version -> version.webRoles(state.name()).stream()))
                 .flatMap(role -> Stream.of(role, role.asStaged())).flatMap(role -> role.allRoutes(cloudDomain).stream())
-                .map(Route::host).collect(Collectors.toUnmodifiableSet());
+                .collect(Collectors.toUnmodifiableSet());
     }
 
     /** Whether this needs more instances or memory of its project than the other does. */

@@ -138,13 +138,16 @@ export function rollBack(live, { version, packageDigest }) {
   });
 }
 
-export const cancelUpdate = (live, version, before = live.history.current) => confirmDestroy({
-  title: `Undo the update to version ${version}?`, submit: 'Undo update',
-  text: 'The instances that have the new version get the old one back, with its sign-in. Migrations are not undone.',
-  recovery: 'You can make the same update again.',
-  async action() {
+export const cancelUpdate = (live, version, before = live.history.current) => formDialog({
+  title: `Undo the update to version ${version}?`, submit: 'Undo update', danger: true,
+  fields: [
+    h('p', 'The instances that have the new version get the old one back. Migrations are not undone.'),
+    notice({}, 'You can make the same update again.'), weakenField(),
+  ],
+  async onsubmit({ weakenSignIn }) {
     // Naming the version before is right even if the update has ended meanwhile, well or badly.
-    showWarnings(await api.post(`${live.base}/rollback`, {}, { query: { version: before, weakenSignIn: true } }));
+    const query = { version: before, weakenSignIn: weakenSignIn || null };
+    showWarnings(await api.post(`${live.base}/rollback`, {}, { query }));
     begun(live, `Undoing version ${version}.`);
   },
 });
