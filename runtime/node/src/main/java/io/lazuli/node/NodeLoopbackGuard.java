@@ -6,11 +6,13 @@ import io.lazuli.kernel.files.SystemErrors;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
+import io.lazuli.service.periodic.Periodic;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
 import java.util.Set;
 import java.util.TreeSet;
 import org.slf4j.Logger;
@@ -24,6 +26,7 @@ import org.slf4j.LoggerFactory;
 final class NodeLoopbackGuard implements Service {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeLoopbackGuard.class);
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(5);
 
     @Override
     public Descriptor describe() {
@@ -39,24 +42,42 @@ final class NodeLoopbackGuard implements Service {
         Set<Integer> ports = new TreeSet<>(shared);
         node.endpoints().values().stream().filter(address -> address.contains("://"))
                 .forEach(address -> ports.add(Integer.valueOf(address.substring(address.lastIndexOf(':') + 1))));
-        ports.forEach(port -> hold(node, port, shared.contains(port)));
+        Runnable holdAll = () -> ports.removeIf(port -> hold(node, port, shared.contains(port)));
+        holdAll.run();
+        if (!ports.isEmpty()) {
+            node.repeat(new Periodic.OnEveryNode("loopback-guard", RETRY_INTERVAL, holdAll));
+        }
     }
 
-    private static void hold(ServiceContext node, int port, boolean shared) {
+    /** False while another program has the port. */
+    private static boolean hold(ServiceContext node, int port, boolean shared) {
+        String cause = "loopback-port-" + port;
         try {
-            SocketChannel socket = node.own(SocketChannel.open(StandardProtocolFamily.INET6));
+            node.own(bound(port, shared));
+        } catch (IOException | UnsupportedOperationException e) {
+            if (e instanceof IOException failure && SystemErrors.isAddressInUse(failure)) {
+                node.warnings().raise(cause, "another program has [::1]:" + port
+                        + ", and may get the requests for localhost at that port; stop it");
+                return false;
+            }
+            LOG.debug("[::1]:{} is not held, because this machine lacks that address", port, e);
+        }
+        node.warnings().clear(cause);
+        return true;
+    }
+
+    private static SocketChannel bound(int port, boolean shared) throws IOException {
+        SocketChannel socket = SocketChannel.open(StandardProtocolFamily.INET6);
+        try {
             // With SO_REUSEADDR, anybody could listen beside a socket that does not listen.
             socket.setOption(StandardSocketOptions.SO_REUSEADDR, false);
             if (shared) {
                 socket.setOption(StandardSocketOptions.SO_REUSEPORT, true);
             }
-            socket.bind(new InetSocketAddress("::1", port));
+            return socket.bind(new InetSocketAddress("::1", port));
         } catch (IOException | UnsupportedOperationException e) {
-            if (e instanceof IOException failure && SystemErrors.isAddressInUse(failure)) {
-                LOG.warn("Another program has [::1]:{}, and may get the requests for localhost at that port", port);
-            } else {
-                LOG.debug("[::1]:{} is not held, because this machine lacks that address", port, e);
-            }
+            socket.close();
+            throw e;
         }
     }
 }

@@ -143,7 +143,8 @@ record DeploymentHubs(
                 .map(deployment -> new IsolationApi.Finding(
                         "the programs of " + deployment + " still keep their workflows in " + home + ", outside their project",
                         "whoever may use that account can read and change them",
-                        "when they have ended, run 'lazuli workflow hub delete " + HubName.ofDeployment(home, deployment).name()
-                                + " --account " + home + "'; the programs then use the hub of their project")).toList());
+                        "run 'lazuli restart " + deployment + "' once all nodes are upgraded. When the workflows have ended, run"
+                                + " 'lazuli workflow hub delete " + HubName.ofDeployment(home, deployment).name() + " --account "
+                                + home + "'; the programs then use the hub of their project")).toList());
     }
 }

@@ -119,7 +119,7 @@ public final class CloudStarter {
         long begin = System.nanoTime();
         List<String> warnings = new ArrayList<>(LostConf.restore(cloud, portOffset));
         tls.configure(cloud, cloud.nodes(), succeeds);
-        security.ifPresent(wanted -> wanted.configure(cloud, cloud.nodes()));
+        security.ifPresentOrElse(wanted -> wanted.configure(cloud), () -> LocalSecurity.requireIntact(cloud));
         List<LocalNode> existing = cloud.nodes();
         List<LocalNode> all = withNewNodes(existing, nodes, portOffset);
         warnings.addAll(LocalTls.provide(cloud, all, existing.isEmpty()));
@@ -220,7 +220,13 @@ public final class CloudStarter {
                 .toList();
     }
 
-    private List<LocalNode> withNewNodes(List<LocalNode> existing, OptionalInt nodes, OptionalInt portOffset) {
+    /** Fails as {@link #start} would for these numbers. It changes nothing. */
+    public void check(OptionalInt nodes, OptionalInt portOffset) {
+        count(cloud.nodes(), nodes);
+        offset(cloud.nodes(), portOffset);
+    }
+
+    private int count(List<LocalNode> existing, OptionalInt nodes) {
         int count = nodes.orElse(Math.max(1, existing.size()));
         if (count < 1 || count > PortPlan.MAX_NODES) {
             throw new CliException("--nodes must be 1 to " + PortPlan.MAX_NODES);
@@ -229,6 +235,11 @@ public final class CloudStarter {
             throw new CliException("the cloud in " + cloud.root() + " has " + existing.size() + " nodes and cannot shrink to " + count
                     + "; leave out --nodes to start it, or begin another cloud with another --data");
         }
+        return count;
+    }
+
+    private List<LocalNode> withNewNodes(List<LocalNode> existing, OptionalInt nodes, OptionalInt portOffset) {
+        int count = count(existing, nodes);
         int offset = offset(existing, portOffset);
         TreeSet<Integer> numbers = new TreeSet<>();
         existing.forEach(node -> numbers.add(CloudDirectory.number(node.directory())));

@@ -41,7 +41,7 @@ public record LocalSecurity(boolean keepsPublicKey) {
         }
         if (confs.stream().anyMatch(conf -> conf.development() && !conf.secured().checks())) {
             losses.add("workflow clients and workers outside of deployments that have no token of 'lazuli workflow token'");
-            losses.add("copies of blobs from private addresses, and new webhooks to such addresses");
+            losses.add("copies of blobs from private addresses, and webhooks to such addresses");
             losses.add("the details on the gateway's error pages");
         }
         if (!keepsPublicKey && confs.stream().anyMatch(conf -> conf.development() && conf.secured().accountKey().isEmpty())) {
@@ -51,31 +51,60 @@ public record LocalSecurity(boolean keepsPublicKey) {
         return losses;
     }
 
-    /** After {@link LocalTls#configure}, while no node runs. A token or key that the cloud has stays. */
-    void configure(CloudDirectory cloud, List<LocalNode> existing) {
-        if (!existing.isEmpty() && losses(existing).isEmpty()) {
+    public static boolean wasAppliedTo(CloudDirectory cloud) {
+        return Files.exists(cloud.root().resolve(FILE));
+    }
+
+    /** For a start without {@code --secure}, after {@link LocalTls#configure}. A secured cloud must not open by accident. */
+    static void requireIntact(CloudDirectory cloud) {
+        if (!wasAppliedTo(cloud)) {
             return;
         }
+        try {
+            if (cloud.nodes().isEmpty()) {
+                if (!LocalTls.includes(cloud, INCLUDE)) {
+                    // It is left of a cloud whose nodes were deleted.
+                    Files.delete(cloud.root().resolve(FILE));
+                }
+            } else if (!new LocalSecurity(true).losses(cloud.nodes()).isEmpty()) {
+                throw new CliException("the cloud in " + cloud.root() + " was secured, but its tls.conf or a node.conf no longer"
+                        + " says so; run 'lazuli secure'. To run it open, delete " + FILE + " and its line in tls.conf");
+            }
+        } catch (IOException e) {
+            throw new CliException("cannot check " + cloud.root().resolve(FILE) + ": " + e);
+        }
+    }
+
+    /** After {@link LocalTls#configure}, while no node runs. A token or key that the cloud has stays. */
+    void configure(CloudDirectory cloud) {
+        try {
+            if (wasAppliedTo(cloud)) {
+                LocalTls.include(cloud, INCLUDE);
+            }
+            List<LocalNode> existing = cloud.nodes();
+            if (existing.isEmpty() || !losses(existing).isEmpty()) {
+                write(cloud.root().resolve(FILE), existing);
+                LocalTls.include(cloud, INCLUDE);
+            }
+        } catch (IOException e) {
+            throw new CliException("cannot write " + cloud.root().resolve(FILE) + ": " + e);
+        }
+    }
+
+    private void write(Path file, List<LocalNode> existing) throws IOException {
         Optional<String> key = existing.stream().flatMap(node -> node.conf().secured().accountKey().stream()).findFirst()
                 .or(() -> Optional.of(Base64.getEncoder().encodeToString(random(KEY_BYTES))).filter(any -> !keepsPublicKey));
         String token = existing.stream().flatMap(node -> node.conf().adminToken().stream()).findFirst()
                 .orElseGet(() -> HexFormat.of().formatHex(random(TOKEN_BYTES)));
-        Path file = cloud.root().resolve(FILE);
-        try {
-            Path fresh = file.resolveSibling(FILE + ".new");
-            Files.deleteIfExists(fresh);
-            Files.createFile(fresh, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-            DurableFiles.moveInto(Files.writeString(fresh, """
-                    # Written by 'lazuli secure' for all nodes of this cloud. Whoever reads it owns the cloud.
-                    lazuli.admin.token = %s
-                    %s = true
-                    %s = "%s"
-                    """.formatted(ConfigUtil.quoteString(token), DevelopmentMode.SECURE, DevelopmentMode.ACCOUNT_KEY,
-                    key.orElse(""))), file);
-            LocalTls.include(cloud, existing, INCLUDE);
-        } catch (IOException e) {
-            throw new CliException("cannot write " + file + ": " + e);
-        }
+        Path fresh = file.resolveSibling(FILE + ".new");
+        Files.deleteIfExists(fresh);
+        Files.createFile(fresh, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        DurableFiles.moveInto(Files.writeString(fresh, """
+                # Written by 'lazuli secure' for all nodes of this cloud. Whoever reads it owns the cloud.
+                lazuli.admin.token = %s
+                %s = true
+                %s""".formatted(ConfigUtil.quoteString(token), DevelopmentMode.SECURE,
+                key.map(secret -> DevelopmentMode.ACCOUNT_KEY + " = " + ConfigUtil.quoteString(secret) + "\n").orElse(""))), file);
     }
 
     private static byte[] random(int count) {

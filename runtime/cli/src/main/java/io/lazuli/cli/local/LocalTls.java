@@ -80,17 +80,25 @@ public record LocalTls(Optional<Boolean> betweenNodes, Optional<TlsMode> clients
     }
 
     /** Makes the files of all nodes include a further one, by that line. */
-    static void include(CloudDirectory cloud, List<LocalNode> existing, String line) throws IOException {
+    static void include(CloudDirectory cloud, String line) throws IOException {
         append(cloud.root().resolve(FILE), line);
-        for (LocalNode node : existing) {
+        for (LocalNode node : cloud.nodes()) {
             append(node.confFile(), INCLUDE);
         }
+    }
+
+    static boolean includes(CloudDirectory cloud, String line) throws IOException {
+        return has(Files.readAllBytes(cloud.root().resolve(FILE)), line);
+    }
+
+    private static boolean has(byte[] text, String line) throws IOException {
+        return TextEncoding.decode(text).lines().anyMatch(present -> present.strip().startsWith(line));
     }
 
     /** Unless the file has the line. It keeps its encoding and permissions. */
     private static void append(Path file, String line) throws IOException {
         byte[] bytes = Files.exists(file) ? Files.readAllBytes(file) : new byte[0];
-        if (TextEncoding.decode(bytes).lines().noneMatch(present -> present.strip().startsWith(line))) {
+        if (!has(bytes, line)) {
             Files.write(file, ("\n" + line + "\n").getBytes(TextEncoding.of(bytes)), StandardOpenOption.CREATE,
                     StandardOpenOption.APPEND);
             DurableFiles.sync(file);

@@ -77,15 +77,17 @@ public final class UpCommand extends CloudCommand {
     @Override
     public Integer call() {
         CloudDirectory cloud = directoryOnly();
-        if (secure ? Boolean.FALSE.equals(tls) : keepsPublicKey) {
-            throw new CliException(secure ? "--secure needs TLS between the nodes; leave out --no-tls"
-                    : SecureCommand.KEEP_KEY + " needs --secure");
+        if (keepsPublicKey && !secure) {
+            throw new CliException(SecureCommand.KEEP_KEY + " needs --secure");
+        }
+        if (Boolean.FALSE.equals(tls) && (secure || LocalSecurity.wasAppliedTo(cloud))) {
+            throw new CliException("a secured cloud needs TLS between its nodes; leave out --no-tls");
         }
         StartArchive.recordIfMissing(console()::note);
         CloudStarter starter = new CloudStarter(cloud, NodeLauncher.shipped(options().environment()), console()::progress)
                 .with(new LocalTls(secure ? Optional.of(true) : Optional.ofNullable(tls), Optional.ofNullable(https)));
         if (secure) {
-            starter.with(prepareSecurity(cloud));
+            starter.with(prepareSecurity(cloud, starter));
         }
         Supplier<CloudStarter.Result> start = () -> found
                 ? starter.found(optional(nodes), optional(portOffset), timeoutSeconds * 1000L)
@@ -110,10 +112,11 @@ public final class UpCommand extends CloudCommand {
     }
 
     /** Says what will stop working, asks on a terminal, and stops the cloud if its settings must change. */
-    private LocalSecurity prepareSecurity(CloudDirectory cloud) {
+    private LocalSecurity prepareSecurity(CloudDirectory cloud, CloudStarter starter) {
         LocalSecurity security = new LocalSecurity(keepsPublicKey);
         List<String> losses = found ? List.of() : security.losses(cloud.nodes());
         if (!losses.isEmpty()) {
+            starter.check(optional(nodes), optional(portOffset));
             console().note("These will stop working:\n  - " + String.join("\n  - ", losses));
             if (!yes && Keyboard.find().filter(keyboard -> !keyboard.confirms("Restart the cloud and secure it?")).isPresent()) {
                 throw new CliException("nothing was changed");

@@ -152,6 +152,7 @@ final class Report implements Salvage.Findings, AutoCloseable {
         onMasterKey.forEach(line -> say("  " + printable(line)));
         if (config.lostTls()) {
             say("  TLS IS OFF, since the certificates were those of the old nodes. Set lazuli.tls before the host.");
+            say("  Until then every role can join as a node. A cloud of 'lazuli up' gets it back by 'lazuli secure'.");
         }
         if (config.second()) {
             say("  It is a second cloud, to read from. It has another name, runs no deployments and makes no backups.");

@@ -244,8 +244,9 @@ class TeamIsolationIT {
                 "other", otherService.getAddress().getPort(),
                 "instance", listeningPortsOf(cloud.command("ps", "site", "--json").json().findValue("pid").asLong()).getFirst()));
         List<Integer> listening = listeningPortsOf(cloud.pid(NODE));
-        return ApiJson.read(ApiJson.write(Map.of("ports", ports, "listening", listening,
-                "chosenBySystem", listening.stream().filter(port -> port >= FIRST_PORT_OF_SYSTEM).toList(),
+        List<Integer> chosenBySystem = listening.stream().filter(port -> port >= FIRST_PORT_OF_SYSTEM).toList();
+        assertFalse(chosenBySystem.isEmpty(), "the node's port for roles is not among " + listening);
+        return ApiJson.read(ApiJson.write(Map.of("ports", ports, "listening", listening, "chosenBySystem", chosenBySystem,
                 "publicKey", ConnectionString.ACCOUNT_KEY)), JsonNode.class).toString();
     }
 
