@@ -20,7 +20,8 @@ abstract class LostNodeTests extends ConsoleTests {
         Locator banner = page.locator(".lost-node");
         assertThat(banner).containsText("node-1 does not answer");
         if (!alone) {
-            assertThat(link("Open on node-2")).hasAttribute("href", living + "/#/manual/jobs?from=here");
+            Object secret = page.evaluate("localStorage['lazuli-session-secret']");
+            assertThat(link("Open on node-2")).hasAttribute("href", living + "/#session=" + secret + ";/manual/jobs?from=here");
             try (Page second = page.context().waitForPage(() -> link("Open on node-2").evaluate("a => { open(a.href); }"))) {
                 assertThat(second.locator("h1")).hasText("Jobs");
             }

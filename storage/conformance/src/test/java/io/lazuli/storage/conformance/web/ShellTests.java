@@ -8,12 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
-import com.microsoft.playwright.Response;
 import com.microsoft.playwright.options.AriaRole;
+import com.microsoft.playwright.options.RequestOptions;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.util.Map;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -61,16 +62,23 @@ abstract class ShellTests extends ConsoleTests {
         });
         other.start();
         try {
-            page.navigate("http://" + host + ":" + other.getAddress().getPort() + "/");
-            Response answer = page.waitForResponse(messages, () -> page.evaluate("""
-                    action => document.body.appendChild(Object.assign(document.createElement('form'), { action, method: 'POST' }))
-                        .submit()""", messages));
-            assertEquals(403, answer.status());
+            String site = "http://" + host + ":" + other.getAddress().getPort() + "/";
+            assertEquals(401, statusOfFormPost(site, messages));
+            // A program gets a cookie that needs no secret, as a browser does on a real name with HTTPS.
+            page.request().post(origin + "/api/v1/session", RequestOptions.create().setData(Map.of("token", TOKEN)));
+            assertEquals(403, statusOfFormPost(site, messages));
         } finally {
             other.stop(0);
         }
         assertEquals(0, api("GET", "/queues/of-the-console/peek", null).path("messages").size());
         api("DELETE", "/queues/of-the-console", null);
+    }
+
+    private int statusOfFormPost(String site, String action) {
+        page.navigate(site);
+        return page.waitForResponse(action, () -> page.evaluate("""
+                action => document.body.appendChild(Object.assign(document.createElement('form'), { action, method: 'POST' }))
+                    .submit()""", action)).status();
     }
 
     @Test

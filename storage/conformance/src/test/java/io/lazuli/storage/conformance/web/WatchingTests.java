@@ -55,7 +55,7 @@ abstract class WatchingTests extends ConsoleTests {
                 .add("node-9 is gone, with its <b>copies</b>; others serve them. Start it, or: lazuli node replace node-9")
                 .add("group 1 has no leader, so its data can be neither read nor written. Start the nodes that are down");
         page.route("**/api/v1/status", route -> route.fulfill(new Route.FulfillOptions().setBody(status.toString())));
-        page.route("**/api/v1/live", route -> route.fulfill(new Route.FulfillOptions()
+        page.route("**/api/v1/live*", route -> route.fulfill(new Route.FulfillOptions()
                 .setContentType("text/event-stream").setBody("event: status\ndata: " + status + "\n\n")));
         open("/");
 

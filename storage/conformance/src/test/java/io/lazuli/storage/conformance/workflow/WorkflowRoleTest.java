@@ -35,7 +35,8 @@ import org.junit.jupiter.api.io.TempDir;
 class WorkflowRoleTest {
 
     private static final String IN_NODE = "isolation = node";
-    private static final Pattern CONNECTION = Pattern.compile("Endpoint=(http://[0-9.:]+);TaskHub=([a-z-]+);Authentication=None");
+    private static final Pattern CONNECTION =
+            Pattern.compile("Endpoint=(http://[0-9.:]+);TaskHub=([a-z-]+\\.[a-z0-9]+\\.[0-9a-f]{64});Authentication=None");
 
     @TempDir
     static Path ca;
