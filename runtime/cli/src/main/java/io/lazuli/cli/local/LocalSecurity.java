@@ -99,12 +99,13 @@ public record LocalSecurity(boolean keepsPublicKey) {
         Path fresh = file.resolveSibling(FILE + ".new");
         Files.deleteIfExists(fresh);
         Files.createFile(fresh, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        String keyLine = key.map(secret -> DevelopmentMode.ACCOUNT_KEY + " = " + ConfigUtil.quoteString(secret)).orElse("");
         DurableFiles.moveInto(Files.writeString(fresh, """
                 # Written by 'lazuli secure' for all nodes of this cloud. Whoever reads it owns the cloud.
                 lazuli.admin.token = %s
                 %s = true
-                %s""".formatted(ConfigUtil.quoteString(token), DevelopmentMode.SECURE,
-                key.map(secret -> DevelopmentMode.ACCOUNT_KEY + " = " + ConfigUtil.quoteString(secret) + "\n").orElse(""))), file);
+                %s
+                """.formatted(ConfigUtil.quoteString(token), DevelopmentMode.SECURE, keyLine)), file);
     }
 
     private static byte[] random(int count) {
