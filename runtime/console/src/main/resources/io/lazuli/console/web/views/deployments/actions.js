@@ -114,7 +114,7 @@ export function restartAll(live) {
 }
 
 const weakenField = () => field({
-  label: 'Take its sign-in also if that lets more people in', name: 'weakenSignIn', type: 'checkbox',
+  label: 'Allow a weaker sign-in (--weaken-sign-in)', name: 'weakenSignIn', type: 'checkbox',
   hint: 'Otherwise each role keeps the protection that it has now.',
 });
 
