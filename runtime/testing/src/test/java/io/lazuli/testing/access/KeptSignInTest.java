@@ -15,7 +15,6 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
@@ -49,7 +48,7 @@ class KeptSignInTest {
         deploy("wiki", "first", "");
         deploy("wiki", "second", "sign-in = required, sign-in-groups = [staff], sign-in-exempt = [\"/open\"]");
         assertTrue(change("rollback", "wiki").contains(KEEPS));
-        assertEquals(List.of("401", "first"), List.of(get("wiki", ""), get("wiki", "open/")));
+        awaitProtected("wiki", "first");
 
         assertTrue(change("rollback", "wiki", "--to", "1", "--weaken-sign-in").contains(OPENS));
         Await.until("the site is open", () -> get("wiki", "").equals("first"));
@@ -64,7 +63,7 @@ class KeptSignInTest {
         assertFalse(change("swap", "shop").contains("sign-in"));
 
         assertTrue(change("swap", "shop").contains(KEEPS));
-        assertEquals(List.of("401", "second"), List.of(get("shop", ""), get("shop", "open/")));
+        awaitProtected("shop", "second");
     }
 
     @Test
@@ -102,6 +101,15 @@ class KeptSignInTest {
         Files.writeString(folder.resolve("service.conf"), "roles.web { kind = web, site = pages\n" + keys + " }");
         return change(Stream.concat(Stream.of("deploy", folder.toString(), "--name", name), Stream.of(options))
                 .toArray(String[]::new));
+    }
+
+    /** The gateway hears of a version a moment after the command has ended. The sign-in must hold before and after. */
+    private static void awaitProtected(String deployment, String text) {
+        Await.until("the version serves", () -> {
+            boolean serves = get(deployment, "open/").equals(text);
+            assertEquals("401", get(deployment, ""));
+            return serves;
+        });
     }
 
     /** Returns its warnings. */
