@@ -16,6 +16,7 @@ import io.lazuli.net.tls.CloudTls;
 import io.lazuli.net.tls.ServerCertificates;
 import io.lazuli.net.tls.TlsMode;
 import io.lazuli.net.tls.TlsSettings;
+import io.netty.channel.EventLoopGroup;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import io.vertx.core.internal.VertxInternal;
@@ -78,10 +79,16 @@ final class SecureWay {
         return LOOPBACK + ":" + relayPort;
     }
 
-    /** Without a quiet period, a loop that is running tasks may end and leave its connections open. */
+    /**
+     * Without a quiet period, a loop that is running tasks may end and leave its connections open. This waits for the loops,
+     * because the close of Vert.x never completes if they end before it does.
+     */
     void killRelay() {
-        ((VertxInternal) relayLoops).nettyEventLoopGroup().shutdownGracefully(QUIET_MILLIS, Wire.PATIENCE_MILLIS, MILLISECONDS);
-        relayLoops.close().await();
+        VertxInternal internal = (VertxInternal) relayLoops;
+        List<EventLoopGroup> groups = List.of(internal.acceptorEventLoopGroup(), internal.nettyEventLoopGroup());
+        groups.forEach(group -> group.shutdownGracefully(QUIET_MILLIS, Wire.PATIENCE_MILLIS, MILLISECONDS));
+        relayLoops.close();
+        groups.forEach(group -> group.terminationFuture().syncUninterruptibly());
     }
 
     private Config withTls(Config config) {
