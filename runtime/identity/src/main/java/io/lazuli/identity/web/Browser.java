@@ -125,7 +125,7 @@ final class Browser {
         return signedIn(guardedCookie().filter(cookie -> Randoms.same(cookie.proofDigest(), Randoms.digest(proof))));
     }
 
-    /** Whom the cookie names, also without its proof. That is enough to end a session, and for nothing else. */
+    /** Whom the cookie names, also without its proof. That is enough to end or replace a session, but opens nothing. */
     Optional<SignedIn> namedByCookie() {
         return signedIn(guardedCookie());
     }
