@@ -319,10 +319,21 @@ public final class TestCloud implements Cloud {
             if (keepLogs) {
                 System.out.println("the cloud's directory is kept: " + data);
             } else {
-                DurableFiles.deleteTree(data);
+                Await.until(data + " is deleted", this::tryToDeleteData);
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** The thread of a killed program outlives its node for a moment, and deletes its working directory at the same time. */
+    private boolean tryToDeleteData() {
+        try {
+            DurableFiles.deleteTree(data);
+            return true;
+        } catch (IOException | UncheckedIOException e) {
+            System.out.println("the cloud's directory is not deleted yet: " + e);
+            return false;
         }
     }
 
