@@ -210,8 +210,8 @@ class RightsTest {
     }
 
     /**
-     * A project's audit log has the paths for which its own tokens were refused, and the walk has named another project in them.
-     * Which of them are stored singly depends on when the log's minute ends.
+     * A project's audit log has the paths and scopes for which its own tokens were refused, and the walk has named another
+     * project in them. Which of them are stored singly depends on when the log's minute ends.
      */
     private static Reply withoutEchoes(Reply reply) {
         if (!reply.body().startsWith("{\"entries\":")) {
@@ -220,7 +220,8 @@ class RightsTest {
         JsonNode page = ApiJson.tree(reply.body());
         for (JsonNode entry : page.get("entries")) {
             if (entry.path("principal").asText().startsWith("token/indigo") && entry.path("outcome").asText().equals("refused")) {
-                ((ObjectNode) entry).remove(List.of("target", "resource"));
+                String detail = entry.path("detail").asText().replaceFirst(" on (project/crimson|deployment/crimsonapp)$", "");
+                ((ObjectNode) entry).put("detail", detail).remove(List.of("target", "resource"));
             }
         }
         return new Reply(reply.status(), page.toString());
