@@ -551,6 +551,36 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: 'lazuli_database_connections{job="lazuli", instance="a", database="shop"}'
+        values: 89+0x9 90+0x60
+      - series: 'lazuli_database_max_connections{job="lazuli", instance="a", database="shop"}'
+        values: 100+0x70
+      - series: 'lazuli_database_oldest_transaction_seconds{job="lazuli", instance="a", database="shop"}'
+        values: 0+60x70
+      - series: 'lazuli_database_transaction_id_age{job="lazuli", instance="a", database="shop"}'
+        values: 200000000+0x9 1000000000+0x60
+    alert_rule_test:
+      - {alertname: LazuliDatabaseConnectionsRunOut, eval_time: 9m, exp_alerts: []}
+      - {alertname: LazuliDatabaseLongTransaction, eval_time: 59m, exp_alerts: []}
+      - {alertname: LazuliDatabaseNearsWraparound, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliDatabaseConnectionsRunOut
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, database: "shop"}
+            exp_annotations: {summary: "The database shop uses 90% of its connections. See 'lazuli database sessions'."}
+      - alertname: LazuliDatabaseLongTransaction
+        eval_time: 65m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, database: "shop"}
+            exp_annotations: {summary: "A transaction of the database shop is over an hour old. See 'lazuli database sessions'."}
+      - alertname: LazuliDatabaseNearsWraparound
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: critical, database: "shop"}
+            exp_annotations: {summary: "The database shop has used half of its transaction ids. See 'lazuli doctor'."}
+
+  - interval: 1m
+    input_series:
       - series: 'lazuli_database_failovers_total{job="lazuli", instance="a", database="shop"}'
         values: 2+0x9 stale
       - series: 'lazuli_database_failovers_total{job="lazuli", instance="b", database="shop"}'

@@ -282,6 +282,25 @@ groups:
         annotations:
           summary: "A standby of the database {{ $labels.database }} is over 128 MiB behind."
 
+      - alert: LazuliDatabaseConnectionsRunOut
+        expr: max by (job, database) (lazuli_database_connections / lazuli_database_max_connections) >= 0.9
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The database {{ $labels.database }} uses 90% of its connections. See 'lazuli database sessions'."
+
+      - alert: LazuliDatabaseLongTransaction
+        expr: max by (job, database) (lazuli_database_oldest_transaction_seconds) >= 3600
+        labels: {severity: warning}
+        annotations:
+          summary: "A transaction of the database {{ $labels.database }} is over an hour old. See 'lazuli database sessions'."
+
+      - alert: LazuliDatabaseNearsWraparound
+        expr: max by (job, database) (lazuli_database_transaction_id_age) >= 1e9
+        labels: {severity: critical}
+        annotations:
+          summary: "The database {{ $labels.database }} has used half of its transaction ids. See 'lazuli doctor'."
+
       # The node that reports the count may fail together with the primary.
       - alert: LazuliDatabaseFailedOver
         expr: increase(max by (job, database) (lazuli_database_failovers_total)[1h:15s]) > 0

@@ -7,6 +7,8 @@ public enum Name {
     ROLE("a role", Name.LABEL, Name.LABEL_RULE),
     ACCOUNT("an account", "[a-z0-9]{3,24}", "3 to 24 characters: a-z and 0-9"),
     DATABASE("a database", "[a-z][a-z0-9_-]{0,39}", "1 to 40 characters: a-z, 0-9, _ and -, with a letter at its start"),
+    LOGIN("a login", "[a-z][a-z0-9_-]{0,19}", "1 to 20 characters: a-z, 0-9, _ and -, with a letter at its start"),
+    EXTENSION("an extension", "(?=.{1,63}$)[a-z0-9_]+(-[a-z0-9_]+)*", "1 to 63 characters: a-z, 0-9, _ and single hyphens"),
     REPORT("a report or a page", "[a-z0-9][a-z0-9_-]{0,62}",
             "1 to 63 characters: a-z, 0-9, _ and -, with a letter or a digit at its start"),
     QUEUE("a queue", "(?=.{3,63}$)[a-z0-9]+(-[a-z0-9]+)*",

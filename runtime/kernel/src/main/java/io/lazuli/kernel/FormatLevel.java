@@ -18,7 +18,8 @@ import java.util.concurrent.atomic.AtomicInteger;
  * its messages are not ({@link FormatRange#FIRST_RELEASE}). 3 is {@link #SELF_HEALING}, 4 {@link #WEB_ROLES},
  * 5 {@link #UPDATES}, 6 {@link #ROLE_STATE}, 7 {@link #BACKUPS}, 8 {@link #INTEGRITY}, 9 {@link #BATCHES},
  * 10 {@link #WORKFLOWS}, 11 {@link #TEAMS}, 12 {@link #APPLICATIONS}, 13 {@link #SCALING}, 14 {@link #DATABASES},
- * 15 {@link #IDENTITIES}, 16 {@link #REPORTS}, 17 {@link #SYNC}, 18 {@link #ISOLATION}.
+ * 15 {@link #IDENTITIES}, 16 {@link #REPORTS}, 17 {@link #SYNC}, 18 {@link #ISOLATION},
+ * 19 {@link #DATABASE_OPTIONS}.
  *
  * <p>Each node has one instance, which holds what the node knows. Its parts get it from {@link FormatLevels} or from the store.
  * Any thread may use it. It is kept in the node's directory, from where a restarted node learns it before it writes anything.
@@ -26,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class FormatLevel {
 
     /** What this version of Lazuli can take part in. */
-    public static final FormatRange UNDERSTOOD = new FormatRange(2, 18);
+    public static final FormatRange UNDERSTOOD = new FormatRange(2, 19);
     /** Of data beside which no level is kept. */
     public static final int FIRST = 2;
     /**
@@ -89,6 +90,9 @@ public final class FormatLevel {
      * deployment's roles can be rolled, and a sign-in may name origins.
      */
     public static final int ISOLATION = 18;
+
+    /** From here on databases may have a locale, more logins, settings and scratch databases, and extensions have a list. */
+    public static final int DATABASE_OPTIONS = 19;
 
     private final AtomicInteger current = new AtomicInteger(UNDERSTOOD.lowest());
 

@@ -14,6 +14,7 @@ import io.lazuli.api.Reveals;
 import io.lazuli.api.Target;
 import io.lazuli.api.View;
 import java.util.List;
+import java.util.Map;
 
 /** SQL databases, their copies and their passwords. */
 public final class DatabaseApi {
@@ -61,7 +62,9 @@ public final class DatabaseApi {
             @InQuery(value = "Up to 64 characters; a repetition with the same ones is no conflict", fallback = "")
             String requestId,
             @InQuery("The major version of PostgreSQL; by default the newest that enough nodes have")
-            @Range(min = 1) Integer version) {}
+            @Range(min = 1) Integer version,
+            @InQuery("C.UTF-8 by default, which knows all letters and sorts by code point; C, or a language such as de-DE")
+            String locale) {}
 
     public record Delete(
             @InPath @Named(Name.DATABASE) String database,
@@ -102,11 +105,19 @@ public final class DatabaseApi {
      * @param connections to all its copies
      * @param user the current login
      * @param problems a sentence each
+     * @param locale {@code C}, {@code C.UTF-8} or the tag of a language
+     * @param scratch whether its owner can create scratch databases
+     * @param settings those that differ from the nodes' own
+     * @param restarting whether a server that runs has yet to restart
+     * @param extensions those that it has
+     * @param notes what its owner should know, although nothing fails; a sentence each
      */
     public record Database(
             String name, String project, String id, int majorVersion, long createdAtMillis, String state, String primary,
             long epoch, long failovers, int wantedCopies, String room, long sizeBytes, int connections, String user,
-            int passwordVersion, Address address, List<Copy> copies, List<String> problems) {
+            int passwordVersion, Address address, List<Copy> copies, List<String> problems, String locale,
+            List<LoginApi.Login> logins, boolean scratch, Map<String, String> settings, boolean restarting,
+            List<String> extensions, List<String> notes) {
 
         public static final String UNKNOWN = "unknown";
 
@@ -120,10 +131,12 @@ public final class DatabaseApi {
      * @param lagBytes of WAL that it has not replayed; -1 if that is unknown
      * @param pid of its postmaster; 0 if none runs, so also {@code port}
      * @param drained whether its node is drained or being removed
+     * @param version of its server, such as {@code 15.4}; empty while that is not known
+     * @param sandboxed whether its server is known to run in a sandbox
      */
     public record Copy(
             String node, String role, boolean votes, long lagBytes, long sizeBytes, int connections, long pid, int port,
-            boolean drained) {}
+            boolean drained, String version, boolean sandboxed) {}
 
     /**
      * Where the caller reaches all databases.

@@ -17,6 +17,10 @@ final class CreateDatabase extends NewDatabase {
             description = "The major version of PostgreSQL (default: the newest that enough nodes have).")
     private Integer version;
 
+    @Option(names = "--locale", paramLabel = "LOCALE", description = "A language whose order text has, such as de-DE."
+            + " The default, C.UTF-8, knows all letters and sorts by code point. C knows only those of ASCII.")
+    private String locale;
+
     /** Picocli leaves its standard options out, because one of them is {@code --version}. It reads this field itself. */
     @Option(names = {"-h", "--help"}, usageHelp = true, description = "Show this help message and exit.")
     boolean help;
@@ -28,7 +32,7 @@ final class CreateDatabase extends NewDatabase {
     @Override
     public Integer call() {
         DatabaseClient client = new DatabaseClient(this);
-        DatabaseApi.Create request = new DatabaseApi.Create(name(), UUID.randomUUID().toString(), version);
+        DatabaseApi.Create request = new DatabaseApi.Create(name(), UUID.randomUUID().toString(), version, locale);
         if (console().isTerminal()) {
             console().progress("creating " + name());
         }
@@ -36,6 +40,10 @@ final class CreateDatabase extends NewDatabase {
         if (version != null && made.value().majorVersion() != version) {
             throw new CliException("a node with an earlier version of Lazuli has ignored --version, and has created " + name()
                     + " with PostgreSQL " + made.value().majorVersion() + "; delete that database, and upgrade the cloud first");
+        }
+        if (locale != null && !locale.equalsIgnoreCase("C") && made.value().locale().isEmpty()) {
+            throw new CliException("a node with an earlier version of Lazuli has ignored --locale, and has created " + name()
+                    + " with the locale C; delete that database, and upgrade the cloud first");
         }
         if (!made.value().serves()) {
             made = client.awaitServing(name(), 0, timeoutSeconds);

@@ -5,6 +5,7 @@ import io.lazuli.api.Endpoint;
 import io.lazuli.api.Name;
 import io.lazuli.api.database.DatabaseApi;
 import io.lazuli.api.database.DatabaseApi.Database;
+import io.lazuli.api.database.LoginApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.admin.Patience;
@@ -32,6 +33,9 @@ public final class DatabaseClient {
     /** The code with which an earlier release answers. */
     static final String NO_ROUTE = "NotFound";
 
+    /** The paths that came with databases themselves. */
+    private static final String OF_FIRST_RELEASE = "(?!.*/(logins|settings|scratch|restart|log|database-extensions)\\b).*";
+
     private final AdminClient admin;
     private final Console console;
 
@@ -45,8 +49,12 @@ public final class DatabaseClient {
     }
 
     static String checked(String name) {
+        return checked(Name.DATABASE, name);
+    }
+
+    static String checked(Name kind, String name) {
         try {
-            return Name.DATABASE.checked(name);
+            return kind.checked(name);
         } catch (ApiException e) {
             throw new CliException(e.getMessage());
         }
@@ -56,8 +64,8 @@ public final class DatabaseClient {
         try {
             return (endpoint.changes() ? admin.impatient(SLOW_TIMEOUT) : admin).ask(endpoint, request);
         } catch (AdminException e) {
-            throw e.code().equals(NO_ROUTE)
-                    ? new CliException("the cloud's version of Lazuli has no databases; upgrade it first") : e;
+            throw !e.code().equals(NO_ROUTE) ? e : new CliException("the cloud's version of Lazuli has "
+                    + (endpoint.path().matches(OF_FIRST_RELEASE) ? "no databases" : "no such command") + "; upgrade it first");
         }
     }
 
@@ -82,6 +90,18 @@ public final class DatabaseClient {
         return repeat(DatabaseApi.PASSWORD, new DatabaseApi.OfDatabase(checked(name)));
     }
 
+    /** @param login the name of an extra login; null for the owner */
+    Reply<DatabaseApi.Login> login(String name, String login) {
+        return login == null ? login(name) : repeat(LoginApi.PASSWORD, new LoginApi.OfLogin(name, checked(Name.LOGIN, login)));
+    }
+
+    /** Returns the database when its servers run with its settings, and the primary serves. */
+    Reply<Database> awaitRestarted(String name, int timeoutSeconds) {
+        return await(name, database -> database.serves() && !database.restarting()
+                && database.copies().stream().noneMatch(copy -> copy.role().equals("starting")), "has not restarted",
+                timeoutSeconds);
+    }
+
     void delete(Database database) {
         try {
             repeat(DatabaseApi.DELETE, new DatabaseApi.Delete(database.name(), database.id()));
@@ -95,16 +115,20 @@ public final class DatabaseClient {
 
     /** Returns the database when it serves in that epoch or a later one. */
     Reply<Database> awaitServing(String name, long epoch, int timeoutSeconds) {
+        return await(name, database -> database.serves() && database.epoch() >= epoch, "has no new primary", timeoutSeconds);
+    }
+
+    private Reply<Database> await(String name, Predicate<Database> condition, String otherwise, int timeoutSeconds) {
         long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
         while (true) {
             Reply<Database> seen = Patience.patiently(() -> ask(DatabaseApi.SHOW, new DatabaseApi.OfDatabase(name)));
             Database database = seen.value();
-            if (database.serves() && database.epoch() >= epoch) {
+            if (condition.test(database)) {
                 return seen;
             }
             String state = (database.state() + ". " + String.join(" ", database.problems())).strip();
             if (System.nanoTime() - deadlineNanos > 0) {
-                throw new CliException(name + " has no new primary after " + timeoutSeconds + " s; its state is " + state
+                throw new CliException(name + " " + otherwise + " after " + timeoutSeconds + " s; its state is " + state
                         + " 'lazuli database show " + name + "' tells how it goes on");
             }
             console.progress(name + ": " + state);

@@ -2,8 +2,10 @@ package io.lazuli.cli.database;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.api.Empty;
+import io.lazuli.api.Name;
 import io.lazuli.api.database.ArchiveApi.Archive;
 import io.lazuli.api.database.DatabaseApi;
+import io.lazuli.api.database.LoginApi;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.Destroys;
@@ -20,7 +22,9 @@ import picocli.CommandLine.Option;
             CreateDatabase.class, DatabaseCommand.ListDatabases.class, DatabaseCommand.Show.class, DatabaseShell.class,
             QueryCommand.class, ImportCommand.class, ExportCommand.class,
             DatabaseCommand.Password.class, PrimaryChange.Switchover.class, PrimaryChange.Promote.class,
-            FromArchive.Restore.class, FromArchive.Copy.class, DeleteDatabase.class})
+            FromArchive.Restore.class, FromArchive.Copy.class, DeleteDatabase.class,
+            LoginCommand.class, ServerCommands.Set.class, ServerCommands.Scratch.class, ServerCommands.Restart.class,
+            ServerCommands.Log.class, ExtensionCommand.class})
 public final class DatabaseCommand {
 
     @Command(name = "list", description = "Lists the databases with their states, sizes and connections.")
@@ -74,19 +78,30 @@ public final class DatabaseCommand {
                 description = "Change to the other login, with a new password. The current one works until the next roll.")
         private boolean roll;
 
+        @Option(names = "--login", paramLabel = "LOGIN", description = "One that 'login add' has made (default: the owner's).")
+        private String login;
+
         @Override
         public Integer call() {
             DatabaseClient client = new DatabaseClient(this);
             if (roll) {
-                DatabaseApi.Roll request = new DatabaseApi.Roll(name(), client.show(name()).value().passwordVersion());
-                DatabaseApi.Rolled rolled = client.repeat(DatabaseApi.ROLL, request).value();
+                DatabaseApi.Rolled rolled = roll(client, client.show(name()).value()).value();
                 Console told = json() ? console().besideResults() : console();
                 told.print("The login is " + rolled.user() + " now. The password of " + rolled.formerUser()
                         + " stays valid until the next roll.");
                 rolled.deployments().forEach(sentence -> told.print(Console.plain(sentence)));
             }
-            print(client.login(name()), json(), DatabaseText::of);
+            print(client.login(name(), login), json(), DatabaseText::of);
             return 0;
+        }
+
+        private Reply<DatabaseApi.Rolled> roll(DatabaseClient client, DatabaseApi.Database database) {
+            if (login == null) {
+                return client.repeat(DatabaseApi.ROLL, new DatabaseApi.Roll(name(), database.passwordVersion()));
+            }
+            int version = database.logins().stream().filter(each -> each.name().equals(login))
+                    .mapToInt(LoginApi.Login::passwordVersion).findAny().orElse(0);
+            return client.repeat(LoginApi.ROLL, new LoginApi.Roll(name(), DatabaseClient.checked(Name.LOGIN, login), version));
         }
     }
 }

@@ -14,6 +14,7 @@ import io.lazuli.kernel.MemberFacts;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -127,6 +128,9 @@ public final class Agent {
             }
             case AgentRequest.AwaitReplicated wait -> Optional.ofNullable(copies.workers().get(wait.id())).ifPresentOrElse(
                     worker -> worker.awaitReplicated(wait), () -> wait.replyTo().tell(new AgentRequest.Answer(false)));
+            case AgentRequest.ReadLog read -> Optional.ofNullable(copies.workers().get(read.id())).ifPresentOrElse(
+                    worker -> worker.readLog(read),
+                    () -> read.replyTo().tell(new AgentRequest.LogRead(List.of(), "it has no copy of that database")));
             case AgentRequest.StopWithCloud stop -> {
                 copies.stopWithCloud(stop.withinMillis());
                 copies.workers().forEach(this::report);
@@ -135,10 +139,9 @@ public final class Agent {
         }
     }
 
-    /** The copy may be within a long step, so the node speaks for itself. */
     private void report(String id, CopyWorker worker) {
         if (ownsItsName()) {
-            worker.published().ifPresent(last -> dependencies.supervisors().accept(id, last.report().on(copies.host())));
+            worker.report().ifPresent(report -> dependencies.supervisors().accept(id, report));
         }
     }
 
@@ -170,7 +173,8 @@ public final class Agent {
                 .map(last -> Bulletin.Listing.of(last.definition(), last.report())).toList();
         Bulletin bulletin = new Bulletin(new StorageNodes.Site(copies.host(), dependencies.faultDomain(),
                 offer.map(EngineOffer::majorVersions).orElse(List.of()), workers.size(),
-                (int) listings.stream().filter(Bulletin.Listing::writes).count()), requests, listings);
+                (int) listings.stream().filter(Bulletin.Listing::writes).count(),
+                offer.map(EngineOffer::extensions).orElse(Map.of())), requests, listings);
         if ((mayRepeat || !told.equals(Optional.of(bulletin))) && ownsItsName()
                 && pace.isDue(bulletin, boards, dependencies.clock().nanos())) {
             boards.forEach(board -> board.tell(bulletin));

@@ -82,8 +82,9 @@ public final class Copies implements LocalCopies, LocalLogs, AutoCloseable {
     public List<LocalCopy> copies() {
         return workers.values().stream().flatMap(worker -> worker.published().stream().map(last -> {
             Optional<Order> order = worker.order();
-            return new LocalCopy(last.definition(), last.report().asCopy(order.map(Order::state).orElse(DatabaseState.UNDEFINED),
-                    order.map(Order::lagBytes).orElse(-1L)), host().room());
+            return new LocalCopy(last.definition(), worker.report().orElseThrow().asCopy(
+                    order.map(Order::state).orElse(DatabaseState.UNDEFINED), order.map(Order::lagBytes).orElse(-1L)),
+                    host().room());
         })).toList();
     }
 

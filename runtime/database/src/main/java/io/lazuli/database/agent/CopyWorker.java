@@ -6,9 +6,11 @@ import io.lazuli.database.copy.CopyRecord;
 import io.lazuli.database.copy.CopySite;
 import io.lazuli.database.engine.Engines;
 import io.lazuli.database.engine.Seed;
+import io.lazuli.database.model.Checkup;
 import io.lazuli.database.model.DatabaseStatus.Role;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.Room;
+import io.lazuli.database.model.Server;
 import io.lazuli.database.plan.Order;
 import io.lazuli.database.plan.Report;
 import io.lazuli.kernel.Clock;
@@ -20,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -42,6 +45,7 @@ final class CopyWorker implements CopySite {
     /** After a new state or role, steps are quick for at most so long. */
     private static final long QUICK_PERIOD_MILLIS = 3_000;
     private static final Backoff AFTER_FAILURE = Backoff.exponential(100, 5_000);
+    private static final int MAX_LOG_READS = 4;
     private static final String VOTER_FILE = "voter-name";
     private static final SecureRandom RANDOM = new SecureRandom();
 
@@ -60,7 +64,8 @@ final class CopyWorker implements CopySite {
     private final Path directory;
     private final Dependencies dependencies;
     private final Semaphore wakeUps = new Semaphore(0);
-    private final ReplicationWaits waits = new ReplicationWaits();
+    private final Semaphore logReads = new Semaphore(MAX_LOG_READS);
+    private final ReplicationWaits waits = new ReplicationWaits(wakeUps::release);
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private final Thread thread;
     private volatile Optional<Order> order = Optional.empty();
@@ -70,6 +75,8 @@ final class CopyWorker implements CopySite {
     /** The order of the step under way, guarded by this. The thread is interrupted only during a step. */
     private Optional<Order> stepping = Optional.empty();
     private Optional<CopyKeeper> keeper = Optional.empty();
+    /** The keeper's, for the calls that any thread may make. */
+    private volatile Optional<Server> server = Optional.empty();
 
     CopyWorker(Path directory, Dependencies dependencies) {
         this.id = directory.getFileName().toString();
@@ -84,6 +91,10 @@ final class CopyWorker implements CopySite {
 
     Optional<Published> published() {
         return published;
+    }
+
+    Optional<Report> report() {
+        return published.map(last -> last.report().on(host(), server.map(Server::checkup).orElse(Checkup.NONE)));
     }
 
     Optional<Order> order() {
@@ -111,8 +122,28 @@ final class CopyWorker implements CopySite {
     }
 
     void awaitReplicated(AgentRequest.AwaitReplicated request) {
-        waits.add(request);
-        wakeUps.release();
+        waits.add(request, server.map(Server::cancelledWaits), () -> leads(request.epoch()));
+    }
+
+    private boolean leads(long epoch) {
+        return published.filter(last -> last.report().epoch() == epoch && last.report().lead().isPresent()).isPresent();
+    }
+
+    void readLog(AgentRequest.ReadLog request) {
+        if (server.isEmpty() || !logReads.tryAcquire()) {
+            request.replyTo().tell(new AgentRequest.LogRead(List.of(), "its copy starts, or its disk is busy"));
+            return;
+        }
+        Thread.startVirtualThread(() -> {
+            try {
+                request.replyTo().tell(new AgentRequest.LogRead(server.orElseThrow().log(request.maxEntries()), ""));
+            } catch (IOException e) {
+                LOG.warn("the log in {} cannot be read", directory, e);
+                request.replyTo().tell(new AgentRequest.LogRead(List.of(), e.toString()));
+            } finally {
+                logReads.release();
+            }
+        });
     }
 
     /** A base backup must not take the store's reserve. */
@@ -176,8 +207,7 @@ final class CopyWorker implements CopySite {
         try {
             Optional<Order> newest = order;
             if (keeper.isEmpty()) {
-                keeper = CopyKeeper.open(this, newest, definition ->
-                        dependencies.engines().server(directory, definition.name(), definition.majorVersion(), wakeUps::release));
+                keeper = CopyKeeper.open(this, newest, this::openServer);
             }
             if (keeper.isPresent() && newest.filter(keeper.get()::isDismissedBy).isPresent()) {
                 erase(keeper.get());
@@ -192,6 +222,12 @@ final class CopyWorker implements CopySite {
             }
             return false;
         }
+    }
+
+    private Server openServer(Definition definition) {
+        server = Optional.of(
+                dependencies.engines().server(directory, definition.name(), definition.majorVersion(), wakeUps::release));
+        return server.get();
     }
 
     private boolean step(CopyKeeper present, Optional<Order> newest) throws InterruptedException {

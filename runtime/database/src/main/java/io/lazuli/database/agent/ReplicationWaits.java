@@ -2,11 +2,15 @@ package io.lazuli.database.agent;
 
 import io.lazuli.database.board.AgentRequest;
 import io.lazuli.database.copy.CopyKeeper;
+import io.lazuli.database.model.CancelledWaits;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 
 /** The edges that wait until a standby has what a primary has written so far. Any thread adds, and the copy's thread answers. */
 final class ReplicationWaits {
@@ -14,15 +18,47 @@ final class ReplicationWaits {
     private static final int MAX_WAITS = 4_096;
     private static final long TIMEOUT_MILLIS = 30_000;
 
-    /** @param lsn empty until a step that began after the request has read it */
-    private record Wait(AgentRequest.AwaitReplicated request, OptionalLong lsn, long deadlineMillis) {}
+    /** @param whenReplicated runs before the answer, if that is yes */
+    private record Request(AgentRequest.AwaitReplicated message, Runnable whenReplicated) {}
 
-    private final BlockingQueue<AgentRequest.AwaitReplicated> arrived = new LinkedBlockingQueue<>(MAX_WAITS);
+    /** @param lsn empty until a step that began after the request has read it */
+    private record Wait(Request request, OptionalLong lsn, long deadlineMillis) {}
+
+    private final Runnable wakeUp;
+    private final Semaphore logChecks = new Semaphore(MAX_WAITS);
+    private final BlockingQueue<Request> arrived = new LinkedBlockingQueue<>(MAX_WAITS);
     private final List<Wait> waits = new ArrayList<>();
 
-    void add(AgentRequest.AwaitReplicated request) {
-        if (!arrived.offer(request)) {
-            request.replyTo().tell(new AgentRequest.Answer(false));
+    /** @param wakeUp makes the copy's thread take a step */
+    ReplicationWaits(Runnable wakeUp) {
+        this.wakeUp = wakeUp;
+    }
+
+    /** A backend that was only slow is the usual case. Its answer needs neither a standby nor the copy's thread. */
+    void add(AgentRequest.AwaitReplicated message, Optional<CancelledWaits> ofServer, BooleanSupplier leads) {
+        if (message.backendPid() == 0 || ofServer.isEmpty() || !logChecks.tryAcquire()) {
+            enqueue(message, ofServer);
+            return;
+        }
+        Thread.startVirtualThread(() -> {
+            try {
+                if (ofServer.get().mayInclude(message.backendPid()) || !leads.getAsBoolean()) {
+                    enqueue(message, ofServer);
+                } else {
+                    message.replyTo().tell(new AgentRequest.Answer(true));
+                }
+            } finally {
+                logChecks.release();
+            }
+        });
+    }
+
+    private void enqueue(AgentRequest.AwaitReplicated message, Optional<CancelledWaits> ofServer) {
+        long seen = ofServer.map(CancelledWaits::count).orElse(0L);
+        if (arrived.offer(new Request(message, () -> ofServer.ifPresent(cancelled -> cancelled.forgetUpTo(seen))))) {
+            wakeUp.run();
+        } else {
+            message.replyTo().tell(new AgentRequest.Answer(false));
         }
     }
 
@@ -40,11 +76,14 @@ final class ReplicationWaits {
         waits.replaceAll(
                 wait -> wait.lsn().isPresent() ? wait : new Wait(wait.request(), keeper.flushedLsn(), wait.deadlineMillis()));
         waits.removeIf(wait -> {
-            boolean leads = keeper.leads(wait.request().epoch());
+            boolean leads = keeper.leads(wait.request().message().epoch());
             boolean replicated = leads && wait.lsn().stream().anyMatch(keeper::hasReplicated);
             boolean over = replicated || !leads || nowMillis >= wait.deadlineMillis();
+            if (replicated) {
+                wait.request().whenReplicated().run();
+            }
             if (over) {
-                wait.request().replyTo().tell(new AgentRequest.Answer(replicated));
+                wait.request().message().replyTo().tell(new AgentRequest.Answer(replicated));
             }
             return over;
         });

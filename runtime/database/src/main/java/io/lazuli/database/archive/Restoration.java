@@ -4,6 +4,7 @@ import io.lazuli.database.engine.Seed;
 import io.lazuli.database.engine.WalLog;
 import io.lazuli.database.model.DatabaseException;
 import io.lazuli.database.model.DatabaseException.Reason;
+import io.lazuli.database.model.DatabaseOptions;
 import io.lazuli.database.model.SeededDatabases;
 import java.io.IOException;
 import java.time.Duration;
@@ -80,11 +81,11 @@ final class Restoration implements Runnable {
                 task.wish().map(SeededDatabases.Wish::name).orElse(head.innerName()), head.majorVersion());
         boolean kept = false;
         try {
-            build(seed, head);
+            DatabaseOptions options = build(seed, head);
             if (task.wish().isPresent()) {
                 // The catalog may take it even if the call fails. A seed that it has not taken is swept later.
                 kept = true;
-                site.node().require(SeededDatabases.class).add(task.wish().get(), head.majorVersion(), id, site.name());
+                site.node().require(SeededDatabases.class).add(task.wish().get(), head.majorVersion(), id, site.name(), options);
                 LOG.info("database '{}' is made of '{}' as it was at {}", task.wish().get().name(), head.name(),
                         Instant.ofEpochMilli(toMillis));
             }
@@ -100,14 +101,15 @@ final class Restoration implements Runnable {
     }
 
     /** Only this part takes room, and is stopped for it. */
-    private void build(Seed seed, Head head) throws IOException, InterruptedException {
+    private DatabaseOptions build(Seed seed, Head head) throws IOException, InterruptedException {
         setBuilder(Optional.of(Thread.currentThread()));
         try {
-            fill(seed, head);
+            DatabaseOptions options = fill(seed, head);
             step = "starting";
             if (task.wish().isEmpty()) {
                 seed.check();
             }
+            return options;
         } finally {
             setBuilder(Optional.empty());
             Thread.interrupted();
@@ -118,7 +120,7 @@ final class Restoration implements Runnable {
         builder = thread;
     }
 
-    private void fill(Seed seed, Head head) throws IOException, InterruptedException {
+    private DatabaseOptions fill(Seed seed, Head head) throws IOException, InterruptedException {
         Stretch stretch = head.covering(toMillis).orElseThrow();
         RestorePlan plan = RestorePlan.of(stretch, toMillis, site.store().list(task.archive(), WalPiece.prefix(stretch.id()),
                 WalPiece.firstName(stretch.id(), stretch.baseFor(toMillis).fromLsn()),
@@ -145,7 +147,7 @@ final class Restoration implements Runnable {
         long endLsn = wal.endAt(
                 lsn -> TimeUnit.MILLISECONDS.toMicros(toMillis + skewMillis.applyAsLong(lsn)), plan.searchFromLsn(),
                 plan.endLsn());
-        seed.recover(wal, endLsn, head.innerName());
+        return seed.recover(wal, endLsn, head.innerName());
     }
 
     private BlobFeed feed(List<String> names) {

@@ -12,6 +12,7 @@ import io.lazuli.api.backup.Page;
 import io.lazuli.api.backup.RestoreOptions;
 import io.lazuli.api.backup.TransferJson;
 import io.lazuli.database.model.DatabaseException;
+import io.lazuli.database.model.DatabaseOptions;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.Databases;
 import io.lazuli.database.model.Definition;
@@ -84,7 +85,7 @@ final class DatabaseTransfer implements ItemTransfer {
     /** Passwords that were lost with the master key or the catalog must not cost the data their backup. */
     private Optional<Databases.Logins> readableLogins(Definition definition) {
         try {
-            return Optional.of(databases.logins(definition.id()));
+            return Optional.of(databases.logins(definition.id(), ""));
         } catch (DatabaseException e) {
             if (e.isTemporary()) {
                 throw e;
@@ -172,8 +173,9 @@ final class DatabaseTransfer implements ItemTransfer {
         requireFreeName(item, options);
         discardHidden(earlier -> earlier.definition().name().equals(item.name()));
         Optional<Databases.Logins> logins = live(item).flatMap(this::readableLogins).or(() -> loginsOf(item));
-        Definition hidden = databases.createHidden(
-                item.name(), existingProjectOf(item), item.properties().required(MAJOR_VERSION).asInt(), logins).definition();
+        Definition hidden = databases.createHidden(item.name(), existingProjectOf(item),
+                item.properties().required(MAJOR_VERSION).asInt(), DatabaseOptions.NONE,
+                logins.map(owners -> Map.of("", owners)).orElse(Map.of())).definition();
         return beginJob(hidden.id(), hidden, Optional.of(item.properties().required(DUMPED_NAME).asText())).text();
     }
 

@@ -35,7 +35,7 @@ record CatalogBindings(ServiceContext node) implements DatabaseBindings {
     @Override
     public CompletionStage<Optional<Login>> login(String project, String name) {
         return CompletableFuture.supplyAsync(() -> find(project, name).map(database -> {
-            Databases.Logins logins = catalog().logins(database.id());
+            Databases.Logins logins = catalog().logins(database.id(), "");
             DatabaseEndpoint endpoint = DatabaseEndpoint.forRoles(node, DatabasePorts.WRITE);
             return new Login(endpoint.host(), endpoint.port(), Definition.login(name, logins.activeIndex()),
                     logins.passwords().get(logins.activeIndex()), endpoint.requiresTls() ? tlsParameters() : Map.of());

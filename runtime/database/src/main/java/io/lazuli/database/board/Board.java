@@ -4,6 +4,7 @@ import io.lazuli.database.model.DatabaseException;
 import io.lazuli.database.model.Topology;
 import io.lazuli.database.plan.StorageNodes;
 import io.lazuli.kernel.Asking;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.service.ServiceContext;
 import java.time.Duration;
@@ -93,11 +94,22 @@ public final class Board implements Topology {
 
     @Override
     public CompletionStage<Void> awaitReplicated(String id, long epoch) {
+        return askPrimary(id, epoch, 0);
+    }
+
+    /** An agent of an earlier release would wait for a standby in any case, and so fail slow reads without one. */
+    @Override
+    public CompletionStage<Void> awaitIfCancelled(String id, long epoch, int backendPid) {
+        return node.formatLevel().hasReached(FormatLevel.DATABASE_OPTIONS) ? askPrimary(id, epoch, backendPid)
+                : CompletableFuture.completedStage(null);
+    }
+
+    private CompletionStage<Void> askPrimary(String id, long epoch, int backendPid) {
         Optional<Bulletin> primary = bulletins().filter(bulletin -> bulletin.copies().stream()
                 .anyMatch(copy -> copy.id().equals(id) && copy.epoch() == epoch && copy.writes())).findAny();
         CompletionStage<AgentRequest.Answer> answer = primary.isEmpty()
                 ? CompletableFuture.completedStage(new AgentRequest.Answer(false))
-                : Asking.ask(primary.get().agent(), replyTo -> new AgentRequest.AwaitReplicated(id, epoch, replyTo),
+                : Asking.ask(primary.get().agent(), replyTo -> new AgentRequest.AwaitReplicated(id, epoch, replyTo, backendPid),
                         REPLICATION_TIMEOUT, node.system());
         return answer.thenAccept(result -> {
             if (!result.done()) {

@@ -23,16 +23,17 @@ public record Bulletin(StorageNodes.Site site, ActorRef<AgentRequest> agent, Lis
      *
      * @param serial of its definition
      * @param live whether its name leads to it
+     * @param scratch whether its owner can create more databases in it
      */
-    public record Listing(
-            String id, String name, long serial, boolean live, long epoch, Serves serves, Optional<ServerAddress> address) {
+    public record Listing(String id, String name, long serial, boolean live, long epoch, Serves serves,
+            Optional<ServerAddress> address, boolean scratch) {
 
         public static Listing of(Definition definition, Report report) {
             Serves serves = report.lead().filter(Report.Lead::serving)
                     .map(lead -> lead.draining() ? Serves.LAST_WRITES : Serves.WRITES)
                     .orElse(report.role() == DatabaseStatus.Role.STANDBY ? Serves.READS : Serves.NOTHING);
             return new Listing(definition.id(), definition.name(), definition.serial(), definition.life() == Definition.Life.LIVE,
-                    report.epoch(), serves, report.figures().address());
+                    report.epoch(), serves, report.figures().address(), definition.options().scratch());
         }
 
         public boolean writes() {

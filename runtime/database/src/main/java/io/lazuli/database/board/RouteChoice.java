@@ -28,13 +28,14 @@ final class RouteChoice {
     }
 
     private static Topology.Route route(List<Listing> named, Set<String> reachable) {
-        String id = Collections.max(named, Comparator.comparing(Listing::serial)).id();
+        Listing newest = Collections.max(named, Comparator.comparing(Listing::serial));
+        String id = newest.id();
         long epoch = named.stream().filter(copy -> copy.id().equals(id)).mapToLong(Listing::epoch).max().orElseThrow();
         List<Listing> present = named.stream().filter(copy -> copy.id().equals(id) && copy.epoch() == epoch).toList();
         Optional<Listing> primary = present.stream().filter(Listing::writes).findAny();
         return new Topology.Route(id, epoch, primary.flatMap(Listing::address),
                 primary.filter(copy -> copy.serves() == Serves.LAST_WRITES).isPresent(),
                 present.stream().filter(copy -> copy.serves() == Serves.READS).flatMap(copy -> copy.address().stream())
-                        .filter(address -> reachable.contains(address.node())).toList());
+                        .filter(address -> reachable.contains(address.node())).toList(), newest.scratch());
     }
 }

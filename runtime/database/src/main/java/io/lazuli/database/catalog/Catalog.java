@@ -1,9 +1,11 @@
 package io.lazuli.database.catalog;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lazuli.api.ApiException;
 import io.lazuli.api.Name;
 import io.lazuli.database.model.DatabaseException;
 import io.lazuli.database.model.DatabaseException.Reason;
+import io.lazuli.database.model.DatabaseOptions;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.Definition.Life;
 import io.lazuli.database.model.Definition.NodeOrders;
@@ -12,6 +14,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
@@ -20,8 +23,10 @@ import java.util.stream.Stream;
  * @param serial the greatest that a definition has got
  * @param nodes what all definitions carry, except the deleted ones
  * @param entries a deleted one stays until its supervisor knows of that
+ * @param allowedExtensions sorted. All definitions carry them too. The stored form leaves out the default list
  */
-public record Catalog(long serial, NodeOrders nodes, List<CatalogEntry> entries) {
+public record Catalog(long serial, NodeOrders nodes, List<CatalogEntry> entries,
+        @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = DefaultList.class) List<String> allowedExtensions) {
 
     public static final String DOCUMENT = "databases";
     public static final Catalog EMPTY = new Catalog(0, NodeOrders.NONE, List.of());
@@ -33,6 +38,28 @@ public record Catalog(long serial, NodeOrders nodes, List<CatalogEntry> entries)
     static final int MAX_ENTRIES = 3 * MAX_DATABASES;
 
     private static final Set<String> BUILT_IN = Set.of("postgres", "template0", "template1");
+    private static final int MAX_EXTENSIONS = 64;
+
+    /** Jackson leaves out a value that equals this. */
+    static final class DefaultList {
+        @Override
+        public boolean equals(Object value) {
+            return DatabaseOptions.DEFAULT_EXTENSIONS.equals(value);
+        }
+
+        @Override
+        public int hashCode() {
+            return DatabaseOptions.DEFAULT_EXTENSIONS.hashCode();
+        }
+    }
+
+    public Catalog {
+        allowedExtensions = allowedExtensions == null ? DatabaseOptions.DEFAULT_EXTENSIONS : allowedExtensions;
+    }
+
+    public Catalog(long serial, NodeOrders nodes, List<CatalogEntry> entries) {
+        this(serial, nodes, entries, DatabaseOptions.DEFAULT_EXTENSIONS);
+    }
 
     public static Catalog of(Optional<String> text) {
         return text.map(stored -> StoredJson.read(stored, Catalog.class)).orElse(EMPTY);
@@ -100,7 +127,8 @@ public record Catalog(long serial, NodeOrders nodes, List<CatalogEntry> entries)
         Catalog freed = named(entry.name()).filter(former -> replace && former.project().equals(entry.project()))
                 .map(former -> deleted(former.id())).orElse(this);
         freed.requireRoomFor(entry.name());
-        return freed.redefined(entry, Life.LIVE);
+        // Its list had all that the restore might need. The upkeep finds what it has.
+        return freed.redefined(entry.with(entry.options().withExtensions(List.of())), Life.LIVE);
     }
 
     Catalog deleted(String id) {
@@ -114,14 +142,25 @@ public record Catalog(long serial, NodeOrders nodes, List<CatalogEntry> entries)
     /** Forgets those of the ids that are deleted. */
     Catalog without(Set<String> ids) {
         return new Catalog(serial, nodes,
-                entries.stream().filter(entry -> entry.life() != Life.DELETED || !ids.contains(entry.id())).toList());
+                entries.stream().filter(entry -> entry.life() != Life.DELETED || !ids.contains(entry.id())).toList(),
+                allowedExtensions);
     }
 
     Catalog ordered(NodeOrders orders) {
-        if (orders.equals(nodes)) {
-            return this;
+        return orders.equals(nodes) ? this : new Catalog(serial, orders, entries, allowedExtensions).allRedefined();
+    }
+
+    Catalog allowing(String extension, boolean allowed) {
+        List<String> next = Stream.concat(allowedExtensions.stream(), Stream.of(extension))
+                .filter(each -> allowed || !each.equals(extension)).distinct().sorted().toList();
+        if (next.size() > MAX_EXTENSIONS) {
+            throw new DatabaseException(Reason.CONFLICT, "the list can have at most " + MAX_EXTENSIONS + " extensions");
         }
-        Catalog next = new Catalog(serial, orders, entries);
+        return next.equals(allowedExtensions) ? this : new Catalog(serial, nodes, entries, next).allRedefined();
+    }
+
+    private Catalog allRedefined() {
+        Catalog next = this;
         for (Life life : List.of(Life.HIDDEN, Life.LIVE)) {
             for (CatalogEntry entry : all(life)) {
                 next = next.redefined(entry, life);
@@ -130,32 +169,51 @@ public record Catalog(long serial, NodeOrders nodes, List<CatalogEntry> entries)
         return next;
     }
 
-    /** Gives the idle login a new password, unless another roll has taken a step since the entry was seen. */
-    Catalog rollBegun(CatalogEntry seen, String sealed, String verifier) {
-        CatalogEntry entry = get(seen.id());
-        if (!isAtSameStep(entry, seen)) {
-            return this;
-        }
+    /** Its definition gets the next serial if anything differs. */
+    Catalog changed(String id, UnaryOperator<CatalogEntry> change) {
+        CatalogEntry next = change.apply(get(id));
+        return next.equals(get(id)) ? this : redefined(next, next.life());
+    }
+
+    /** A restore has copied the logins of the database that it will replace. */
+    private void requireNoRestoreOver(CatalogEntry entry) {
         if (all(Life.HIDDEN).stream().anyMatch(next -> next.name().equals(entry.name()))) {
             throw new DatabaseException(Reason.CONFLICT,
                     "a restore is about to replace database '" + entry.name() + "' with the present passwords; roll after it");
         }
-        int idle = entry.idleIndex();
-        return with(entry.withPasswords(entry.passwordVersion(), replaced(entry.passwords(), idle, sealed), serial + 1)
-                .redefined(serial + 1, entry.life(), replaced(entry.definition().verifiers(), idle, verifier), nodes));
     }
 
-    /** Makes the idle login the current one. The servers must have applied the {@code rollSerial} that was seen. */
-    Catalog rollEnded(CatalogEntry seen) {
+    /**
+     * Gives the idle user a new password, unless another roll has taken a step since the entry was seen.
+     *
+     * @param login empty for the owner, here and below
+     */
+    Catalog rollBegun(CatalogEntry seen, String login, String sealed, String verifier) {
         CatalogEntry entry = get(seen.id());
-        return entry.rollSerial() != 0 && isAtSameStep(entry, seen)
-                ? with(entry.withPasswords(entry.passwordVersion() + 1, entry.passwords(), 0)) : this;
+        LoginPasswords present = entry.passwordsOf(login);
+        if (!present.isAtSameStep(seen.passwordsOf(login))) {
+            return this;
+        }
+        requireNoRestoreOver(entry);
+        int idle = present.idleIndex();
+        return redefined(entry.withVerifiers(login, verifiers -> replaced(verifiers, idle, verifier)).withPasswords(login,
+                new LoginPasswords(present.version(), replaced(present.sealed(), idle, sealed), serial + 1)), entry.life());
+    }
+
+    /** Makes the idle user the current one. The servers must have applied the {@code rollSerial} that was seen. */
+    Catalog rollEnded(CatalogEntry seen, String login) {
+        CatalogEntry entry = get(seen.id());
+        LoginPasswords present = entry.passwordsOf(login);
+        return present.rollSerial() != 0 && present.isAtSameStep(seen.passwordsOf(login))
+                ? with(entry.withPasswords(login, new LoginPasswords(present.version() + 1, present.sealed(), 0))) : this;
     }
 
     /** Stores the same passwords in another form, unless they have changed since the entry was seen. */
-    Catalog resealed(CatalogEntry seen, List<String> sealed) {
-        return find(seen.id()).filter(entry -> entry.passwords().equals(seen.passwords()))
-                .map(entry -> with(entry.withPasswords(entry.passwordVersion(), sealed, entry.rollSerial()))).orElse(this);
+    Catalog resealed(CatalogEntry seen, String login, List<String> sealed) {
+        LoginPasswords former = seen.passwordsOf(login);
+        return find(seen.id()).filter(entry -> entry.logins().contains(login) && entry.passwordsOf(login).equals(former))
+                .map(entry -> with(entry.withPasswords(login, new LoginPasswords(former.version(), sealed, former.rollSerial()))))
+                .orElse(this);
     }
 
     static DatabaseException taken(String name) {
@@ -172,16 +230,13 @@ public record Catalog(long serial, NodeOrders nodes, List<CatalogEntry> entries)
     }
 
     private Catalog redefined(CatalogEntry entry, Life life) {
-        return with(entry.redefined(serial + 1, life, entry.definition().verifiers(), nodes));
+        return with(entry.with(entry.options().withAllowedExtensions(allowedExtensions)).redefined(serial + 1, life, nodes));
     }
 
     private Catalog with(CatalogEntry entry) {
         return new Catalog(Math.max(serial, entry.definition().serial()), nodes,
-                Stream.concat(entries.stream().filter(other -> !other.id().equals(entry.id())), Stream.of(entry)).toList());
-    }
-
-    private static boolean isAtSameStep(CatalogEntry one, CatalogEntry other) {
-        return one.passwordVersion() == other.passwordVersion() && one.rollSerial() == other.rollSerial();
+                Stream.concat(entries.stream().filter(other -> !other.id().equals(entry.id())), Stream.of(entry)).toList(),
+                allowedExtensions);
     }
 
     private static List<String> replaced(List<String> pair, int index, String value) {

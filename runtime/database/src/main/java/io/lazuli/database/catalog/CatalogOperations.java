@@ -34,22 +34,23 @@ record CatalogOperations(ServiceContext node, StoredCatalog catalog, CloudDataba
 
     @Override
     public Seen show(Named database) {
-        CatalogEntry entry = find(database);
+        CatalogEntry entry = catalog.find(database);
         return new Seen(entry.summary(), catalog.status(entry));
     }
 
     @Override
-    public Seen create(String name, String project, Optional<Integer> majorVersion, String requestId, Duration limit) {
+    public Seen create(String name, String project, Optional<Integer> majorVersion, Optional<String> locale, String requestId,
+            Duration limit) {
         String request = requestId.isEmpty() ? UUID.randomUUID().toString() : requestId;
         CatalogEntry entry =
-                databases.begin(name, project, majorVersion, request, existing -> existing.requestId().equals(request));
+                databases.begin(name, project, majorVersion, locale, request, existing -> existing.requestId().equals(request));
         databases.awaitReady(entry, limit);
         return new Seen(entry.summary(), catalog.status(entry));
     }
 
     @Override
     public void delete(Named database, String id) {
-        CatalogEntry entry = find(database);
+        CatalogEntry entry = catalog.find(database);
         if (!id.isEmpty() && !id.equals(entry.id())) {
             throw new DatabaseException(Reason.CONFLICT,
                     "nothing was deleted: another database has the name '" + entry.name() + "' by now");
@@ -58,27 +59,30 @@ record CatalogOperations(ServiceContext node, StoredCatalog catalog, CloudDataba
     }
 
     @Override
-    public Databases.Logins logins(Named database) {
-        return databases.logins(find(database));
+    public Databases.Logins logins(Named database, String login) {
+        return databases.logins(catalog.find(database), login);
     }
 
     @Override
-    public DatabaseApi.Rolled roll(Named database, int fromVersion, Duration limit) {
-        CatalogEntry seen = find(database);
-        if (fromVersion > seen.passwordVersion()) {
+    public DatabaseApi.Rolled roll(Named database, String login, int fromVersion, Duration limit) {
+        CatalogEntry seen = catalog.find(database);
+        int seenVersion = seen.passwordsOf(login).version();
+        if (fromVersion > seenVersion) {
             throw new DatabaseException(Reason.CONFLICT,
-                    "the password of database '" + seen.name() + "' has only reached version " + seen.passwordVersion());
+                    "the password of database '" + seen.name() + "' has only reached version " + seenVersion);
         }
         CatalogEntry entry =
-                fromVersion != 0 && fromVersion < seen.passwordVersion() ? seen : rolls.roll(seen, databases.users(seen), limit);
-        return new DatabaseApi.Rolled(entry.name(), Definition.login(entry.name(), entry.activeIndex()),
-                Definition.login(entry.name(), entry.idleIndex()), entry.passwordVersion(), follow(entry));
+                fromVersion != 0 && fromVersion < seenVersion ? seen : rolls.roll(seen, login, databases.users(seen, login), limit);
+        LoginPasswords rolled = entry.passwordsOf(login);
+        return new DatabaseApi.Rolled(entry.name(), Definition.login(entry.name(), login, rolled.activeIndex()),
+                Definition.login(entry.name(), login, rolled.idleIndex()), rolled.version(), follow(entry, login));
     }
 
     /** The roll is done, so a failure here must not make the client repeat it. */
-    private List<String> follow(CatalogEntry entry) {
+    private List<String> follow(CatalogEntry entry, String login) {
+        String named = CloudDatabases.nameInDeployments(entry, login);
         return node.all(DatabaseUsers.class).stream()
-                .map(users -> users.followPassword(entry.project(), entry.name()).exceptionally(failure -> {
+                .map(users -> users.followPassword(entry.project(), named).exceptionally(failure -> {
                     LOG.warn("deployments get the new password of database '{}' later: {}", entry.name(), failure.toString());
                     return List.of("Deployments that name the database get the password a little later.");
                 })).flatMap(asked -> Blocking.await(asked).stream()).toList();
@@ -86,19 +90,13 @@ record CatalogOperations(ServiceContext node, StoredCatalog catalog, CloudDataba
 
     @Override
     public Seen switchOver(Named database, String to) {
-        CatalogEntry entry = find(database);
+        CatalogEntry entry = catalog.find(database);
         return new Seen(entry.summary(), Optional.of(Blocking.await(catalog.supervisors().get().switchOver(entry.id(), to))));
     }
 
     @Override
     public Seen acceptLoss(Named database) {
-        CatalogEntry entry = find(database);
+        CatalogEntry entry = catalog.find(database);
         return new Seen(entry.summary(), Optional.of(Blocking.await(catalog.supervisors().get().acceptLoss(entry.id()))));
-    }
-
-    private CatalogEntry find(Named database) {
-        return catalog.read().named(database.name())
-                .filter(entry -> database.admittedIn().map(entry.project()::equals).orElse(true))
-                .orElseThrow(() -> new DatabaseException(Reason.NOT_FOUND, "there is no database '" + database.name() + "'"));
     }
 }

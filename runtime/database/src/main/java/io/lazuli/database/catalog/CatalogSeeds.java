@@ -2,12 +2,14 @@ package io.lazuli.database.catalog;
 
 import io.lazuli.database.model.DatabaseException;
 import io.lazuli.database.model.DatabaseException.Reason;
+import io.lazuli.database.model.DatabaseOptions;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.EngineOffer;
 import io.lazuli.database.model.SeededDatabases;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Enters restored databases into the catalog. */
@@ -40,13 +42,12 @@ record CatalogSeeds(CloudDatabases databases) implements SeededDatabases {
     }
 
     @Override
-    public void add(Wish wish, int majorVersion, String id, String seedNode) {
+    public void add(Wish wish, int majorVersion, String id, String seedNode, DatabaseOptions options) {
         CatalogEntry empty = databases.draft(
-                wish.name(), wish.project(), Definition.Life.LIVE, any -> majorVersion, Optional.empty(), wish.requestId());
+                wish.name(), wish.project(), Definition.Life.LIVE, any -> majorVersion, options, Map.of(), wish.requestId());
         Definition seeded = new Definition(id, 0, wish.name(), wish.project(), majorVersion, Definition.Life.LIVE,
-                empty.definition().verifiers(), seedNode + Definition.RESTORED, Definition.NodeOrders.NONE);
-        CatalogEntry named = databases.add(
-                new CatalogEntry(seeded, empty.createdMillis(), empty.passwordVersion(), empty.passwords(), 0, wish.requestId()));
+                empty.definition().verifiers(), seedNode + Definition.RESTORED, Definition.NodeOrders.NONE, empty.options());
+        CatalogEntry named = databases.add(empty.with(seeded));
         if (!isOf(wish, named)) {
             throw Catalog.taken(wish.name());
         }

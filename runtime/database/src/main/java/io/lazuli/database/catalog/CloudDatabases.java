@@ -1,15 +1,20 @@
 package io.lazuli.database.catalog;
 
+import io.lazuli.api.ApiException;
 import io.lazuli.api.Resource;
 import io.lazuli.database.model.DatabaseException;
 import io.lazuli.database.model.DatabaseException.Reason;
+import io.lazuli.database.model.DatabaseLocale;
+import io.lazuli.database.model.DatabaseOptions;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.Databases;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.Definition.Life;
 import io.lazuli.database.model.Definition.NodeOrders;
+import io.lazuli.database.model.ExtraLogin;
 import io.lazuli.database.model.Topology;
 import io.lazuli.kernel.Blocking;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.databases.DatabaseUsers;
 import io.lazuli.service.projects.ProjectData;
@@ -17,6 +22,7 @@ import io.lazuli.service.projects.Projects;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
@@ -49,34 +55,38 @@ record CloudDatabases(ServiceContext node, StoredCatalog catalog, NodeOrderBook 
     }
 
     @Override
-    public Logins logins(String id) {
-        return logins(catalog.read().get(id));
+    public Logins logins(String id, String login) {
+        return logins(catalog.read().get(id), login);
     }
 
-    Logins logins(CatalogEntry entry) {
-        Logins logins = passwords.open(entry);
+    Logins logins(CatalogEntry entry, String login) {
+        Logins logins = passwords.open(entry, login);
         if (logins.passwords().get(logins.activeIndex()).isEmpty()) {
             throw new DatabaseException(Reason.CONFLICT, "the password of database '" + entry.name()
-                    + "' is lost; 'lazuli database password " + entry.name() + " --roll' makes a new one");
+                    + "' is lost; 'lazuli database password " + entry.name()
+                    + (login.isEmpty() ? "" : " --login " + login) + " --roll' makes a new one");
         }
         return logins;
     }
 
     @Override
     public Entry create(String name, String project) {
-        return serving(begin(name, project, Optional.empty(), "", existing -> true));
+        return serving(begin(name, project, Optional.empty(), Optional.empty(), "", existing -> true));
     }
 
     /**
      * Stores a live database, and does not wait for it.
      *
+     * @param locale empty for the best that the cloud's format level has
      * @param accepted whether one that the project has under this name counts as the result
      */
-    CatalogEntry begin(
-            String name, String project, Optional<Integer> majorVersion, String requestId, Predicate<CatalogEntry> accepted) {
+    CatalogEntry begin(String name, String project, Optional<Integer> majorVersion, Optional<String> locale, String requestId,
+            Predicate<CatalogEntry> accepted) {
+        DatabaseOptions options = DatabaseOptions.NONE.withLocale(locale.map(DatabaseLocale::parse)
+                .orElse(hasOptions() ? DatabaseLocale.UNICODE : DatabaseLocale.C));
         ToIntFunction<EngineChoice> version = engines -> majorVersion.map(engines::exactly).orElseGet(engines::newest);
         CatalogEntry entry = catalog.read().named(name).orElseGet(
-                () -> add(draft(name, project, Life.LIVE, version, Optional.empty(), requestId)));
+                () -> add(draft(name, project, Life.LIVE, version, options, Map.of(), requestId)));
         if (!entry.project().equals(project) || !accepted.test(entry)) {
             throw Catalog.taken(name);
         }
@@ -106,8 +116,8 @@ record CloudDatabases(ServiceContext node, StoredCatalog catalog, NodeOrderBook 
     }
 
     @Override
-    public Entry createHidden(String name, String project, int majorVersion, Optional<Logins> logins) {
-        CatalogEntry draft = draft(name, project, Life.HIDDEN, engines -> engines.nearest(majorVersion), logins, "");
+    public Entry createHidden(String name, String project, int majorVersion, DatabaseOptions options, Map<String, Logins> logins) {
+        CatalogEntry draft = draft(name, project, Life.HIDDEN, engines -> engines.nearest(majorVersion), options, logins, "");
         CatalogEntry entry = catalog.change(stored -> stored.added(draft)).get(draft.id());
         try {
             return serving(entry);
@@ -141,9 +151,24 @@ record CloudDatabases(ServiceContext node, StoredCatalog catalog, NodeOrderBook 
         LOG.info("database '{}' ({}) is deleted", entry.name(), entry.id());
     }
 
-    List<DatabaseUsers.User> users(CatalogEntry entry) {
+    /** @param login empty for the owner */
+    List<DatabaseUsers.User> users(CatalogEntry entry, String login) {
         return node.all(DatabaseUsers.class).stream()
-                .flatMap(users -> Blocking.await(users.of(entry.project(), entry.name())).stream()).toList();
+                .flatMap(users -> Blocking.await(users.of(entry.project(), nameInDeployments(entry, login))).stream()).toList();
+    }
+
+    static String nameInDeployments(CatalogEntry entry, String login) {
+        return login.isEmpty() ? entry.name() : ExtraLogin.role(entry.name(), login);
+    }
+
+    boolean hasOptions() {
+        return node.formatLevel().hasReached(FormatLevel.DATABASE_OPTIONS);
+    }
+
+    void requireOptions(String feature) {
+        if (!hasOptions()) {
+            throw ApiException.nodesTooOld(feature, FormatLevel.DATABASE_OPTIONS);
+        }
     }
 
     /** Whether the address leads to it in time, with all the copies that it can get now. */
@@ -168,25 +193,30 @@ record CloudDatabases(ServiceContext node, StoredCatalog catalog, NodeOrderBook 
     }
 
     CatalogEntry draft(String name, String project, Life life, ToIntFunction<EngineChoice> version,
-            Optional<Logins> logins, String requestId) {
+            DatabaseOptions options, Map<String, Logins> logins, String requestId) {
         Catalog.checkName(name);
         catalog.requireLevel();
+        if (!options.withExtensions(List.of()).equals(DatabaseOptions.NONE)) {
+            requireOptions("locales, more logins and settings of databases");
+        }
         if (!isOpen(project)) {
             throw noProject(project);
         }
         int majorVersion = version.applyAsInt(nodes.engines());
         nodes.catchUp();
-        List<String> clear = logins.map(Logins::passwords).orElse(List.of("", "")).stream()
-                .map(given -> given.isEmpty() ? Passwords.random() : given).toList();
         Definition definition = new Definition(HexFormat.of().formatHex(Passwords.randomBytes(ID_BYTES)), 0, name, project,
-                majorVersion, life, clear.stream().map(Passwords::verifier).toList(), "", NodeOrders.NONE);
-        return new CatalogEntry(definition, node.clock().epochMillis(), logins.map(Logins::passwordVersion).orElse(1),
-                clear.stream().map(password -> passwords.seal(name, password)).toList(), 0, requestId);
+                majorVersion, life, List.of(), "", NodeOrders.NONE, hasOptions() ? options : DatabaseOptions.NONE);
+        CatalogEntry entry = new CatalogEntry(definition, node.clock().epochMillis(), 1, List.of(), 0, requestId);
+        for (String login : entry.logins()) {
+            entry = passwords.give(entry, login, Optional.ofNullable(logins.get(login)));
+        }
+        return entry;
     }
 
     /** Grants and budgets go before the name is free, so that no crash leaves them to the next database. */
     private void release(CatalogEntry entry) {
-        List<String> users = users(entry).stream().map(DatabaseUsers.User::deployment).toList();
+        List<String> users = entry.logins().stream().flatMap(login -> users(entry, login).stream())
+                .map(DatabaseUsers.User::deployment).distinct().toList();
         if (!users.isEmpty()) {
             throw new DatabaseException(Reason.CONFLICT, "database '" + entry.name() + "' is named by these deployments: "
                     + String.join(", ", users) + "; remove them, or update them without it");

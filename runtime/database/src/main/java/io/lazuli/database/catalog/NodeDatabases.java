@@ -6,10 +6,12 @@ import io.lazuli.api.database.DatabaseApi;
 import io.lazuli.database.model.Databases;
 import io.lazuli.database.model.Definition.Life;
 import io.lazuli.database.model.SeededDatabases;
+import io.lazuli.database.model.ServerSetting;
 import io.lazuli.database.model.Supervisors;
 import io.lazuli.database.routes.DatabaseRoutes;
 import io.lazuli.kernel.DatabasePorts;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.SettingsReader;
 import io.lazuli.net.tls.TlsMode;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
@@ -30,6 +32,9 @@ import java.util.stream.Collectors;
 public final class NodeDatabases implements Service {
 
     private static final Duration UPKEEP_INTERVAL = Duration.ofSeconds(3);
+    private static final int MAX_CONNECTIONS = 10_000;
+    private static final long MIN_MEMORY_BYTES = 1L << 20;
+    private static final long MAX_MEMORY_BYTES = 1L << 40;
 
     /** The server limits the requests, and so these threads. */
     private static final Executor WAITING = Thread::startVirtualThread;
@@ -53,10 +58,17 @@ public final class NodeDatabases implements Service {
                 read -> read.all(Life.LIVE).stream().collect(Collectors.toMap(CatalogEntry::name, CatalogEntry::project))));
         node.provide(Hooks.Retire.class, new Retiring(nodes));
         node.onDrain((id, drained) -> CompletableFuture.runAsync(() -> nodes.setDrained(id.value(), drained), WAITING));
-        node.repeat(new Periodic.OnLeader(
-                "database-upkeep", UPKEEP_INTERVAL, FormatLevel.DATABASES, new CatalogUpkeep(catalog, nodes, passwords)));
+        node.repeat(new Periodic.OnLeader("database-upkeep", UPKEEP_INTERVAL, FormatLevel.DATABASES,
+                new CatalogUpkeep(catalog, nodes, passwords, databases::hasOptions)));
         node.routes(new DatabaseRoutes(new CatalogOperations(node, catalog, databases, new PasswordRolls(catalog, passwords)),
-                host -> address(node.config(), host), WAITING)::addTo);
+                new CatalogOptions(catalog, databases, limits(node.config())), host -> address(node.config(), host),
+                WAITING)::addTo);
+    }
+
+    private static ServerSetting.Limits limits(Config config) {
+        SettingsReader keys = new SettingsReader(config).under("lazuli.database.limits");
+        return new ServerSetting.Limits(
+                keys.intIn("connections", 1, MAX_CONNECTIONS), keys.bytesIn("memory", MIN_MEMORY_BYTES, MAX_MEMORY_BYTES));
     }
 
     private static DatabaseApi.Address address(Config config, String host) {

@@ -8,10 +8,10 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Lets the two logins of a database take turns. It blocks.
+ * Lets the two users of a login take turns. It blocks.
  *
  * <pre>
- * store a new password for the idle login ▶ wait until the servers have it ▶ store that this login is the current one
+ * store a new password for the idle user ▶ wait until the servers have it ▶ store that this user is the current one
  * </pre>
  *
  * <p>The current password works at every step. The next request finishes a roll that was interrupted, and requests that overlap
@@ -22,16 +22,18 @@ record PasswordRolls(StoredCatalog catalog, Passwords passwords) {
     /**
      * Returns the entry with a later version of the password than the one that was seen.
      *
-     * @param users the deployments that name the database
+     * @param login empty for the owner
+     * @param users the deployments that have the login
      */
-    CatalogEntry roll(CatalogEntry seen, List<DatabaseUsers.User> users, Duration limit) {
-        CatalogEntry begun = begin(seen, users);
-        if (begun.passwordVersion() > seen.passwordVersion()) {
+    CatalogEntry roll(CatalogEntry seen, String login, List<DatabaseUsers.User> users, Duration limit) {
+        CatalogEntry begun = begin(seen, login, users);
+        int seenVersion = seen.passwordsOf(login).version();
+        if (begun.passwordsOf(login).version() > seenVersion) {
             return begun;
         }
-        if (catalog.await(begun, limit, status -> status.appliedSerial() >= begun.rollSerial())) {
-            CatalogEntry ended = catalog.change(stored -> stored.rollEnded(begun)).get(seen.id());
-            if (ended.passwordVersion() > seen.passwordVersion()) {
+        if (catalog.await(begun, limit, status -> status.appliedSerial() >= begun.passwordsOf(login).rollSerial())) {
+            CatalogEntry ended = catalog.change(stored -> stored.rollEnded(begun, login)).get(seen.id());
+            if (ended.passwordsOf(login).version() > seenVersion) {
                 return ended;
             }
         }
@@ -39,15 +41,16 @@ record PasswordRolls(StoredCatalog catalog, Passwords passwords) {
                 + "' have not taken the new password yet, so the current one stays in use; roll again to finish");
     }
 
-    private CatalogEntry begin(CatalogEntry seen, List<DatabaseUsers.User> users) {
-        List<String> known = passwords.open(seen).passwords();
-        if (seen.rollSerial() != 0 && !known.get(seen.idleIndex()).isEmpty()) {
+    private CatalogEntry begin(CatalogEntry seen, String login, List<DatabaseUsers.User> users) {
+        LoginPasswords present = seen.passwordsOf(login);
+        List<String> known = passwords.open(seen, login).passwords();
+        if (present.rollSerial() != 0 && !known.get(present.idleIndex()).isEmpty()) {
             return seen;
         }
-        List<String> behind = users.stream().filter(user -> user.oldestPasswordVersion() < seen.passwordVersion())
+        List<String> behind = users.stream().filter(user -> user.oldestPasswordVersion() < present.version())
                 .map(DatabaseUsers.User::deployment).toList();
         // Nobody can catch up with a password that is lost.
-        if (!behind.isEmpty() && !known.get(seen.activeIndex()).isEmpty()) {
+        if (!behind.isEmpty() && !known.get(present.activeIndex()).isEmpty()) {
             throw new DatabaseException(Reason.CONFLICT, "a roll would end the former password of database '" + seen.name()
                     + "', with which these deployments still run: " + String.join(", ", behind)
                     + "; wait for their updates and jobs, or run 'lazuli restart NAME'");
@@ -58,6 +61,6 @@ record PasswordRolls(StoredCatalog catalog, Passwords passwords) {
         String password = Passwords.random();
         String sealed = passwords.seal(seen.name(), password);
         String verifier = Passwords.verifier(password);
-        return catalog.change(stored -> stored.rollBegun(seen, sealed, verifier)).get(seen.id());
+        return catalog.change(stored -> stored.rollBegun(seen, login, sealed, verifier)).get(seen.id());
     }
 }

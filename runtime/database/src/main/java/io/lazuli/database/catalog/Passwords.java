@@ -7,6 +7,7 @@ import io.lazuli.service.keys.KeyringException;
 import java.security.SecureRandom;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import org.postgresql.util.PasswordUtil;
 
 /** Makes, seals and opens the passwords of logins. A sealed one is bound to its database's name. The methods block. */
@@ -32,16 +33,30 @@ public record Passwords(Keyring keyring) {
         return Blocking.await(keyring.seal(context(database), password));
     }
 
-    /** A password that is lost is empty. */
-    public Databases.Logins open(CatalogEntry entry) {
-        return new Databases.Logins(
-                entry.passwordVersion(), entry.passwords().stream().map(stored -> open(entry.name(), stored)).toList());
+    /**
+     * A password that is lost is empty.
+     *
+     * @param login empty for the owner
+     */
+    public Databases.Logins open(CatalogEntry entry, String login) {
+        LoginPasswords stored = entry.passwordsOf(login);
+        return new Databases.Logins(stored.version(), stored.sealed().stream().map(each -> open(entry.name(), each)).toList());
     }
 
-    /** The entry's passwords, of which those that were stored before the cloud had a master key are sealed. */
-    List<String> resealed(CatalogEntry entry) {
-        return entry.passwords().stream().map(stored -> keyring.generation() == 0 || stored.isEmpty() || Keyring.isSealed(stored)
-                ? stored : seal(entry.name(), open(entry.name(), stored))).toList();
+    /** Gives one of the entry's logins these passwords, and new ones where they are empty. */
+    CatalogEntry give(CatalogEntry entry, String login, Optional<Databases.Logins> given) {
+        List<String> clear = given.map(Databases.Logins::passwords).orElse(List.of("", "")).stream()
+                .map(password -> password.isEmpty() ? random() : password).toList();
+        return entry.withVerifiers(login, former -> clear.stream().map(Passwords::verifier).toList())
+                .withPasswords(login, new LoginPasswords(given.map(Databases.Logins::passwordVersion).orElse(1),
+                        clear.stream().map(password -> seal(entry.name(), password)).toList(), 0));
+    }
+
+    /** The login's passwords, of which those that were stored before the cloud had a master key are sealed. */
+    List<String> resealed(CatalogEntry entry, String login) {
+        return entry.passwordsOf(login).sealed().stream()
+                .map(stored -> keyring.generation() == 0 || stored.isEmpty() || Keyring.isSealed(stored)
+                        ? stored : seal(entry.name(), open(entry.name(), stored))).toList();
     }
 
     private String open(String database, String stored) {

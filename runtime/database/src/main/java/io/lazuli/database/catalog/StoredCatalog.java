@@ -4,6 +4,7 @@ import io.lazuli.database.model.DatabaseException;
 import io.lazuli.database.model.DatabaseException.Reason;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.Supervisors;
+import io.lazuli.database.routes.DatabaseOperations;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.documents.Documents;
@@ -34,6 +35,11 @@ record StoredCatalog(Documents documents, BooleanSupplier levelReached, Supplier
 
     Catalog read() {
         return Blocking.await(reading());
+    }
+
+    CatalogEntry find(DatabaseOperations.Named database) {
+        return read().named(database.name()).filter(entry -> database.admittedIn().map(entry.project()::equals).orElse(true))
+                .orElseThrow(() -> new DatabaseException(Reason.NOT_FOUND, "there is no database '" + database.name() + "'"));
     }
 
     void requireLevel() {

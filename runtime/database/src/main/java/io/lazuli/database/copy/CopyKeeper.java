@@ -1,10 +1,12 @@
 package io.lazuli.database.copy;
 
+import io.lazuli.database.model.Checkup;
 import io.lazuli.database.model.DatabaseStatus.Role;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.Room;
 import io.lazuli.database.model.Server;
 import io.lazuli.database.model.Server.Observation;
+import io.lazuli.database.model.StartSettings;
 import io.lazuli.database.model.Upstream;
 import io.lazuli.database.model.WalPosition;
 import io.lazuli.database.plan.DatabaseState;
@@ -50,6 +52,8 @@ public final class CopyKeeper {
     private boolean following;
     private boolean cold = true;
     private boolean corrupt;
+    private boolean foreign;
+    private boolean primaryIsUnfit;
     /** A bad page that comes back with new data is on the other copies too. Copying again would never end. */
     private boolean recopiedForCorruption;
     private String lastRepair = "";
@@ -151,6 +155,9 @@ public final class CopyKeeper {
         if (newEpoch) {
             standDown();
         }
+        primaryIsUnfit = order.primaryIsUnfit();
+        server.tune(state.definition());
+        renounceIfForeign(state);
         Optional<Member> self = promises.obey(state);
         if (newEpoch) {
             publish();
@@ -159,11 +166,27 @@ public final class CopyKeeper {
             if (term.timeline() == 0 && self.filter(Member::votes).isPresent() && !server.hasData()) {
                 found(state.definition());
             }
-            fence();
+            fence(state);
         } else if (self.get().token().equals(term.primary())) {
             lead(order);
         } else {
             follow(order, self.get());
+        }
+    }
+
+    /** A copy that somebody else has promoted gives up its vote. The only voter has all that there is, and keeps it. */
+    private void renounceIfForeign(DatabaseState state) throws IOException, InterruptedException {
+        boolean before = foreign;
+        foreign = server.isForeign();
+        if (foreign && !before) {
+            standDown();
+            server.kill();
+        }
+        Optional<Member> known = state.member(promises.record().token());
+        if (foreign && known.filter(member -> member.standing() != Member.Standing.LEARNER).isPresent()
+                && !state.voters().equals(List.of(known.get()))) {
+            standDown();
+            promises.renew("somebody else has promoted its server");
         }
     }
 
@@ -175,7 +198,7 @@ public final class CopyKeeper {
     }
 
     /** Returns whether the server receives nothing, and its log is as long as this member has promised. */
-    private boolean fence() throws IOException, InterruptedException {
+    private boolean fence(DatabaseState state) throws IOException, InterruptedException {
         if (fencedAt.isPresent()) {
             observe();
             return true;
@@ -184,6 +207,10 @@ public final class CopyKeeper {
         Optional<WalPosition> end = server.hasData() ? ask(this::fenceServer) : Optional.empty();
         if (end.isEmpty()) {
             return false;
+        } else if (!foreign && isForeignAt(end.get(), state)) {
+            server.markForeign();
+            renounceIfForeign(state);
+            return false;
         } else if (end.get().compareTo(promises.record().floor()) < 0) {
             promises.renew("its WAL ends at " + end.get() + ", but had reached " + promises.record().floor());
             return false;
@@ -191,6 +218,15 @@ public final class CopyKeeper {
         promises.setFloor(end.get());
         fencedAt = end;
         return true;
+    }
+
+    /**
+     * The promotion may have come while this server was fenced, or under a release that left no mark. The timeline tells that only
+     * after a start of the node: a running standby can follow its primary to a timeline of which it has had no order yet.
+     */
+    private boolean isForeignAt(WalPosition end, DatabaseState state) throws IOException {
+        Term term = state.term();
+        return server.isForeign() || (cold && term.timeline() > 0 && !term.acceptsLoss() && end.timeline() > term.timeline());
     }
 
     /** A server that crashes late in each replay has answered in between, so only a fence that ends resets the count. */
@@ -214,7 +250,7 @@ public final class CopyKeeper {
             unansweredCalls = 0;
             return;
         } else if (leadership.isEmpty()) {
-            if (!fence()) {
+            if (!fence(state)) {
                 return;
             }
             promises.lead();
@@ -263,21 +299,27 @@ public final class CopyKeeper {
 
     private void follow(Order order, Member self) throws IOException, InterruptedException {
         if (site.host().room() == Room.FULL && order.mayPause()) {
-            fence();
+            fence(order.state());
             throw new IOException("its disk is full, so it receives no WAL");
         }
+        if (following && needsRestart(order)) {
+            site.note("restarts its server");
+            standDown();
+            publish();
+            server.stop();
+        }
         // A copy with a bad page may be the only standby. It keeps its data for as long as it has a vote.
-        boolean discards = corrupt && self.standing() == Member.Standing.LEARNER && order.upstream().isPresent();
+        boolean discards = (isDamaged() || foreign) && self.standing() == Member.Standing.LEARNER && order.upstream().isPresent();
         if (following && !discards && keepsFollowing(order.upstream().isPresent())) {
             return;
         } else if (order.upstream().isEmpty()) {
-            fence();
+            fence(order.state());
             return;
         }
         Upstream upstream = order.upstream().get();
         if (!server.hasData() || discards || failedRepairs >= MAX_REPAIRS) {
             copy(order, self);
-        } else if (fence()) {
+        } else if (fence(order.state())) {
             switch (server.compare(upstream)) {
                 case BEHIND -> {
                     fencedAt = Optional.empty();
@@ -293,6 +335,17 @@ public final class CopyKeeper {
                 case STRANGE -> copy(order, self);
             }
         }
+    }
+
+    private boolean needsRestart(Order order) {
+        Checkup checkup = server.checkup();
+        return checkup.has(Checkup.Cause.CONFIGURATION) || (order.mayRestart() && checkup.refusal().isEmpty()
+                && !checkup.started().equals(StartSettings.of(order.state().definition().options())));
+    }
+
+    /** Files that an unfit primary may lack too are no reason for a new copy. */
+    private boolean isDamaged() {
+        return corrupt || (server.checkup().has(Checkup.Cause.FILES) && (leadership.isPresent() || !primaryIsUnfit));
     }
 
     /** Without word of the primary a standby goes on as it is, because the supervisor may be what is missing. */
@@ -320,12 +373,15 @@ public final class CopyKeeper {
     private void copy(Order order, Member self) throws IOException, InterruptedException {
         if (!site.hasRoomFor(order.sizeBytes())) {
             throw new IOException("its disk has no room for a new copy");
+        } else if (primaryIsUnfit && server.hasData() && self.votes()) {
+            throw new IOException("it keeps its data for as long as the primary cannot serve");
         }
         Upstream upstream = order.upstream().orElseThrow();
         beginRepair(Role.COPYING, "is copied from " + upstream);
         server.copyFrom(upstream, self.slot());
         recopiedForCorruption |= corrupt;
         corrupt = false;
+        foreign = false;
         seen = Observation.NONE;
         failedRepairs = 0;
     }
@@ -410,7 +466,8 @@ public final class CopyKeeper {
         String told = problem.isEmpty() && seen.corrupt() && recopiedForCorruption
                 ? "a page has a wrong checksum even after a fresh copy; use REINDEX, or restore a backup" : problem;
         site.publish(record.definition(), new Report(site.host(), record.token(), record.marks(), record.revision(),
-                record.epoch(), failed ? Role.FAILED : role, !failed && !isRepairing() && server.hasData(), cold, corrupt,
-                fencedAt.filter(end -> !failed), hasResigned(), leadership.map(Leadership::report), figures, told));
+                record.epoch(), failed ? Role.FAILED : role, !failed && !isRepairing() && server.hasData(), cold, isDamaged(),
+                fencedAt.filter(end -> !failed), hasResigned(), leadership.map(Leadership::report), figures, told, foreign,
+                Checkup.NONE));
     }
 }

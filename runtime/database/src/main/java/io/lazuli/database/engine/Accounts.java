@@ -1,6 +1,7 @@
 package io.lazuli.database.engine;
 
 import io.lazuli.database.model.Definition;
+import io.lazuli.database.model.ExtraLogin;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,13 +13,12 @@ import org.slf4j.LoggerFactory;
 final class Accounts {
 
     /**
-     * For {@code template1}, which the user's database copies. A cancel makes a waiting commit report success. The row of
+     * For the templates that users' databases copy. A cancel makes a waiting commit report success. The row of
      * {@code pg_init_privs} keeps the revocation out of dumps, where it would fail a restore by the owner.
      */
-    private static final String TEMPLATE = """
+    static final String REVOKE_CANCEL = """
             revoke execute on function pg_cancel_backend from public
             insert into pg_init_privs select oid, tableoid, 0, 'i', proacl from pg_proc where proname = 'pg_cancel_backend'
-            revoke all on database postgres, template1 from public
             """;
 
     private static final Logger LOG = LoggerFactory.getLogger(Accounts.class);
@@ -29,7 +29,8 @@ final class Accounts {
 
     /** For new data. A database that is made here costs no WAL, and no checkpoint before the first base backup. */
     static String firstStatements(String name) {
-        return TEMPLATE + createOwner(name) + "\n" + createDatabase(name) + " strategy file_copy\n";
+        return REVOKE_CANCEL + "revoke all on database postgres, template1 from public\n" + createOwner(name) + "\n"
+                + createDatabase(name) + " strategy file_copy\n";
     }
 
     /** For data of another database. They take this name, and none of that database's passwords works any more. */
@@ -37,6 +38,11 @@ final class Accounts {
         List<String> statements = new ArrayList<>(List.of("alter role " + Definition.ADMIN + " password '" + adminVerifier + "'",
                 "update pg_authid set rolpassword = null, rolsuper = false where rolname <> '" + Definition.ADMIN + "'"));
         if (!name.equals(formerName)) {
+            // A scratch database may have the new name.
+            statements.add("update pg_database set datname = 'scratch.' || oid where datname = " + AdminSession.literal(name));
+            statements.add("update pg_authid set rolname = " + AdminSession.literal(name) + " || substr(rolname, "
+                    + (formerName.length() + 1) + ") where starts_with(rolname, "
+                    + AdminSession.literal(ExtraLogin.role(formerName, "")) + ")");
             statements.add(renaming("database", formerName, name));
             statements.add(renaming("role", Definition.owner(formerName), Definition.owner(name)));
             statements.add(renaming("role", Definition.login(formerName, 0), Definition.login(name, 0)));
@@ -75,25 +81,45 @@ final class Accounts {
 
     private static void write(AdminSession session, Definition definition) throws IOException, InterruptedException {
         String name = definition.name();
-        String database = AdminSession.identifier(name);
-        String owner = AdminSession.identifier(Definition.owner(name));
         if (!hasRole(session, Definition.owner(name))) {
             session.execute(createOwner(name));
         }
+        reopen(session, name);
         if (!session.exists("select from pg_database where datname = ?", name)) {
+            if (ScratchDatabases.hasEntry(session)) {
+                throw new IOException("the database was dropped from a scratch database; restore it under another name");
+            }
             session.execute(createDatabase(name));
-        }
-        if (session.exists("select from pg_database where datname = ?"
-                + " and (datconnlimit = 0 or not has_database_privilege(datdba, oid, 'connect'))", name)) {
-            session.execute("alter database " + database + " connection limit -1; grant connect on database " + database
-                    + " to " + owner);
         }
         for (int index = 0; index < definition.verifiers().size(); index++) {
             writeLogin(session, Definition.login(name, index), Definition.owner(name), definition.verifiers().get(index));
         }
+        ExtraLogins.apply(session, definition);
     }
 
-    private static void writeLogin(AdminSession session, String name, String ownerName, String verifier)
+    /** Undoes what the owner has done to shut itself out, and returns whether there was anything. */
+    static boolean reopen(AdminSession session, String name) throws IOException, InterruptedException {
+        String database = AdminSession.identifier(name);
+        // The users' database is older than all scratch databases.
+        List<String> renamed = session.texts("""
+                select datname from pg_database where oid >= 16384 and oid < (select oid from pg_database where datname = ?)
+                and not exists (select from pg_database where datname = ?) order by oid limit 1""",
+                Definition.SCRATCH_ENTRY, name);
+        for (String other : renamed) {
+            session.endUserSessions("datname = ?", other);
+            session.execute(renaming("database", other, name));
+        }
+        boolean closed = session.exists("select from pg_database where datname = ?"
+                + " and (datconnlimit = 0 or not datallowconn or not has_database_privilege(datdba, oid, 'connect'))", name);
+        if (closed) {
+            session.execute("alter database " + database + " connection limit -1 allow_connections true;"
+                    + " grant connect on database " + database + " to " + AdminSession.identifier(Definition.owner(name)));
+        }
+        return closed || !renamed.isEmpty();
+    }
+
+    /** @param ownerName the role whose rights it has */
+    static void writeLogin(AdminSession session, String name, String ownerName, String verifier)
             throws IOException, InterruptedException {
         if (!VERIFIER.matcher(verifier).matches()) {
             throw new IOException("the password of " + name + " is not given as a SCRAM verifier");

@@ -22,8 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A connection of the superuser. It uses the database {@code postgres}, where users can neither connect, set, create nor lock
- * anything. Its commits wait for no standby. Each call has a time limit and ends at an interrupt; both close the session.
+ * A connection of the superuser. Unless it names another, it uses the database {@code postgres}, where users can neither
+ * connect, set, create nor lock anything. Its commits wait for no standby. Each call has a time limit and ends at an interrupt;
+ * both close the session.
  */
 final class AdminSession implements AutoCloseable {
 
@@ -32,11 +33,16 @@ final class AdminSession implements AutoCloseable {
     static final Duration SLOW = Duration.ofMinutes(1);
     static final Duration LOCK_TIMEOUT = Duration.ofSeconds(2);
 
+    /** They outrank what an owner has set for its database. The log of slow statements would show verifiers of passwords. */
+    static final String OVERRIDES = "-c search_path=pg_catalog -c role=none -c local_preload_libraries= -c statement_timeout=0"
+            + " -c idle_session_timeout=0 -c default_transaction_read_only=off -c log_min_duration_statement=-1"
+            + " -c default_transaction_isolation=read\\ committed -c standard_conforming_strings=on";
+
     private static final Logger LOG = LoggerFactory.getLogger(AdminSession.class);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final Duration CHECKPOINT_TIMEOUT = Duration.ofMinutes(10);
-    private static final String OPTIONS = "-c search_path=pg_catalog -c synchronous_commit=local -c jit=off"
-            + " -c default_transaction_read_only=off -c log_min_error_statement=panic -c lock_timeout=" + LOCK_TIMEOUT.toMillis();
+    private static final String OPTIONS = OVERRIDES + " -c synchronous_commit=local -c jit=off"
+            + " -c log_min_error_statement=panic -c lock_timeout=" + LOCK_TIMEOUT.toMillis();
 
     /** Reads the present row. */
     interface Row<T> {
@@ -52,11 +58,16 @@ final class AdminSession implements AutoCloseable {
     }
 
     static AdminSession open(HostPort server, String password) throws IOException, InterruptedException {
+        return open(server, "postgres", password);
+    }
+
+    /** In a database of users it must touch only {@code pg_catalog}, and users can make its statements wait or fail. */
+    static AdminSession open(HostPort server, String database, String password) throws IOException, InterruptedException {
         Properties properties = new Properties();
         properties.putAll(Map.of("user", Definition.ADMIN, "password", password, "sslmode", "disable", "gssEncMode", "disable",
                 "options", OPTIONS, "ApplicationName", "lazuli", "assumeMinServerVersion", "15", "tcpKeepAlive", "true"));
         String host = server.host().contains(":") && !server.host().startsWith("[") ? "[" + server.host() + "]" : server.host();
-        String url = "jdbc:postgresql://" + host + ":" + server.port() + "/postgres";
+        String url = "jdbc:postgresql://" + host + ":" + server.port() + "/" + database;
         AdminSession session = new AdminSession(server);
         return session.call(CONNECT_TIMEOUT, () -> {
             session.connection = new Driver().connect(url, properties);
@@ -69,6 +80,10 @@ final class AdminSession implements AutoCloseable {
 
     static String identifier(String name) {
         return '"' + name.replace("\"", "\"\"") + '"';
+    }
+
+    static String literal(String text) {
+        return "'" + text.replace("'", "''") + "'";
     }
 
     /** The SQLSTATE of a failure of this class, or an empty text. */
@@ -91,6 +106,11 @@ final class AdminSession implements AutoCloseable {
 
     void execute(String sql, Object... parameters) throws IOException, InterruptedException {
         query(SLOW, sql, row -> true, parameters);
+    }
+
+    /** Of a query with one column. */
+    List<String> texts(String sql, Object... parameters) throws IOException, InterruptedException {
+        return list(sql, row -> row.getString(1), parameters);
     }
 
     void checkpoint() throws IOException, InterruptedException {

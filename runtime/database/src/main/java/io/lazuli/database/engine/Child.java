@@ -10,10 +10,11 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,12 +28,26 @@ final class Child {
     /** The output stays open while an orphan of the process lives. */
     private static final Duration LAST_OUTPUT_TIMEOUT = Duration.ofSeconds(2);
 
+    /** The pieces of a long line overlap by so much. */
+    private static final int OVERLAP_BYTES = 256;
+
+    /** Takes the output of a process. */
+    interface Output {
+        /** It is cut off if it is long. */
+        void line(String text);
+
+        /** All of a line that is cut off, in pieces that overlap, before that line itself. */
+        default void pieceOfLongLine(String text) {}
+    }
+
     private final Process process;
     private final Thread reader;
     private final Deque<String> tail = new ArrayDeque<>();
+    /** Present in a sandbox, whose program is the child of the process. It is 0 until that is found. */
+    private volatile OptionalLong innerPid = OptionalLong.empty();
     private volatile long lastOutputNanos = System.nanoTime();
 
-    private Child(Process process, Consumer<String> lines) {
+    private Child(Process process, Output lines) {
         this.process = process;
         reader = Thread.ofPlatform().daemon().name("database-output-" + process.pid()).unstarted(() -> read(lines));
     }
@@ -46,7 +61,7 @@ final class Child {
     }
 
     /** Linux sends the parent-death signal when the starting thread ends. So each child has a thread that outlives it. */
-    static Child start(ProcessBuilder builder, Consumer<String> lines, Runnable onExit) throws IOException {
+    static Child start(ProcessBuilder builder, Output lines, Runnable onExit) throws IOException {
         CompletableFuture<Process> started = new CompletableFuture<>();
         Thread.ofPlatform().daemon().name("database-parent").start(() -> {
             try {
@@ -69,7 +84,7 @@ final class Child {
     }
 
     /** Runs a short command of the operating system to its end. */
-    static Child run(List<String> command, Consumer<String> lines) throws IOException, InterruptedException {
+    static Child run(List<String> command, Output lines) throws IOException, InterruptedException {
         Child child = start(builder(command, Path.of("/")), lines, () -> {});
         child.finish(command.getFirst(), "", HELPER_TIMEOUT);
         return child;
@@ -120,8 +135,17 @@ final class Child {
         return process.isAlive();
     }
 
+    /** From now on {@link #pid} and {@link #signal} mean the program in the sandbox. */
+    Child inSandbox() {
+        innerPid = OptionalLong.of(0);
+        return this;
+    }
+
     long pid() {
-        return process.pid();
+        if (innerPid.orElse(-1) == 0) {
+            innerPid = OptionalLong.of(process.children().findAny().map(ProcessHandle::pid).orElse(0L));
+        }
+        return innerPid.orElse(0) == 0 ? process.pid() : innerPid.getAsLong();
     }
 
     int exitCode() {
@@ -136,17 +160,29 @@ final class Child {
         }
     }
 
-    private void read(Consumer<String> lines) {
+    private void read(Output lines) {
         ByteArrayOutputStream line = new ByteArrayOutputStream();
+        Optional<String> start = Optional.empty();
         try (InputStream output = process.getInputStream()) {
             for (int next = output.read(); next >= 0; next = output.read()) {
-                if (next == '\n') {
-                    String text = line.toString(StandardCharsets.UTF_8);
-                    line.reset();
-                    remember(text);
-                    lines.accept(text);
-                } else if (line.size() < MAX_LINE_BYTES) {
+                if (next != '\n') {
                     line.write(next);
+                }
+                if (next == '\n' || line.size() == MAX_LINE_BYTES) {
+                    byte[] bytes = line.toByteArray();
+                    String text = new String(bytes, StandardCharsets.UTF_8);
+                    line.reset();
+                    if (next != '\n' || start.isPresent()) {
+                        lines.pieceOfLongLine(text);
+                    }
+                    if (next == '\n') {
+                        remember(start.orElse(text));
+                        lines.line(start.orElse(text));
+                        start = Optional.empty();
+                    } else {
+                        start = start.or(() -> Optional.of(text));
+                        line.write(bytes, MAX_LINE_BYTES - OVERLAP_BYTES, OVERLAP_BYTES);
+                    }
                 }
             }
         } catch (IOException e) {

@@ -1,6 +1,7 @@
 package io.lazuli.database.engine;
 
 import io.lazuli.database.model.Definition;
+import io.lazuli.database.model.Server;
 import io.lazuli.database.model.Server.DamagedException;
 import io.lazuli.kernel.files.DurableFiles;
 import java.io.IOException;
@@ -30,6 +31,7 @@ final class CopyFiles {
 
     private static final String DATA = "data";
     private static final String UNFINISHED = "unfinished";
+    private static final String STANDBY_SIGNAL = "standby.signal";
     private static final Logger LOG = LoggerFactory.getLogger(CopyFiles.class);
     /** File systems of Linux whose {@code syncfs} reaches the disk. That of FUSE, for example, does not. */
     private static final Set<String> WITH_SYNCFS = Set.of("ext4", "xfs", "btrfs");
@@ -46,7 +48,12 @@ final class CopyFiles {
     /** The password in libpq's form. */
     final Path passfile;
     final Path log;
+    /** Probes write to it. */
+    final Path probe;
     private final Path unfinished;
+    /** It exists while {@code standby.signal} does, unless somebody else has removed that. A promotion removes it. */
+    private final Path wasStandby;
+    private final Path foreign;
     private final UserSource user;
 
     CopyFiles(Path directory, UserSource user) {
@@ -60,7 +67,10 @@ final class CopyFiles {
         passwordFile = directory.resolve("password");
         passfile = directory.resolve("pgpass");
         log = directory.resolve("server.log");
+        probe = directory.resolve("probe");
         unfinished = directory.resolve(UNFINISHED);
+        wasStandby = directory.resolve("was-standby");
+        foreign = directory.resolve("foreign");
     }
 
     static Path walOf(Path directory) {
@@ -99,9 +109,44 @@ final class CopyFiles {
         DurableFiles.sync(directory);
     }
 
+    /** See {@link Server#isForeign}. Data that are gone are not foreign. */
+    boolean isForeign() {
+        return (Files.exists(foreign) || (Files.exists(wasStandby) && Files.notExists(data.resolve(STANDBY_SIGNAL))))
+                && hasData(directory);
+    }
+
+    void markForeign() throws IOException {
+        DurableFiles.replace(foreign, "");
+    }
+
+    /** The next start is as a standby. A promotion by somebody else is remembered. */
+    void markStandby() throws IOException, InterruptedException {
+        if (Files.notExists(foreign) && isForeign()) {
+            markForeign();
+        }
+        if (Files.notExists(wasStandby) || Files.notExists(data.resolve(STANDBY_SIGNAL))) {
+            writeDurably(data.resolve(STANDBY_SIGNAL), "");
+            DurableFiles.replace(wasStandby, "");
+        }
+    }
+
+    /** The cloud itself is about to remove {@code standby.signal}, and takes the data as they are. */
+    void unmarkStandby() throws IOException {
+        boolean marked = Files.deleteIfExists(wasStandby);
+        if (Files.deleteIfExists(foreign) || marked) {
+            DurableFiles.sync(directory);
+        }
+    }
+
+    void removeStandbySignal() throws IOException {
+        unmarkStandby();
+        Files.deleteIfExists(data.resolve(STANDBY_SIGNAL));
+    }
+
     /** Leaves an empty data directory that is marked as unfinished. */
     void reset(String password) throws IOException, InterruptedException {
         markUnfinished();
+        unmarkStandby();
         DurableFiles.deleteTree(data);
         Files.createDirectory(data);
         writeDurably(passwordFile, password + "\n");
@@ -120,8 +165,9 @@ final class CopyFiles {
     void prepare() throws IOException, InterruptedException {
         ServerUser owner = user();
         if (owner.differsFromNode()) {
-            allowEntering(directory.getParent());
-            allowEntering(directory);
+            allow(directory.getParent(), "-----x--x");
+            // Bubblewrap lists a directory in which it mounts.
+            allow(directory, "---r-xr-x");
         } else {
             owner.take(directory.getParent());
             owner.take(directory);
@@ -140,6 +186,7 @@ final class CopyFiles {
         write(passfile, "*:*:*:" + Definition.ADMIN + ":" + password() + "\n");
         Files.setPosixFilePermissions(passwordFile, PRIVATE_FILE);
         write(ident, "");
+        write(probe, " ");
         if (Files.exists(data.resolve("PG_VERSION"))) {
             write(data.resolve("postgresql.auto.conf"), "");
         }
@@ -175,9 +222,9 @@ final class CopyFiles {
         Files.createFile(file, PosixFilePermissions.asFileAttribute(PRIVATE_FILE));
     }
 
-    private static void allowEntering(Path folder) throws IOException {
+    private static void allow(Path folder, String permissions) throws IOException {
         Set<PosixFilePermission> mode = new HashSet<>(Files.getPosixFilePermissions(folder));
-        if (mode.addAll(Set.of(PosixFilePermission.GROUP_EXECUTE, PosixFilePermission.OTHERS_EXECUTE))) {
+        if (mode.addAll(PosixFilePermissions.fromString(permissions))) {
             Files.setPosixFilePermissions(folder, mode);
         }
     }

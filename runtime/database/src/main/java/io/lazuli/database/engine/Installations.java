@@ -40,6 +40,7 @@ public final class Installations {
     private record Known(FileTime modified, int majorVersion) {}
 
     private final String binDir;
+    private final Map<Path, Path> extensionFolders = new ConcurrentHashMap<>();
     private final Map<Path, Known> known = new ConcurrentHashMap<>();
 
     public Installations(Config config) {
@@ -60,6 +61,38 @@ public final class Installations {
         return Optional.ofNullable(find().get(majorVersion)).map(bin -> bin.resolve(name)).filter(Files::isExecutable);
     }
 
+    /** The folder with the control files of the installation that has this program. */
+    Path extensionFolder(Path postgres) throws IOException, InterruptedException {
+        Path folder = extensionFolders.get(postgres);
+        if (folder == null) {
+            Path bin = postgres.getParent();
+            List<Path> shares = new ArrayList<>();
+            if (Files.isExecutable(bin.resolve("pg_config"))) {
+                Child.run(List.of(bin.resolve("pg_config").toString(), "--sharedir")).tail().stream()
+                        .filter(line -> line.startsWith("/")).forEach(line -> shares.add(Path.of(line)));
+            }
+            // Some systems have pg_config only in their package for developers.
+            shares.addAll(List.of(Path.of("/usr/share/postgresql/" + majorVersion(postgres)),
+                    bin.resolveSibling("share/postgresql"), bin.resolveSibling("share/pgsql"), bin.resolveSibling("share")));
+            folder = shares.stream().map(share -> share.resolve("extension"))
+                    .filter(each -> Files.exists(each.resolve("plpgsql.control"))).findFirst()
+                    .orElseThrow(() -> new IOException("the extensions of " + postgres + " are not found; install pg_config"));
+            extensionFolders.put(postgres, folder);
+        }
+        return folder;
+    }
+
+    /** The library from which servers take upper and lower case, with its version. */
+    static String localeLibrary() throws IOException, InterruptedException {
+        return Child.run(List.of("/bin/sh", "-c", "getconf GNU_LIBC_VERSION")).tail().stream()
+                .filter(line -> line.matches("glibc [0-9.]+")).findFirst()
+                .orElse(System.getProperty("os.name") + (isMac() ? " " + System.getProperty("os.version") : ""));
+    }
+
+    static boolean isMac() {
+        return System.getProperty("os.name").startsWith("Mac");
+    }
+
     /** Says that a version is missing, and what helps. With 0, any version would do. */
     public String missing(int majorVersion) {
         boolean any = majorVersion == 0;
@@ -72,7 +105,7 @@ public final class Installations {
         if (Files.exists(Path.of("/etc/redhat-release"))) {
             return what + " 'sudo dnf install postgresql" + (any ? "" : majorVersion) + "-server'";
         }
-        if (System.getProperty("os.name").startsWith("Mac")) {
+        if (isMac()) {
             return what + " 'brew install postgresql" + (any ? "" : "@" + majorVersion) + "'";
         }
         return what + " 'sudo apt-get install postgresql" + (any ? "" : "-" + majorVersion) + "'";

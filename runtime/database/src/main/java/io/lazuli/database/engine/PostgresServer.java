@@ -1,5 +1,7 @@
 package io.lazuli.database.engine;
 
+import io.lazuli.database.model.CancelledWaits;
+import io.lazuli.database.model.Checkup;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.Room;
 import io.lazuli.database.model.Server;
@@ -8,6 +10,7 @@ import io.lazuli.database.model.ServerLinks;
 import io.lazuli.database.model.Upstream;
 import io.lazuli.database.model.WalPosition;
 import java.io.IOException;
+import java.util.List;
 import java.util.Optional;
 
 /** Passes each call to the part for the server's present role. */
@@ -21,6 +24,7 @@ final class PostgresServer implements Server {
     private final Standby standby;
     private final Rebuilder rebuilder;
     private final Usage usage;
+    private final Probe probe;
     /** Null unless a promotion has begun since the last start. */
     private Primary primary;
 
@@ -33,11 +37,45 @@ final class PostgresServer implements Server {
         standby = new Standby(postmaster, files);
         rebuilder = new Rebuilder(files, programs, postmaster, standby);
         usage = new Usage(files);
+        probe = new Probe(database, files, postmaster, programs);
+        postmaster.beforeEnd = () -> probe.forget(Checkup.Cause.CONFIGURATION);
     }
 
     @Override
     public boolean hasData() {
         return CopyFiles.hasData(files.directory);
+    }
+
+    @Override
+    public boolean isForeign() {
+        return files.isForeign();
+    }
+
+    @Override
+    public void markForeign() throws IOException {
+        files.markForeign();
+    }
+
+    @Override
+    public void tune(Definition definition) {
+        if (postmaster.tune(definition)) {
+            probe.hurry();
+        }
+    }
+
+    @Override
+    public Checkup checkup() {
+        return probe.checkup();
+    }
+
+    @Override
+    public CancelledWaits cancelledWaits() {
+        return postmaster.cancelledWaits;
+    }
+
+    @Override
+    public List<String> log(int maxEntries) throws IOException {
+        return programs.log.read(maxEntries);
     }
 
     @Override
@@ -93,6 +131,7 @@ final class PostgresServer implements Server {
         try (Source source = Source.open(upstream, links)) {
             endPrimary();
             rebuilder.copy(source, slot);
+            probe.forget(Checkup.Cause.FILES);
         } finally {
             endUnfinished();
         }
@@ -114,8 +153,14 @@ final class PostgresServer implements Server {
     @Override
     public void configure(Definition definition, Standbys standbys) throws IOException, InterruptedException {
         requirePrimary().enforce(standbys);
+        tune(definition);
+        postmaster.reloadIfDue();
+        programs.allowExtensions(postmaster.config.allowedExtensions());
         Accounts.apply(postmaster.session(), definition);
         Readers.apply(postmaster.session(), files.password());
+        ScratchDatabases.apply(postmaster, definition);
+        RecordedOptions.write(postmaster.session(), definition.options());
+        probe.configured(definition);
     }
 
     @Override

@@ -1,15 +1,21 @@
 package io.lazuli.database.engine;
 
+import io.lazuli.database.model.Checkup;
+import io.lazuli.database.model.DatabaseOptions;
+import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.Server.DamagedException;
 import io.lazuli.database.model.ServerAddress;
 import io.lazuli.database.model.ServerLinks;
+import io.lazuli.database.model.StartSettings;
 import io.lazuli.kernel.HostPort;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
-import java.nio.file.Files;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.regex.Pattern;
@@ -30,6 +36,9 @@ final class Postmaster {
     private static final Set<String> STATES_OF_DAMAGE = Set.of("28P01", "XX001", "XX002", "58P01", "3D000");
 
     final ServerConfig config;
+    final LoggedWaits cancelledWaits = new LoggedWaits(this);
+    /** It runs when this class begins to end the server, or finds it ended. */
+    Runnable beforeEnd = () -> { };
     private final CopyFiles files;
     private final Programs programs;
     private final ServerLinks links;
@@ -39,12 +48,14 @@ final class Postmaster {
     /** Null from the moment at which this class begins to end the server. */
     private volatile StartProgress watched;
     private volatile ServerAddress address;
+    private volatile HostPort localAddress;
+    private volatile Optional<Checkup.Refusal> refusal = Optional.empty();
     private StartProgress progress = new StartProgress();
     private ControlData control;
     private Timelines timelines;
     private AdminSession session;
     private long generation;
-    private boolean holdIsDue;
+    private boolean reloadIsDue;
     private String writtenHba;
 
     Postmaster(ServerConfig config, CopyFiles files, Programs programs, ServerLinks links, Runnable onExit) {
@@ -64,7 +75,26 @@ final class Postmaster {
         control = programs.controlData();
         timelines = new Timelines(files, control.timeline());
         timelines.removeUnreached();
-        files.write(files.data.resolve("standby.signal"), "");
+        files.markStandby();
+        config.extensionSettings = programs.prepareExtensions(config.allowedExtensions());
+        StartSettings wanted = StartSettings.of(config.options());
+        Map<String, String> former = config.started.values().equals(wanted.values()) ? Map.of() : config.started.values();
+        try {
+            start(feed, wanted);
+            refusal = Optional.empty();
+        } catch (IOException e) {
+            if (wanted.values().equals(former)) {
+                throw e;
+            }
+            kill();
+            start(feed, new StartSettings(former, wanted.restarts()));
+            LOG.warn("the server in {} starts only without {}: {}", files.directory, wanted.values(), e.getMessage());
+            refusal = Optional.of(new Checkup.Refusal(wanted, e.getMessage()));
+        }
+    }
+
+    private void start(ServerConfig.Feed feed, StartSettings settings) throws IOException, InterruptedException {
+        config.started = settings;
         config.reset(feed, control.maxConnections());
         InetAddress host = InetAddress.getByName(links.listenHost());
         config.listenHost = host.getHostAddress();
@@ -88,11 +118,13 @@ final class Postmaster {
     private boolean listen(InetAddress host) throws IOException, InterruptedException {
         config.port = freePort(host);
         address = links.publish(config.port);
+        String loopback = config.listenHost.contains(":") ? "::1" : "127.0.0.1";
+        localAddress = new HostPort(host.isAnyLocalAddress() ? loopback : config.listenHost, config.port);
         writeConfig();
         StartProgress started = new StartProgress();
         progress = started;
         watched = started;
-        child = programs.startPostmaster(started::accept, () -> {
+        child = programs.startPostmaster(outputFor(started), () -> {
             if (watched == started && started.isListening()) {
                 onExit.run();
             }
@@ -102,6 +134,23 @@ final class Postmaster {
             deadline.pauseOrFail("PostgreSQL has not opened its port");
         }
         return started.isListening();
+    }
+
+    private Child.Output outputFor(StartProgress started) {
+        return new Child.Output() {
+            @Override
+            public void line(String text) {
+                started.accept(text);
+                if (!cancelledWaits.scan(text)) {
+                    programs.log.append(text);
+                }
+            }
+
+            @Override
+            public void pieceOfLongLine(String text) {
+                cancelledWaits.scan(text);
+            }
+        };
     }
 
     /** The last one if that is free. Otherwise it begins at random, so that servers which start together seldom meet. */
@@ -127,19 +176,25 @@ final class Postmaster {
         programs.runSingleUser(statements, "--wal_keep_size=" + EngineSettings.MAX_BYTES + "B");
     }
 
-    /** The same after a replay of all WAL that leads to this timeline. It writes WAL on the next one, and removes the old. */
-    void recoverSingleUser(int timeline, String statements) throws IOException, InterruptedException {
+    /**
+     * The same after a replay of all WAL that leads to this timeline. It writes WAL on the next one, and removes the old.
+     *
+     * @return the last lines of its output
+     */
+    List<String> recoverSingleUser(int timeline, String statements) throws IOException, InterruptedException {
         prepareSingleUser();
         files.write(files.data.resolve("recovery.signal"), "");
         // Where that command fails, the server looks into pg_wal.
-        programs.runSingleUser(statements, "--restore_command=exit 1", "--recovery_target_timeline=" + timeline,
+        return programs.runSingleUser(statements, "--restore_command=exit 1", "--recovery_target_timeline=" + timeline,
                 "--hot_standby=off", "--wal_keep_size=0", "--wal_recycle=off");
     }
 
     private void prepareSingleUser() throws IOException, InterruptedException {
         kill();
         files.prepare();
-        Files.deleteIfExists(files.data.resolve("standby.signal"));
+        files.removeStandbySignal();
+        config.extensionSettings = programs.prepareExtensions(config.allowedExtensions());
+        config.started = StartSettings.NONE;
         config.reset(ServerConfig.Feed.NONE, 0);
         writeConfig();
     }
@@ -187,22 +242,49 @@ final class Postmaster {
         return session;
     }
 
-    HostPort localAddress() throws IOException {
-        String loopback = config.listenHost.contains(":") ? "::1" : "127.0.0.1";
-        return new HostPort(
-                InetAddress.getByName(config.listenHost).isAnyLocalAddress() ? loopback : config.listenHost, config.port);
+    HostPort localAddress() {
+        return localAddress;
     }
 
-    /** Follows the hold of the archive. */
-    void keepWal(long endLsn) throws IOException, InterruptedException {
-        holdIsDue |= config.holdWal(endLsn);
-        if (holdIsDue && isOpen()) {
-            try {
-                reload();
-                holdIsDue = false;
-            } catch (IOException e) {
-                LOG.debug("the server in {} gets the hold of its archive later", files.directory, e);
-            }
+    /** One more connection, for any thread. */
+    AdminSession connect(String database) throws IOException, InterruptedException {
+        requireRunning();
+        return AdminSession.open(localAddress, database, files.password());
+    }
+
+    /** Stands for the present run of the server, for any thread. It is empty unless the server listens. */
+    Optional<StartProgress> run() {
+        return Optional.ofNullable(watched).filter(present -> present.isListening() && isRunning());
+    }
+
+    Optional<Checkup.Refusal> refusal() {
+        return refusal;
+    }
+
+    /** Returns whether it is new. */
+    boolean tune(Definition definition) {
+        DatabaseOptions before = config.options();
+        boolean isNew = !config.definition.equals(Optional.of(definition));
+        config.definition = Optional.of(definition);
+        reloadIsDue |= before.scratch() != config.options().scratch() || !before.settings().equals(config.options().settings());
+        refusal = refusal.filter(known -> known.settings().equals(StartSettings.of(definition.options())));
+        return isNew;
+    }
+
+    void reloadIfDue() throws IOException, InterruptedException {
+        if (reloadIsDue && isOpen()) {
+            reload();
+            reloadIsDue = false;
+        }
+    }
+
+    /** Follows the hold of the archive, and the settings of the database. */
+    void keepWal(long endLsn) throws InterruptedException {
+        reloadIsDue |= config.holdWal(endLsn);
+        try {
+            reloadIfDue();
+        } catch (IOException e) {
+            LOG.debug("the server in {} gets its configuration later", files.directory, e);
         }
     }
 
@@ -278,10 +360,12 @@ final class Postmaster {
     /** False if it took SIGKILL. */
     private boolean end(String signal, Duration timeout) throws IOException, InterruptedException {
         watched = null;
+        beforeEnd.run();
         writtenHba = null;
         if (session != null) {
             session.close();
         }
+        cancelledWaits.close();
         Child ending = child;
         boolean obeyed = ending == null;
         if (ending != null) {

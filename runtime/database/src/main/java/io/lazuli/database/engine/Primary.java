@@ -18,7 +18,7 @@ final class Primary {
 
     private static final Duration PROMOTION_TIMEOUT = Duration.ofMinutes(1);
     private static final Duration SENDERS_TIMEOUT = Duration.ofSeconds(15);
-    private static final Duration SLOT_CHECK_INTERVAL = Duration.ofSeconds(10);
+    private static final Duration SLOT_CHECK_INTERVAL = Duration.ofSeconds(2);
 
     final int timeline;
     final WriteLimiter limiter;
@@ -44,6 +44,7 @@ final class Primary {
     void promote(Standbys standbys) throws IOException, InterruptedException {
         slots = standbys.slots();
         if (!triggered) {
+            files.unmarkStandby();
             postmaster.timelines().skipTo(timeline);
             if (postmaster.isOpen()) {
                 // Slots that are made now keep the WAL from before the promotion's checkpoint.
@@ -98,7 +99,8 @@ final class Primary {
         AdminSession session = postmaster.session();
         if (slotCheck.hasPassed()) {
             slotCheck = new Deadline(SLOT_CHECK_INTERVAL);
-            if (session.exists("select from pg_replication_slots where wal_status = 'lost'")) {
+            if (session.exists("select from unnest(?::name[]) wanted left join pg_replication_slots on slot_name = wanted"
+                    + " where slot_name is null or wal_status = 'lost'", slots)) {
                 Slots.keepOnly(session, slots);
             }
         }

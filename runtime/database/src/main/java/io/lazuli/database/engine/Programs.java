@@ -10,7 +10,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Runs PostgreSQL's programs of one major version in a copy's directory. */
@@ -22,17 +23,26 @@ final class Programs {
     private static final Duration MAX_CHECK_SILENCE = Duration.ofHours(12);
     private static final int QUOTED_LINES = 4;
 
+    /** Finding it starts processes, so it waits until a server is needed. */
+    interface SandboxSource {
+        Optional<ServerSandbox> of(Path postgres) throws IOException, InterruptedException;
+    }
+
+    final int majorVersion;
+    final ServerLog log;
     private final Installations installations;
-    private final int majorVersion;
     private final CopyFiles files;
     private final CopyProcesses processes;
-    private final ServerLog log;
+    private final SandboxSource sandboxes;
+    private volatile Optional<ExtensionFolder> extensions = Optional.empty();
+    private volatile boolean sandboxed;
 
-    Programs(Installations installations, int majorVersion, CopyFiles files, CopyProcesses processes) {
+    Programs(Installations installations, int majorVersion, CopyFiles files, CopyProcesses processes, SandboxSource sandboxes) {
         this.installations = installations;
         this.majorVersion = majorVersion;
         this.files = files;
         this.processes = processes;
+        this.sandboxes = sandboxes;
         log = new ServerLog(files.log);
     }
 
@@ -57,31 +67,75 @@ final class Programs {
         }
     }
 
-    Child startPostmaster(Consumer<String> lines, Runnable onExit) throws IOException, InterruptedException {
+    /** It comes before each start, and returns what the configuration needs. */
+    Map<String, String> prepareExtensions(List<String> allowed) throws IOException, InterruptedException {
+        Path postgres = find("postgres");
+        Path installed = installations.extensionFolder(postgres);
+        sandboxed = sandboxes.of(postgres).isPresent();
+        ExtensionFolder folder =
+                new ExtensionFolder(ExtensionFolder.way(installed, majorVersion, sandboxed), installed, files.directory);
+        extensions = Optional.of(folder);
+        folder.allow(allowed);
+        return folder.settings();
+    }
+
+    /** Any thread may call this while the server runs. */
+    void allowExtensions(List<String> allowed) throws IOException {
+        extensions.orElseThrow().allow(allowed);
+    }
+
+    boolean isSandboxed() {
+        return sandboxed;
+    }
+
+    Child startPostmaster(Child.Output lines, Runnable onExit) throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>(serverArguments());
         arguments.add("--recovery_init_sync_method=" + (files.hasSyncfs() ? "syncfs" : "fsync"));
-        return Child.start(builder("postgres", arguments, "QUIT"), lines.andThen(log::append), onExit);
+        Child child = Child.start(builder("postgres", arguments, "QUIT"), lines, onExit);
+        return sandboxed ? child.inSandbox() : child;
     }
 
     /** Recovers the data, runs one statement per line in {@code template1}, and ends with a checkpoint. It syncs nothing. */
-    void runSingleUser(String statements, String... settings) throws IOException, InterruptedException {
+    List<String> runSingleUser(String statements, String... settings) throws IOException, InterruptedException {
         List<String> arguments = new ArrayList<>(List.of("--single"));
         arguments.addAll(serverArguments());
         arguments.addAll(List.of(settings));
         arguments.addAll(List.of("--exit_on_error=on", "--synchronous_commit=local", "--fsync=off", "template1"));
-        run("postgres", arguments, statements, log::append);
+        return run("postgres", arguments, statements, log::append);
     }
 
     void run(String name, String... arguments) throws IOException, InterruptedException {
         run(name, List.of(arguments), "", log::append);
     }
 
-    /** Fails unless {@code pg_amcheck} finds the database sound. The options outrank what its owner has set. */
+    /**
+     * Fails unless {@code pg_amcheck} finds the database sound. Of an index on a function of the owner's it checks only the
+     * structure: that function may need a {@code search_path} which the program does not allow.
+     */
     void check(HostPort server, String database) throws IOException, InterruptedException {
-        ProcessBuilder builder = builder("pg_amcheck", List.of("--host=" + server.host(), "--port=" + server.port(),
-                "--username=" + Definition.ADMIN, "--no-password", "--install-missing", "--heapallindexed", database), "KILL");
-        builder.environment().put("PGOPTIONS", "-c role=none -c default_transaction_read_only=off -c statement_timeout=0"
-                + " -c lock_timeout=0 -c idle_session_timeout=0 -c search_path=pg_catalog");
+        List<String> onFunctions;
+        try (AdminSession session = AdminSession.open(server, database, files.password())) {
+            onFunctions = session.list("""
+                    select distinct nspname, relname from pg_class i join pg_namespace n on n.oid = relnamespace
+                    join pg_am a on a.oid = relam and amname = 'btree' and relkind = 'i' and relpersistence <> 't'
+                    join pg_index on indexrelid = i.oid and indisvalid and indisready and indislive
+                    join pg_depend on classid = i.tableoid and objid = i.oid
+                    left join pg_operator o on refclassid = o.tableoid and refobjid = o.oid
+                    join pg_proc p on (refclassid = p.tableoid and refobjid = p.oid or p.oid = oprcode) and probin is null""",
+                    row -> AdminSession.identifier(row.getString(1)) + "." + AdminSession.identifier(row.getString(2)));
+        }
+        check(server, database,
+                Stream.concat(Stream.of("--heapallindexed"), onFunctions.stream().map("--exclude-index="::concat)));
+        if (!onFunctions.isEmpty()) {
+            check(server, database, onFunctions.stream().map("--index="::concat));
+        }
+    }
+
+    private void check(HostPort server, String database, Stream<String> choice) throws IOException, InterruptedException {
+        ProcessBuilder builder = builder("pg_amcheck", Stream.concat(choice, Stream.of("--host=" + server.host(),
+                "--port=" + server.port(), "--username=" + Definition.ADMIN, "--no-password", "--install-missing", database))
+                .toList(), "KILL");
+        builder.environment().put("PGOPTIONS", AdminSession.OVERRIDES + " -c lock_timeout=0");
         run("pg_amcheck", builder, "", log::append, MAX_CHECK_SILENCE);
     }
 
@@ -102,12 +156,12 @@ final class Programs {
         return ControlData.parse(run("pg_controldata", List.of("-D", files.data.toString()), "", line -> {}));
     }
 
-    private List<String> run(String name, List<String> arguments, String input, Consumer<String> lines)
+    private List<String> run(String name, List<String> arguments, String input, Child.Output lines)
             throws IOException, InterruptedException {
         return run(name, builder(name, arguments, "KILL"), input, lines, MAX_SILENCE);
     }
 
-    private static List<String> run(String name, ProcessBuilder builder, String input, Consumer<String> lines,
+    private static List<String> run(String name, ProcessBuilder builder, String input, Child.Output lines,
                                     Duration maxSilence) throws IOException, InterruptedException {
         Child child = Child.start(builder, lines, () -> {});
         child.finish(name, input, maxSilence);
@@ -130,7 +184,10 @@ final class Programs {
     private ProcessBuilder builder(String name, List<String> arguments, String deathSignal)
             throws IOException, InterruptedException {
         List<String> command = Stream.concat(Stream.of(find(name).toString()), arguments.stream()).toList();
-        ProcessBuilder builder = Child.builder(files.user().wrap(command, deathSignal), files.directory);
+        Optional<ServerSandbox> sandbox = name.equals("postgres") ? sandboxes.of(find(name)) : Optional.empty();
+        ProcessBuilder builder = Child.builder(sandbox.isEmpty() ? files.user().wrap(command, deathSignal)
+                : sandbox.get().wrap(files.user(), Stream.concat(ServerSandbox.mountsOf(files).stream(),
+                        extensions.orElseThrow().mounts().stream()).toList(), command, deathSignal), files.directory);
         builder.environment().put("PGPASSFILE", files.passfile.toString());
         return builder;
     }

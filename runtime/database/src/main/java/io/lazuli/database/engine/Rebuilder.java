@@ -1,5 +1,6 @@
 package io.lazuli.database.engine;
 
+import io.lazuli.database.model.DatabaseLocale;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.Server.Kinship;
 import io.lazuli.database.model.WalPosition;
@@ -11,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -19,6 +21,7 @@ final class Rebuilder {
 
     private static final Logger LOG = LoggerFactory.getLogger(Rebuilder.class);
     private static final int PASSWORD_BYTES = 24;
+    private static final int FIRST_WITH_BUILTIN_LOCALE = 17;
     private static final Duration REPLAY_TIMEOUT = Duration.ofHours(6);
     /** How often a copy may ask its source in vain for the WAL that makes it consistent. */
     private static final int MAX_WAITS_FOR_WAL = 200;
@@ -42,11 +45,25 @@ final class Rebuilder {
         return HexFormat.of().formatHex(password);
     }
 
+    /** The collation of the C library stays C in all of them, so that {@code LIKE 'ab%'} seeks in a plain index where it can. */
+    private List<String> localeArguments(String locale) {
+        String letters = "--lc-ctype=" + (Installations.isMac() ? "en_US.UTF-8" : DatabaseLocale.UNICODE);
+        if (DatabaseLocale.isLanguage(locale)) {
+            return List.of(letters, "--locale-provider=icu", "--icu-locale=" + locale);
+        } else if (locale.equals(DatabaseLocale.C)) {
+            return List.of();
+        }
+        return programs.majorVersion < FIRST_WITH_BUILTIN_LOCALE ? List.of(letters)
+                : List.of(letters, "--locale-provider=builtin", "--builtin-locale=" + DatabaseLocale.UNICODE);
+    }
+
     void initialize(String database) throws IOException, InterruptedException {
         postmaster.kill();
         files.reset(newPassword());
-        programs.run("initdb", "--pgdata=" + files.data, "--username=" + Definition.ADMIN, "--pwfile=" + files.passwordFile,
-                "--auth=scram-sha-256", "--encoding=UTF8", "--locale=C", "--data-checksums", "--no-instructions", "--no-sync");
+        programs.run("initdb", Stream.concat(Stream.of("--pgdata=" + files.data, "--username=" + Definition.ADMIN,
+                "--pwfile=" + files.passwordFile, "--auth=scram-sha-256", "--encoding=UTF8", "--locale=C", "--data-checksums",
+                "--no-instructions", "--no-sync"), localeArguments(postmaster.config.options().locale()).stream())
+                .toArray(String[]::new));
         postmaster.runSingleUser(Accounts.firstStatements(database));
         programs.syncData();
         files.markFinished();

@@ -1,5 +1,6 @@
 package io.lazuli.database.engine;
 
+import io.lazuli.database.model.DatabaseOptions;
 import io.lazuli.database.model.Server;
 import io.lazuli.database.model.WalPosition;
 import io.lazuli.kernel.files.DurableFiles;
@@ -83,13 +84,15 @@ public final class Seed {
     /**
      * Replays the WAL up to the end of a record, in a server that nobody can reach. Afterwards the database and its roles have
      * the new name, no password of the original works, and all is synced.
+     *
+     * @return the options that the original had at that time
      */
-    public void recover(WalLog wal, long endLsn, String formerName) throws IOException, InterruptedException {
+    public DatabaseOptions recover(WalLog wal, long endLsn, String formerName) throws IOException, InterruptedException {
         int timeline = wal.cut(endLsn).timeline();
         String password = Rebuilder.newPassword();
         files.writeDurably(files.passwordFile, password + "\n");
-        postmaster.recoverSingleUser(timeline, Accounts.inheriting(formerName, database,
-                PasswordUtil.encodeScramSha256(password.toCharArray())));
+        List<String> output = postmaster.recoverSingleUser(timeline, Accounts.inheriting(formerName, database,
+                PasswordUtil.encodeScramSha256(password.toCharArray())) + RecordedOptions.PRINT);
         // PostgreSQL takes a record that it cannot read for the end of the WAL.
         History reached = new Timelines(files, programs.controlData().timeline()).reached();
         if (reached.timeline() <= timeline || reached.beginLsn() != endLsn) {
@@ -98,6 +101,7 @@ public final class Seed {
         }
         programs.syncData();
         files.markFinished();
+        return RecordedOptions.read(output);
     }
 
     /** Starts a recovered seed, and fails unless {@code pg_amcheck} finds all its tables and B-tree indexes sound. */

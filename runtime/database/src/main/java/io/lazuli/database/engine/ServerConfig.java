@@ -1,16 +1,24 @@
 package io.lazuli.database.engine;
 
+import io.lazuli.database.model.DatabaseOptions;
 import io.lazuli.database.model.Definition;
+import io.lazuli.database.model.ServerSetting;
+import io.lazuli.database.model.StartSettings;
 import io.lazuli.kernel.HostPort;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What a server's configuration is now, and the text of its files. */
 final class ServerConfig {
 
     /** For the agent, other copies and backups. */
     static final int ADMIN_CONNECTIONS = 12;
+    /** Those of the copy's thread, of its probe, and of the markers in its log. They count against the unreserved ones. */
+    private static final int KEPT_CONNECTIONS = 3;
     static final long SCARCE_TEMP_BYTES = 16L << 20;
 
     /** The library that counts the time of statements. */
@@ -43,6 +51,7 @@ final class ServerConfig {
             timezone = 'UTC'
             log_timezone = 'UTC'
             lc_messages = 'C'
+            log_line_prefix = '%m %u [%p] '
             pg_stat_statements.track_utility = off
             default_text_search_config = 'pg_catalog.english'
             """;
@@ -57,6 +66,11 @@ final class ServerConfig {
     private final LongUnaryOperator heldWalBytes;
     private long keptWalBytes;
 
+    /** Any thread may read it. It is empty for a seed. */
+    volatile Optional<Definition> definition = Optional.empty();
+    /** Any thread may read it. */
+    volatile StartSettings started = StartSettings.NONE;
+    Map<String, String> extensionSettings = Map.of();
     String listenHost = "";
     int port;
     int maxConnections;
@@ -77,7 +91,7 @@ final class ServerConfig {
 
     /** As a standby starts. Connections beyond this node's setting are reserved, so users get no more than that. */
     void reset(Feed newFeed, int primaryMaxConnections) {
-        maxConnections = Math.max(settings.maxConnections() + ADMIN_CONNECTIONS, primaryMaxConnections);
+        maxConnections = Math.max(userConnections() + ADMIN_CONNECTIONS, primaryMaxConnections);
         feed = newFeed;
         retriesEagerly = true;
         synchronous = NOBODY;
@@ -85,6 +99,22 @@ final class ServerConfig {
         admitsUsers = true;
         loadsStatistics = false;
         holdWal(0);
+    }
+
+    DatabaseOptions options() {
+        return definition.map(Definition::options).orElse(DatabaseOptions.NONE);
+    }
+
+    /** A restore needs all that its database had, whatever the cloud's list says by now. */
+    List<String> allowedExtensions() {
+        return definition.filter(known -> known.life() == Definition.Life.HIDDEN).map(Definition::options)
+                .map(hidden -> Stream.concat(hidden.allowedExtensions().stream(), hidden.extensions().stream()).toList())
+                .orElse(options().allowedExtensions());
+    }
+
+    int userConnections() {
+        return Optional.ofNullable(started.values().get(ServerSetting.MAX_CONNECTIONS.key())).map(Integer::parseInt)
+                .orElse(settings.maxConnections());
     }
 
     /** Returns whether the text changes. An archive may hold as much as a standby that is away. */
@@ -106,10 +136,13 @@ final class ServerConfig {
                 + line("listen_addresses", listenHost)
                 + line("port", port == 0 ? settings.firstPort() : port)
                 + line("max_connections", maxConnections)
-                // The agent's own connection counts against the unreserved ones.
-                + line("superuser_reserved_connections", maxConnections - settings.maxConnections() - 1)
+                + line("superuser_reserved_connections", maxConnections - userConnections() - KEPT_CONNECTIONS)
                 + line("shared_preload_libraries", loadsStatistics ? STATISTICS : "")
-                + line("shared_buffers", settings.sharedBuffersBytes() + "B")
+                + line("shared_buffers",
+                        started.values().getOrDefault(ServerSetting.SHARED_BUFFERS.key(), settings.sharedBuffersBytes() + "B"))
+                + Stream.concat(extensionSettings.entrySet().stream(), options().settings().entrySet().stream()
+                        .filter(setting -> !ServerSetting.of(setting.getKey()).needsRestart()))
+                        .map(setting -> line(setting.getKey(), setting.getValue())).collect(Collectors.joining())
                 + line("max_wal_size", Math.min(settings.maxWalBytes(), diskIsScarce ? SCARCE_WAL_BYTES : Long.MAX_VALUE) + "B")
                 + line("max_slot_wal_keep_size", settings.maxSlotWalBytes() + "B")
                 + line("wal_keep_size", keptWalBytes + "B")
@@ -123,10 +156,14 @@ final class ServerConfig {
     }
 
     String hbaText() {
+        String method = admitsUsers ? "scram-sha-256" : "reject";
         return """
                 host all,replication %s all scram-sha-256
                 host "%s" all all %s
-                """.formatted(Definition.ADMIN, database, admitsUsers ? "scram-sha-256" : "reject");
+                """.formatted(Definition.ADMIN, database, method) + (!options().scratch() ? "" : """
+                host postgres,template0,template1 all all reject
+                host all "%s","%s" all %s
+                """.formatted(Definition.login(database, 0), Definition.login(database, 1), method));
     }
 
     /** It has no password, because the server logs it. libpq reads that from a file. */

@@ -56,11 +56,13 @@ record ServerUser(List<String> switchCommand, int uid, int gid, boolean hasDeath
         List<String> whole = new ArrayList<>();
         Installations.systemProgram("setsid").ifPresent(setsid -> whole.add(setsid.toString()));
         whole.addAll(switchCommand);
-        if (hasDeathSignal) {
-            whole.addAll(List.of("setpriv", "--pdeathsig", deathSignal));
-        }
-        whole.addAll(command);
+        whole.addAll(endingWithParent(command, deathSignal));
         return whole;
+    }
+
+    List<String> endingWithParent(List<String> command, String deathSignal) {
+        return hasDeathSignal ? Stream.concat(Stream.of("setpriv", "--pdeathsig", deathSignal), command.stream()).toList()
+                : command;
     }
 
     /** Whether files of the node are closed to this user. */

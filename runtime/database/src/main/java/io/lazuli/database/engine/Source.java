@@ -5,6 +5,7 @@ import io.lazuli.database.model.ServerLinks;
 import io.lazuli.database.model.Upstream;
 import io.lazuli.kernel.HostPort;
 import java.io.IOException;
+import java.util.Optional;
 
 /** A connection to another copy's primary. While it lasts, that address leads to the same server on the same timeline. */
 record Source(Upstream upstream, HostPort address, AdminSession session) implements AutoCloseable {
@@ -43,6 +44,11 @@ record Source(Upstream upstream, HostPort address, AdminSession session) impleme
         long commonLsn = history.commonLsn(endLsn, primary, flushedLsn);
         if (commonLsn != flushedLsn
                 && !session.exists("select from pg_ls_waldir() where substr(name, 9) = ?", WalReader.segmentName(commonLsn))) {
+            // A primary that could not survive a crash must not make all its standbys erase their data.
+            Optional<String> missing = DataCheck.missingSegment(session);
+            if (missing.isPresent()) {
+                throw new IOException("the primary " + upstream + " lacks its own WAL " + missing.get());
+            }
             return Kinship.STRANGE;
         }
         return commonLsn == endLsn ? Kinship.BEHIND : Kinship.DIVERGED;

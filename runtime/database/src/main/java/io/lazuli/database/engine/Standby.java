@@ -214,7 +214,8 @@ final class Standby {
             if (!replay.paused()) {
                 return usage.observe(postmaster.session(), lastKnown, replay.streaming(), Map.of());
             }
-            LOG.info("the standby in {} restarts, because its primary allows more connections", files.directory);
+            LOG.info("the standby in {} restarts, because its replay is paused. It pauses by itself when its primary allows"
+                    + " more connections", files.directory);
             start(config.feed);
         }
         return new Observation(lastKnown, postmaster.progress().isStreaming(), Map.of(), 0, 0, 0, false);

@@ -1,6 +1,7 @@
 package io.lazuli.database.engine;
 
 import io.lazuli.database.model.DatabaseException;
+import io.lazuli.database.model.Server;
 import io.lazuli.database.model.WalPosition;
 import io.lazuli.kernel.files.DurableFiles;
 import java.io.File;
@@ -38,6 +39,11 @@ public final class StoppedCopy {
         }
         return ProcessHandle.of(Long.parseLong(lines.get(0)))
                 .filter(process -> process.info().commandLine().orElse("").contains("postgres")).map(ProcessHandle::pid);
+    }
+
+    /** See {@link Server#isForeign}. */
+    public boolean isForeign() {
+        return files.isForeign();
     }
 
     /**

@@ -1,6 +1,7 @@
 package io.lazuli.database.model;
 
 import java.util.List;
+import java.util.Optional;
 
 /**
  * A database as its supervisor sees it.
@@ -16,9 +17,9 @@ public record DatabaseStatus(String id, Health health, long appliedSerial, long 
 
     public enum Health {
         CREATING,
-        /** It serves, and all wanted copies follow and vote. */
+        /** It serves, and all wanted copies follow, vote and have no fault. */
         READY,
-        /** It serves with fewer. */
+        /** It serves with fewer, or its primary has a fault. */
         DEGRADED,
         /** It changes its primary, or starts. */
         CHANGING,
@@ -35,8 +36,26 @@ public record DatabaseStatus(String id, Health health, long appliedSerial, long 
      * @param pid of its postmaster, or 0
      * @param port of its server, or 0
      */
-    public record Copy(
-            String node, Role role, boolean votes, long lagBytes, long sizeBytes, int connections, long pid, int port) {}
+    public record Copy(String node, Role role, boolean votes, long lagBytes, long sizeBytes, int connections, long pid, int port,
+            Checkup checkup) {
+
+        public Copy {
+            checkup = checkup == null ? Checkup.NONE : checkup;
+        }
+
+        public Copy(String node, Role role, boolean votes, long lagBytes, long sizeBytes, int connections, long pid, int port) {
+            this(node, role, votes, lagBytes, sizeBytes, connections, pid, port, Checkup.NONE);
+        }
+    }
+
+    public Optional<Copy> primaryCopy() {
+        return copies.stream().filter(copy -> copy.role() == Role.PRIMARY).findAny();
+    }
+
+    /** Those of the primary. */
+    public ServerFacts facts() {
+        return primaryCopy().map(copy -> copy.checkup().facts()).orElse(ServerFacts.NONE);
+    }
 
     public boolean serves() {
         return health == Health.READY || health == Health.DEGRADED;

@@ -1,13 +1,22 @@
 package io.lazuli.database.model;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The databases by their names. The methods block, so they are for virtual threads. They throw {@link DatabaseException}. */
 public interface Databases {
 
-    /** @param passwordVersion from 1, and one more for each roll */
-    record Entry(Definition definition, long createdMillis, int passwordVersion) {}
+    /**
+     * @param passwordVersion from 1, and one more for each roll
+     * @param extraPasswordVersions the same by the names of its {@link ExtraLogin}s
+     */
+    record Entry(Definition definition, long createdMillis, int passwordVersion, Map<String, Integer> extraPasswordVersions) {
+
+        public Entry(Definition definition, long createdMillis, int passwordVersion) {
+            this(definition, createdMillis, passwordVersion, Map.of());
+        }
+    }
 
     /** @param passwords of the two logins, in clear. That of the idle login is empty if it is lost */
     record Logins(int passwordVersion, List<String> passwords) {
@@ -29,8 +38,12 @@ public interface Databases {
 
     Optional<Entry> find(String name);
 
-    /** Of a live or hidden database. It is refused if the password in use is lost. */
-    Logins logins(String id);
+    /**
+     * Of a live or hidden database. It is refused if the password in use is lost.
+     *
+     * @param login the name of an {@link ExtraLogin}; empty for the owner
+     */
+    Logins logins(String id, String login);
 
     /** Makes a database of the newest major version that enough nodes have, unless the project has it. Waits until it serves. */
     Entry create(String name, String project);
@@ -38,8 +51,13 @@ public interface Databases {
     /** Fails as {@link #createHidden} would for that name and version. It changes nothing. */
     void checkHidden(String name, int majorVersion);
 
-    /** Makes a hidden database of that major version, else of a newer one, and waits until it serves. Its name may be taken. */
-    Entry createHidden(String name, String project, int majorVersion, Optional<Logins> logins);
+    /**
+     * Makes a hidden database of that major version, else of a newer one, and waits until it serves. Its name may be taken.
+     *
+     * @param options as {@link DatabaseOptions#inheritable} gives them
+     * @param logins by the names that {@link #logins} takes. The others get new passwords
+     */
+    Entry createHidden(String name, String project, int majorVersion, DatabaseOptions options, Map<String, Logins> logins);
 
     /** Makes a hidden database live. With {@code replace}, the same write deletes the one of its name and project. */
     void publish(String id, boolean replace);

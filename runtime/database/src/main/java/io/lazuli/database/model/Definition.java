@@ -1,5 +1,6 @@
 package io.lazuli.database.model;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import java.util.List;
 
 /**
@@ -11,15 +12,33 @@ import java.util.List;
  * @param verifiers the SCRAM-SHA-256 verifiers of the two logins, as PostgreSQL stores them
  * @param seedNode has the data that the database begins with, after a recovery or, with {@link #RESTORED} behind it, after a
  *     restore from an archive. It is empty for a database that begins empty
+ * @param options the stored form leaves them out while there are none, so that earlier releases can read it
  */
 public record Definition(String id, long serial, String name, String project, int majorVersion, Life life,
-        List<String> verifiers, String seedNode, NodeOrders nodes) {
+        List<String> verifiers, String seedNode, NodeOrders nodes,
+        @JsonInclude(value = JsonInclude.Include.CUSTOM, valueFilter = NoOptions.class) DatabaseOptions options) {
 
     /** The superuser, which only the cloud uses. */
     public static final String ADMIN = "lazuli_admin";
 
     /** No id of a node ends so. */
     public static final String RESTORED = "/restored";
+
+    /** The database that stands for {@code postgres} where scratch databases are allowed. No other can have its name. */
+    public static final String SCRATCH_ENTRY = "lazuli.scratch";
+
+    /** Jackson leaves out a value that equals this. */
+    static final class NoOptions {
+        @Override
+        public boolean equals(Object value) {
+            return DatabaseOptions.NONE.equals(value);
+        }
+
+        @Override
+        public int hashCode() {
+            return DatabaseOptions.NONE.hashCode();
+        }
+    }
 
     public enum Life {
         /** It runs, but the address does not lead to it. A restore fills it. */
@@ -40,6 +59,19 @@ public record Definition(String id, long serial, String name, String project, in
         public static final NodeOrders NONE = new NodeOrders(List.of(), List.of(), List.of());
     }
 
+    public Definition {
+        options = options == null ? DatabaseOptions.NONE : options;
+    }
+
+    public Definition(String id, long serial, String name, String project, int majorVersion, Life life, List<String> verifiers,
+            String seedNode, NodeOrders nodes) {
+        this(id, serial, name, project, majorVersion, life, verifiers, seedNode, nodes, DatabaseOptions.NONE);
+    }
+
+    public Definition with(DatabaseOptions next) {
+        return new Definition(id, serial, name, project, majorVersion, life, verifiers, seedNode, nodes, next);
+    }
+
     /** The node that has the seed, or an empty text. */
     public String seedPlace() {
         return seedNode.replace(RESTORED, "");
@@ -58,6 +90,12 @@ public record Definition(String id, long serial, String name, String project, in
     /** @param index 0 or 1, as in {@link #verifiers} */
     public static String login(String database, int index) {
         return database + (index == 0 ? "_a" : "_b");
+    }
+
+    /** @param extraLogin the name of an {@link ExtraLogin}; empty for the owner */
+    public static String login(String database, String extraLogin, int index) {
+        return extraLogin.isEmpty() ? login(database, index)
+                : ExtraLogin.role(database, extraLogin) + ExtraLogin.SEPARATOR + (index == 0 ? "a" : "b");
     }
 
     /** The logins take turns, beginning with version 1. */

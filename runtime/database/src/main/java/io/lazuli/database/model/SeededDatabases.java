@@ -17,7 +17,7 @@ public interface SeededDatabases {
     List<String> nodes(int majorVersion);
 
     /** Stores a live database with new passwords. It admits clients once its commits are as safe as those of any new one. */
-    void add(Wish wish, int majorVersion, String id, String seedNode);
+    void add(Wish wish, int majorVersion, String id, String seedNode, DatabaseOptions options);
 
     /** Whether the database of this wish has begun to serve within the limit. It is empty if there is none. */
     Optional<Boolean> await(Wish wish, Duration limit);

@@ -38,7 +38,7 @@ public interface Server {
      * @param streaming whether a standby receives WAL now
      * @param flushedLsns of a primary's standbys that stream, by their application names
      * @param sizeBytes of the user's database; it may be some seconds old
-     * @param connections of the two logins
+     * @param connections of users
      * @param transactions those of the connections that are not idle
      * @param corrupt whether a page of this directory has failed its checksum
      */
@@ -49,6 +49,27 @@ public interface Server {
 
     /** False for a directory that is missing or empty, or whose making, copying or rewinding has not ended. */
     boolean hasData();
+
+    /**
+     * Whether somebody else has made this standby a primary. Its log may then lack commits, however far it reaches. That stays
+     * so until {@link #copyFrom} or {@link #promote}.
+     */
+    boolean isForeign() throws IOException;
+
+    /** Notes durably that it {@link #isForeign}. */
+    void markForeign() throws IOException;
+
+    /** Takes the settings and the admissions of a definition. It does not wait for them to be in force. */
+    void tune(Definition definition);
+
+    /** Any thread may call this, and it does not block. It begins the next probe when that is due. */
+    Checkup checkup();
+
+    /** Any thread may call this. */
+    CancelledWaits cancelledWaits();
+
+    /** The last entries of its log that are not of the cloud's own sessions, the oldest first. Any thread may call this. */
+    List<String> log(int maxEntries) throws IOException;
 
     /** Makes new data, with a random password for the superuser. It leaves the server stopped. */
     void initialize() throws IOException, InterruptedException;

@@ -27,6 +27,9 @@ public interface Supervisors {
     /** Makes the best copy that answers the primary of a database that waits. Acknowledged commits may be lost. */
     CompletionStage<DatabaseStatus> acceptLoss(String id);
 
+    /** See {@link Server#log}. It is refused if that node has no copy. */
+    CompletionStage<List<String>> log(String id, String node, int maxEntries);
+
     /** The serving primary, with the superuser's password. */
     CompletionStage<Upstream> primary(String id);
 }

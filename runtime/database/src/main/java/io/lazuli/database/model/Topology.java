@@ -12,8 +12,15 @@ public interface Topology {
      * @param primary empty while none admits clients. Sessions of another id or epoch, or without a primary, must be closed
      * @param draining a switchover has begun: new connections wait, and sessions should end between two transactions
      * @param standbys those that follow this epoch's primary
+     * @param scratch whether the owner's logins lead here whatever database they name
      */
-    record Route(String id, long epoch, Optional<ServerAddress> primary, boolean draining, List<ServerAddress> standbys) {}
+    record Route(String id, long epoch, Optional<ServerAddress> primary, boolean draining, List<ServerAddress> standbys,
+            boolean scratch) {
+
+        public Route(String id, long epoch, Optional<ServerAddress> primary, boolean draining, List<ServerAddress> standbys) {
+            this(id, epoch, primary, draining, standbys, false);
+        }
+    }
 
     /** By the names of the databases. A name stays for a while when none of its copies is heard. It does not block. */
     Map<String, Route> routes();
@@ -29,4 +36,7 @@ public interface Topology {
      * single copy. It fails if that is not so within 30 s, or the primary is deposed.
      */
     CompletionStage<Void> awaitReplicated(String id, long epoch);
+
+    /** The same, but it needs no standby unless that backend is among the {@link CancelledWaits}. */
+    CompletionStage<Void> awaitIfCancelled(String id, long epoch, int backendPid);
 }

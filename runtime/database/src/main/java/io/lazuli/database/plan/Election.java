@@ -23,8 +23,11 @@ final class Election {
     Election(Situation now) {
         this.now = now;
         this.term = now.state().term();
-        this.electorate =
-                term.acceptsLoss() ? now.state().members().stream().filter(now::canAnswer).toList() : now.state().voters();
+        // Any quorum has all commits. A primary that cannot serve has the longest log, and would win its own election.
+        List<Member> fit = now.state().voters().stream().filter(now::isFit).toList();
+        this.electorate = term.acceptsLoss() ? now.state().members().stream().filter(now::canAnswer).toList()
+                : now.state().voters().stream().filter(
+                        member -> fit.size() < now.state().quorum() || fit.contains(member) || !now.canAnswer(member)).toList();
         this.fenced = electorate.stream().filter(member -> end(member).isPresent()).toList();
     }
 
@@ -44,9 +47,14 @@ final class Election {
                 ? SUCCESSOR_GRACE_MILLIS : 0;
     }
 
-    /** The longest log wins. In a tie the former primary stays after a start of its node, and yields after its own failure. */
+    /**
+     * The longest log wins, unless it is foreign. In a tie the former primary stays after a start of its node, and yields after
+     * its own failure.
+     */
     List<Event> decide() {
-        Member winner = Collections.max(fenced, Comparator.comparing((Member member) -> end(member).orElseThrow())
+        Member winner = Collections.max(fenced, Comparator
+                .comparing((Member member) -> !now.reportOf(member).orElseThrow().foreign())
+                .thenComparing(member -> end(member).orElseThrow())
                 .thenComparing(member -> member.token().equals(term.successor()))
                 .thenComparing(now::burden, Comparator.reverseOrder())
                 .thenComparing(member -> member.token().equals(term.primary()) == now.reportOf(member).orElseThrow().cold()));

@@ -14,13 +14,16 @@ import java.util.Optional;
  * @param lagBytes of this copy; -1 if that is unknown
  * @param mayLeave the copy's node has said that it leaves, and no switchover is under way
  * @param mayPause commits do not need this standby, so it stops receiving while its disk is full
+ * @param mayRestart it is this standby's turn to start with the present settings
+ * @param primaryIsUnfit no copy gives up its data for those of this primary
  */
 public record Order(DatabaseState state, Optional<Upstream> upstream, Room room, long sizeBytes, long lagBytes, boolean mayLeave,
-        boolean mayPause) {
+        boolean mayPause, boolean mayRestart, boolean primaryIsUnfit) {
 
     /** Whether they differ only in figures. */
     public boolean demandsTheSameAs(Order other) {
         return state.revision() == other.state.revision() && upstream.equals(other.upstream) && room == other.room
-                && mayLeave == other.mayLeave && mayPause == other.mayPause;
+                && mayLeave == other.mayLeave && mayPause == other.mayPause && mayRestart == other.mayRestart
+                && primaryIsUnfit == other.primaryIsUnfit;
     }
 }

@@ -1,7 +1,6 @@
 package io.lazuli.database.plan;
 
 import io.lazuli.database.model.Definition;
-import io.lazuli.database.model.Room;
 import io.lazuli.database.plan.StorageNodes.Site;
 import java.util.Comparator;
 import java.util.List;
@@ -52,18 +51,16 @@ final class Placement {
                 && (now.reportFrom(node).isEmpty() || staying.stream().allMatch(now::hasVoterOn));
     }
 
-    /** The first place gets the first primary. */
+    /** The first place gets the first primary. A copy without an extension is better than none: it still keeps the commits. */
     private static Optional<String> bestSite(Situation now) {
         Definition definition = now.state().definition();
         List<String> staying = now.staying();
         Set<String> usedDomains = now.nodes().sites().stream().filter(site -> staying.contains(site.host().node()))
                 .map(Site::faultDomain).collect(Collectors.toSet());
         return now.nodes().sites().stream()
-                .filter(site -> site.majorVersions().contains(definition.majorVersion())
-                        && site.host().intent() == Report.Intent.STAYS && site.host().room() == Room.AMPLE
-                        && !now.state().places().contains(site.host().node())
-                        && !definition.nodes().retired().contains(site.host().node()))
-                .min(Comparator.comparing((Site site) -> usedDomains.contains(site.faultDomain()))
+                .filter(site -> site.isOpenTo(definition) && !now.state().places().contains(site.host().node()))
+                .min(Comparator.comparing((Site site) -> site.missingExtensions(definition).size())
+                        .thenComparing(site -> usedDomains.contains(site.faultDomain()))
                         .thenComparing(site -> definition.nodes().drained().contains(site.host().node()))
                         .thenComparing(Site::copies).thenComparing(Site::primaries).thenComparing(site -> site.host().node()))
                 .map(site -> site.host().node());

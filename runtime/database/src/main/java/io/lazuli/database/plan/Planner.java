@@ -1,5 +1,6 @@
 package io.lazuli.database.plan;
 
+import io.lazuli.database.model.Checkup;
 import io.lazuli.database.model.DatabaseException;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.Definition;
@@ -35,6 +36,9 @@ public final class Planner {
     private static final long BURDEN_MILLIS = 2_000;
     /** A rewind or base backup counts as progress when it has run for so long. Shorter ones may be retries that all fail. */
     private static final long PROMISING_REPAIR_MILLIS = 60_000;
+
+    /** For so long the restart of a primary waits for a standby that starts. */
+    private static final long STARTING_STANDBY_MILLIS = 60_000;
 
     private record Heard(Report report, long atMillis) {}
 
@@ -77,7 +81,7 @@ public final class Planner {
         List<Function<Situation, List<Event>>> rules = new ArrayList<>(List.of(Membership::register));
         rules.add(state.term().phase() == Phase.FENCING ? this::elect : this::failOver);
         if (state.term().phase() == Phase.LEADING && now.lead().isPresent()) {
-            rules.addAll(List.of(this::relieve, Placement::change, Membership::change, Membership::open));
+            rules.addAll(List.of(this::relieve, this::restart, Placement::change, Membership::change, Membership::open));
         } else if (state.term().timeline() == 0) {
             rules.add(Placement::change);
         }
@@ -137,10 +141,11 @@ public final class Planner {
         long sizeBytes = now.primaryReport().map(report -> report.figures().sizeBytes()).orElse(0L);
         boolean maySwitch = !isInformed(state)
                 || (!state.term().successor().isEmpty() && Statuses.health(now) == DatabaseStatus.Health.CHANGING);
+        Optional<String> restarting = new Restarts(now).nextStandby();
         Stream.concat(state.places().stream().filter(state::wantsCopyOn), heard.keySet().stream()).distinct().forEach(node -> {
             boolean leaves = now.reportFrom(node).filter(report -> report.host().intent() != Report.Intent.STAYS).isPresent();
-            orders.put(node, new Order(
-                    state, upstream, now.room(), sizeBytes, now.replayLagBytes(node), leaves && !maySwitch, now.canSpare(node)));
+            orders.put(node, new Order(state, upstream, now.room(), sizeBytes, now.replayLagBytes(node), leaves && !maySwitch,
+                    now.canSpare(node), restarting.equals(Optional.of(node)), now.primaryIsUnfit()));
         });
         return orders;
     }
@@ -186,10 +191,36 @@ public final class Planner {
         } else if (now.reportOf(primary).isEmpty()
                 && (!nodes.reachable().contains(primary.node()) || lasts("no primary", SILENT_PRIMARY_MILLIS))) {
             reason = "is away";
+        } else if (now.primaryIsUnfit()
+                && now.state().standbys().stream().filter(member -> member.votes() && isProvenFit(now, member)).count()
+                        >= now.state().quorum()) {
+            reason = now.primaryReport().orElseThrow().checkup().fault().orElseThrow().text();
         } else {
             return List.of();
         }
         return List.of(new Event.ElectionBegun("the primary on " + primary.node() + " " + reason));
+    }
+
+    /** Whether it has passed a probe that began after the primary's fault was heard. So a fault of all copies moves nothing. */
+    private boolean isProvenFit(Situation now, Member standby) {
+        if (!now.isFit(standby)) {
+            return false;
+        }
+        Heard last = heard.get(standby.node());
+        return lasts("unfit", nowMillis - last.atMillis() + last.report().checkup().probeAgeMillis() + REPORT_INTERVAL_MILLIS);
+    }
+
+    /** A primary restarts by a switchover. It is its own successor if no standby is as well off. */
+    private List<Event> restart(Situation now) {
+        Restarts restarts = new Restarts(now);
+        if (!now.serves() || !now.canElect() || !restarts.isPrimaryDue()
+                || (restarts.hasStartingStandby() && !lasts("restart", STARTING_STANDBY_MILLIS))) {
+            return List.of();
+        }
+        Member primary = now.state().primary().orElseThrow();
+        Member next = successors(now).findFirst().filter(best -> now.burden(best).compareTo(now.burden(primary)) <= 0)
+                .orElse(primary);
+        return List.of(new Event.HandOverBegun(next.token(), "its servers restart"));
     }
 
     /** Moves the primary to a standby that is better off. */
@@ -198,7 +229,8 @@ public final class Planner {
             return List.of();
         }
         Burden burden = now.burden(now.state().primary().orElseThrow());
-        List<Member> better = successors(now).filter(member -> now.burden(member).compareTo(burden) < 0).toList();
+        List<Member> better = successors(now).filter(member -> now.burden(member).compareTo(burden) < 0
+                && (burden != Burden.UNFIT || isProvenFit(now, member))).toList();
         // The successor of a node that stops needs a standby of its own.
         boolean due = burden == Burden.STOPPING ? better.size() > 1 : !better.isEmpty() && lasts("burden", BURDEN_MILLIS);
         return due && now.primaryReport().orElseThrow().host().intent() != Report.Intent.STOPS_WITH_CLOUD
@@ -225,10 +257,23 @@ public final class Planner {
         boolean hasPrimary = heard.values().stream().anyMatch(last -> last.report().lead().isPresent());
         return switch (report.role()) {
             case PRIMARY -> false;
-            case STANDBY -> report.corrupt() && state.member(report.token()).filter(Member::votes).isEmpty();
+            case STANDBY -> (report.corrupt() && state.member(report.token()).filter(Member::votes).isEmpty())
+                    || (report.checkup().has(Checkup.Cause.MACHINE) && hasFitPrimary())
+                    || hasBetterSite(state, report.host().node());
             case COPYING, REWINDING -> !lasts("repair " + report.host().node(), PROMISING_REPAIR_MILLIS);
             case STARTING, FAILED, AWAY -> hasPrimary || !report.intact();
         };
+    }
+
+    private boolean hasFitPrimary() {
+        return heard.values().stream().anyMatch(last -> last.report().lead().isPresent() && !last.report().checkup().isUnfit());
+    }
+
+    /** Whether the node lacks extensions of the database, and a node that has them all has no voter yet. */
+    private boolean hasBetterSite(DatabaseState state, String node) {
+        Situation now = new Situation(state, Map.of(), nodes, Set.of());
+        return !now.missingExtensions(node).isEmpty() && nodes.sites().stream().anyMatch(site -> site.isOpenTo(state.definition())
+                && site.missingExtensions(state.definition()).isEmpty() && !now.hasVoterOn(site.host().node()));
     }
 
     /** Notes that a condition holds, and tells whether each plan has noted it for so long. */

@@ -1,7 +1,9 @@
 package io.lazuli.database.plan;
 
+import io.lazuli.database.model.Checkup;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.Room;
+import io.lazuli.database.model.Server;
 import io.lazuli.database.model.ServerAddress;
 import io.lazuli.database.model.Upstream;
 import io.lazuli.database.model.WalPosition;
@@ -20,10 +22,11 @@ import java.util.Optional;
  * @param fencedAt the end of its log, while it is fenced in this epoch
  * @param resigned it was this epoch's primary, or was to be, and is not
  * @param problem the last failure; empty if its last step has succeeded
+ * @param foreign as {@link Server#isForeign}. Such a copy has no vote, so it counts only where a loss is accepted
  */
 public record Report(Host host, String token, List<String> marks, long revision, long epoch, DatabaseStatus.Role role,
         boolean intact, boolean cold, boolean corrupt, Optional<WalPosition> fencedAt, boolean resigned, Optional<Lead> lead,
-        Figures figures, String problem) {
+        Figures figures, String problem, boolean foreign, Checkup checkup) {
 
     /** Whether a node goes on. */
     public enum Intent {
@@ -51,18 +54,24 @@ public record Report(Host host, String token, List<String> marks, long revision,
     /** @param address empty while its server does not run */
     public record Figures(long lsn, long sizeBytes, int connections, long pid, Optional<ServerAddress> address) {}
 
+    public Report {
+        checkup = checkup == null ? Checkup.NONE : checkup;
+    }
+
     /** False also if the copy's disk is from before the member's last start. */
     public boolean isOf(Member member) {
         return token.equals(member.token()) && host.node().equals(member.node()) && marks.contains(member.mark());
     }
 
-    public Report on(Host present) {
-        return new Report(
-                present, token, marks, revision, epoch, role, intact, cold, corrupt, fencedAt, resigned, lead, figures, problem);
+    /** The copy may be within a long step, so its node adds what is known without it. */
+    public Report on(Host present, Checkup latest) {
+        return new Report(present, token, marks, revision, epoch, role, intact, cold, corrupt, fencedAt, resigned, lead, figures,
+                problem, foreign, latest);
     }
 
     public DatabaseStatus.Copy asCopy(DatabaseState state, long lagBytes) {
         return new DatabaseStatus.Copy(host.node(), role, intact && state.voters().stream().anyMatch(this::isOf), lagBytes,
-                figures.sizeBytes(), figures.connections(), figures.pid(), figures.address().map(ServerAddress::port).orElse(0));
+                figures.sizeBytes(), figures.connections(), figures.pid(), figures.address().map(ServerAddress::port).orElse(0),
+                checkup);
     }
 }

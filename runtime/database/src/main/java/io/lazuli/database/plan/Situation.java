@@ -1,6 +1,7 @@
 package io.lazuli.database.plan;
 
 import io.lazuli.database.model.DatabaseStatus;
+import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.Room;
 import io.lazuli.database.plan.Report.Intent;
 import io.lazuli.database.plan.Report.Lead;
@@ -24,9 +25,11 @@ record Situation(DatabaseState state, Map<String, Report> reports, StorageNodes 
         NONE(""),
         DRAINED("is drained"),
         LOW_DISK("has little room on its disk"),
+        NO_EXTENSION("lacks an extension"),
         MOVING("gives up its copy"),
         CORRUPT("has a damaged page"),
-        STOPPING("stops");
+        STOPPING("stops"),
+        UNFIT("cannot serve");
 
         final String words;
 
@@ -99,6 +102,22 @@ record Situation(DatabaseState state, Map<String, Report> reports, StorageNodes 
         return state.voters().stream().filter(this::canAnswer).count() >= state.quorum();
     }
 
+    boolean isFit(Member member) {
+        return canAnswer(member) && !reports.get(member.node()).checkup().isUnfit();
+    }
+
+    boolean primaryIsUnfit() {
+        return primaryReport().filter(report -> report.checkup().isUnfit()).isPresent();
+    }
+
+    /** It is empty while that is unknown, and for a hidden database, whose list may have more than it will need. */
+    List<String> missingExtensions(String node) {
+        Definition definition = state.definition();
+        return nodes.sites().stream().filter(site -> site.host().node().equals(node) && definition.life() == Definition.Life.LIVE
+                        && site.majorVersions().contains(definition.majorVersion()))
+                .flatMap(site -> site.missingExtensions(definition).stream()).toList();
+    }
+
     boolean hasVoterOn(String node) {
         return state.voters().stream().anyMatch(member -> member.node().equals(node));
     }
@@ -112,19 +131,23 @@ record Situation(DatabaseState state, Map<String, Report> reports, StorageNodes 
         return state.places().stream()
                 .filter(node -> !overdue.contains(node) && !state.definition().nodes().retired().contains(node))
                 .sorted(Comparator.comparing((String node) -> !node.equals(primaryNode()))
-                        .thenComparing(node -> !hasVoterOn(node)))
+                        .thenComparing(node -> !hasVoterOn(node)).thenComparing(node -> missingExtensions(node).size()))
                 .limit(state.wantedCopies()).toList();
     }
 
     /** Of a member whose node has reported. */
     Burden burden(Member member) {
         Report report = reports.get(member.node());
-        if (report.host().intent() != Intent.STAYS) {
+        if (report.checkup().isUnfit()) {
+            return Burden.UNFIT;
+        } else if (report.host().intent() != Intent.STAYS) {
             return Burden.STOPPING;
         } else if (report.corrupt()) {
             return Burden.CORRUPT;
         } else if (!staying().contains(member.node())) {
             return Burden.MOVING;
+        } else if (!missingExtensions(member.node()).isEmpty()) {
+            return Burden.NO_EXTENSION;
         } else if (report.host().room() != Room.AMPLE) {
             return Burden.LOW_DISK;
         }

@@ -1,10 +1,12 @@
 package io.lazuli.database.plan;
 
+import io.lazuli.database.model.Checkup;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.DatabaseStatus.Copy;
 import io.lazuli.database.model.DatabaseStatus.Health;
 import io.lazuli.database.model.DatabaseStatus.Role;
 import io.lazuli.database.model.Room;
+import io.lazuli.database.plan.Situation.Burden;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -31,7 +33,10 @@ final class Statuses {
         } else if (!state.open()) {
             return Health.CREATING;
         } else if (now.serves()) {
-            return 1 + now.followingVoters().size() >= state.wantedCopies() ? Health.READY : Health.DEGRADED;
+            boolean whole = now.primaryReport().orElseThrow().checkup().fault().isEmpty()
+                    && 1 + now.followingVoters().stream().filter(member -> now.burden(member) != Burden.UNFIT).count()
+                            >= state.wantedCopies();
+            return whole ? Health.READY : Health.DEGRADED;
         }
         boolean standbyInSight = state.voters().size() == 1 || state.standbys().stream()
                 .anyMatch(member -> now.reportOf(member).filter(report -> report.role() != Role.FAILED).isPresent());
@@ -87,8 +92,15 @@ final class Statuses {
             return now.state().open() || !now.nodes().reachable().contains(node) ? Optional.of("is away") : Optional.empty();
         } else if (now.isAhead(report)) {
             return Optional.of("is newer than the store, which may have been put back from older disks");
+        } else if (report.checkup().fault().isPresent()) {
+            return report.checkup().fault().map(Checkup.Fault::text);
         } else if (!report.problem().isEmpty()) {
             return Optional.of("has a problem: " + report.problem().replaceFirst("\\.$", ""));
+        } else if (report.foreign()) {
+            return Optional.of("was promoted by hand. It has no vote, and is copied afresh from the primary");
+        } else if (!now.missingExtensions(node).isEmpty()) {
+            return Optional.of("lacks extensions that the database uses: " + String.join(", ", now.missingExtensions(node))
+                    + ". Install them on that node, for PostgreSQL " + now.state().definition().majorVersion());
         }
         return report.corrupt() ? Optional.of("has a page with a wrong checksum") : Optional.empty();
     }

@@ -1,6 +1,9 @@
 package io.lazuli.database.plan;
 
+import io.lazuli.database.model.Definition;
+import io.lazuli.database.model.Room;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -12,6 +15,24 @@ import java.util.Set;
  */
 public record StorageNodes(Set<String> known, Set<String> reachable, List<Site> sites) {
 
-    /** A node as a place for copies. */
-    public record Site(Report.Host host, String faultDomain, List<Integer> majorVersions, int copies, int primaries) {}
+    /**
+     * A node as a place for copies.
+     *
+     * @param extensions the names of those that are installed, by the major version
+     */
+    public record Site(Report.Host host, String faultDomain, List<Integer> majorVersions, int copies, int primaries,
+            Map<Integer, List<String>> extensions) {
+
+        /** Those of the database that are not installed here. */
+        List<String> missingExtensions(Definition definition) {
+            List<String> installed = extensions.getOrDefault(definition.majorVersion(), List.of());
+            return definition.options().extensions().stream().filter(name -> !installed.contains(name)).toList();
+        }
+
+        /** Whether it takes a copy of the database now. */
+        boolean isOpenTo(Definition definition) {
+            return majorVersions.contains(definition.majorVersion()) && host.intent() == Report.Intent.STAYS
+                    && host.room() == Room.AMPLE && !definition.nodes().retired().contains(host.node());
+        }
+    }
 }

@@ -1,11 +1,27 @@
 package io.lazuli.database.proxy;
 
+import io.netty.buffer.ByteBuf;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
 /**
- * Knows which requests of a session are open, and whether a cancel can have hit one. A request is all that one ReadyForQuery
- * answers. Where a server skips one after an error, it stays open here, which errs on the safe side.
+ * Knows which requests of a session are open, and whether a cancel or a timeout can have hit one. A request is all that one
+ * ReadyForQuery answers. Where a server skips one after an error, it stays open here, which errs on the safe side.
  */
 final class Conversation {
 
+    /** Whether bytes of the server may tell of a commit that no standby has. The worst comes last. */
+    enum Doubt {
+        NONE,
+        /** The request has lasted long enough for a timeout. Only the server's log tells whether one has hit it. */
+        SLOW,
+        CANCELLED
+    }
+
+    /** A shorter timeout is noticed only by the server's warning. */
+    private static final long SLOW_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    /** A procedure can commit, and then tell so by a notice or end with an error. */
+    private static final String MAY_TELL_OF_COMMIT = "CZEN";
     private static final char QUERY = 'Q';
     private static final char FUNCTION_CALL = 'F';
     private static final char EXECUTE = 'E';
@@ -29,12 +45,34 @@ final class Conversation {
     private int syncsDuringCopy;
     private int cancelsOnTheirWay;
     private long lastCancellableRequest;
+    /** No open request has begun earlier. */
+    private long openSinceNanos;
+    /** The requests after this one have begun after {@link #markNanos}. So a pipeline that never empties does not look slow. */
+    private long markedRequest;
+    private long markNanos;
+    private long nowNanos;
+    private Doubt doubt = Doubt.NONE;
+
+    /** False if a length is impossible. The time is monotonic. */
+    boolean scanRequests(ByteBuf bytes, long nanos) {
+        if (!hasOpenRequest()) {
+            openSinceNanos = nanos;
+            markNanos = nanos;
+        }
+        return client.scan(bytes);
+    }
+
+    /** For all that follows the login. It is empty if a length is impossible. */
+    Optional<Doubt> scanAnswers(ByteBuf bytes, long nanos) {
+        nowNanos = nanos;
+        doubt = isInDoubt() ? Doubt.CANCELLED : Doubt.NONE;
+        return server.scan(bytes) ? Optional.of(doubt) : Optional.empty();
+    }
 
     MessageScanner client() {
         return client;
     }
 
-    /** For all that follows the login. */
     MessageScanner server() {
         return server;
     }
@@ -87,8 +125,20 @@ final class Conversation {
     }
 
     private void serverSent(char type, byte lastByte) {
+        if (server.tellsOfCancelledWait()) {
+            lastCancellableRequest = Math.max(lastCancellableRequest, Math.min(answers + 1, begunRequests()));
+            doubt = Doubt.CANCELLED;
+        } else if (doubt == Doubt.NONE && MAY_TELL_OF_COMMIT.indexOf(type) >= 0 && hasOpenRequest()
+                && nowNanos - openSinceNanos >= SLOW_NANOS) {
+            doubt = Doubt.SLOW;
+        }
         if (type == Message.READY) {
             answers = Math.min(requests, answers + 1);
+            if (answers >= markedRequest) {
+                openSinceNanos = markNanos;
+                markedRequest = begunRequests();
+                markNanos = nowNanos;
+            }
             inTransaction = lastByte != NO_TRANSACTION;
             copying = false;
         } else if (type == COPY_IN) {

@@ -39,7 +39,7 @@ record Farewell(String sqlState, String text) {
     static final Farewell INTERRUPTED = new Farewell(OUTCOME_UNKNOWN,
             "the way to the server has closed during a request; connect again, and check whether it was committed");
     static final Farewell NOT_REPLICATED = new Farewell(OUTCOME_UNKNOWN,
-            "no standby has confirmed the cancelled request; connect again, and check whether it was committed");
+            "no standby has confirmed a request that was cancelled or slow; connect again, and check whether it was committed");
 
     static Farewell unknown(String database) {
         return new Farewell(UNKNOWN_DATABASE,

@@ -67,7 +67,8 @@ final class HeldConnection extends ChannelInboundHandlerAdapter implements Datab
         if (ended) {
             return;
         }
-        Optional<Route> route = proxy.route(startup.database());
+        String name = startup.routeName(proxy.topology().routes());
+        Optional<Route> route = proxy.route(name);
         if (attempt != null && !attempt.isWanted()) {
             abandon();
         }
@@ -77,7 +78,7 @@ final class HeldConnection extends ChannelInboundHandlerAdapter implements Datab
             refuse(Farewell.unknown(startup.database()));
         } else if (route.isPresent() && attempt == null) {
             obstacle = route.get().draining() ? "it is switching over" : "it has no primary";
-            Destination.choose(startup.database(), route.get(), entrance.port(), failed, ThreadLocalRandom.current().nextInt())
+            Destination.choose(name, route.get(), entrance.port(), failed, ThreadLocalRandom.current().nextInt())
                     .ifPresent(destination -> new Attempt(destination).begin());
         }
     }

@@ -16,6 +16,7 @@ record Message(char type, String body) {
     static final char BACKEND_KEY = 'K';
     static final char ERROR = 'E';
     static final char NEGOTIATE_VERSION = 'v';
+    static final char NOTICE = 'N';
     static final char READY = 'Z';
     static final Message TERMINATE = new Message('X', "");
     static final Message IN_RECOVERY = new Message('S', "in_hot_standby\0on\0");

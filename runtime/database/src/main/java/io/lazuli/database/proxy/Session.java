@@ -1,6 +1,7 @@
 package io.lazuli.database.proxy;
 
 import io.lazuli.database.model.Topology.Route;
+import io.lazuli.database.proxy.Conversation.Doubt;
 import io.lazuli.kernel.Failures;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.Channel;
@@ -11,6 +12,8 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.util.ReferenceCountUtil;
 import java.net.ProtocolException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Optional;
 import java.util.Queue;
@@ -33,8 +36,10 @@ final class Session implements DatabaseProxy.Follower, Cancels.Target {
     private final Channel client;
     private final Channel server;
     private final Conversation conversation = new Conversation();
-    /** What the server has said after a cancel. Nothing more is read meanwhile, so it is at most one round of reads. */
+    /** What the server has said in doubt. Nothing more is read meanwhile, so it is at most one round of reads. */
     private final Queue<ByteBuf> withheld = new ArrayDeque<>();
+    /** The worst of the withheld bytes that no confirmation under way covers. */
+    private Doubt doubt = Doubt.NONE;
     private ScheduledFuture<?> loginDeadline;
     private String serverKey;
     private Optional<String> clientKey = Optional.empty();
@@ -43,6 +48,7 @@ final class Session implements DatabaseProxy.Follower, Cancels.Target {
     private int cancels;
     private boolean loggedIn;
     private boolean awaitsStandby;
+    private boolean serverHasClosed;
     /** Whether the client has whole messages only, so that an error may follow. */
     private boolean mayInterject = true;
     private boolean ended;
@@ -118,12 +124,13 @@ final class Session implements DatabaseProxy.Follower, Cancels.Target {
     }
 
     private void passAnswer(ByteBuf bytes) {
-        boolean inDoubt = destination.primary() && conversation.isInDoubt();
-        if (!conversation.server().scan(bytes)) {
+        Optional<Doubt> found = conversation.scanAnswers(bytes, System.nanoTime());
+        if (found.isEmpty()) {
             bytes.release();
             Connections.fail(server, new ProtocolException("a message has an impossible length"));
-        } else if (inDoubt || !withheld.isEmpty()) {
+        } else if ((destination.primary() && found.get() != Doubt.NONE) || !withheld.isEmpty()) {
             withheld.add(bytes);
+            doubt = found.get().compareTo(doubt) > 0 ? found.get() : doubt;
         } else {
             mayInterject = conversation.server().isBetweenMessages();
             client.write(bytes);
@@ -136,10 +143,16 @@ final class Session implements DatabaseProxy.Follower, Cancels.Target {
         int covered = withheld.size();
         boolean whole = conversation.server().isBetweenMessages();
         awaitsStandby = true;
-        proxy.topology().awaitReplicated(destination.id(), destination.epoch()).whenCompleteAsync((done, failure) -> {
+        CompletionStage<Void> confirmation = switch (doubt) {
+            case NONE -> CompletableFuture.completedStage(null);
+            case SLOW -> proxy.topology().awaitIfCancelled(destination.id(), destination.epoch(), backendPid());
+            case CANCELLED -> proxy.topology().awaitReplicated(destination.id(), destination.epoch());
+        };
+        doubt = Doubt.NONE;
+        confirmation.whenCompleteAsync((done, failure) -> {
             awaitsStandby = false;
             if (failure != null) {
-                LOG.info("a session of {} ends without the answer to a cancelled request: {}", destination.database(),
+                LOG.info("a session of {} ends without the answer to a cancelled or slow request: {}", destination.database(),
                         Failures.cause(failure).toString());
                 end(Farewell.NOT_REPLICATED);
             } else if (!ended) {
@@ -153,10 +166,16 @@ final class Session implements DatabaseProxy.Follower, Cancels.Target {
         }, client.eventLoop());
     }
 
+    private int backendPid() {
+        return ByteBuffer.wrap(serverKey.getBytes(StandardCharsets.ISO_8859_1)).getInt();
+    }
+
     private void flushAnswers() {
         client.flush();
         if (!withheld.isEmpty() && !awaitsStandby) {
             awaitStandby();
+        } else if (withheld.isEmpty() && serverHasClosed) {
+            end();
         }
         pace();
     }
@@ -213,7 +232,7 @@ final class Session implements DatabaseProxy.Follower, Cancels.Target {
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
             ByteBuf bytes = (ByteBuf) message;
-            if (!ended && conversation.client().scan(bytes)) {
+            if (!ended && conversation.scanRequests(bytes, System.nanoTime())) {
                 server.write(bytes);
             } else {
                 bytes.release();
@@ -266,12 +285,14 @@ final class Session implements DatabaseProxy.Follower, Cancels.Target {
 
         @Override
         public void channelInactive(ChannelHandlerContext context) {
+            serverHasClosed = true;
             if (!loggedIn) {
                 end(Farewell.LOGIN_INTERRUPTED);
-            } else if (!withheld.isEmpty()) {
-                end(Farewell.NOT_REPLICATED);
-            } else {
+            } else if (withheld.isEmpty()) {
                 end();
+            } else {
+                // The last answer, or the error with which the server has closed, still goes to the client.
+                flushAnswers();
             }
         }
     }

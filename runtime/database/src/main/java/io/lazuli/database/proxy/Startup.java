@@ -2,6 +2,7 @@ package io.lazuli.database.proxy;
 
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.ReaderLogin;
+import io.lazuli.database.model.Topology.Route;
 import io.lazuli.kernel.DatabasePorts;
 import java.util.LinkedHashMap;
 import java.util.Locale;
@@ -33,6 +34,18 @@ record Startup(int version, Map<String, String> parameters) {
         return named.isEmpty() ? user() : named;
     }
 
+    /** The name of the database whose servers get this connection. Tools invent the names of scratch databases. */
+    String routeName(Map<String, Route> routes) {
+        return scratchOwner(routes).orElse(database());
+    }
+
+    private Optional<String> scratchOwner(Map<String, Route> routes) {
+        String user = user();
+        String owned = user.substring(0, Math.max(0, user.lastIndexOf('_')));
+        return Optional.ofNullable(routes.get(owned)).filter(Route::scratch).map(route -> owned)
+                .filter(name -> user.equals(Definition.login(name, 0)) || user.equals(Definition.login(name, 1)));
+    }
+
     private String user() {
         return parameters.getOrDefault("user", "");
     }
@@ -49,8 +62,10 @@ record Startup(int version, Map<String, String> parameters) {
         return replicates ? Optional.of(Farewell.REPLICATION) : Optional.empty();
     }
 
+    /** Tools create their databases from {@code postgres}, but the cloud relies on having that for itself. */
     Packet packetFor(DatabasePorts port) {
         Map<String, String> sent = new LinkedHashMap<>(parameters);
+        sent.replace("database", "postgres", Definition.SCRATCH_ENTRY);
         if (port == DatabasePorts.READ) {
             sent.putIfAbsent("default_transaction_read_only", "on");
         }

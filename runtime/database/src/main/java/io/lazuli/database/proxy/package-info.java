@@ -11,6 +11,9 @@
  * <li><b>After a cancel, all answers wait for a standby.</b> The server's warning is no guide, because
  *     {@code client_min_messages} hides it, and a procedure can commit before any answer. The doubt covers each request that has
  *     begun when the server closes the cancel's connection, because the signal is sent by then.
+ * <li><b>A timeout is a cancel that the proxy does not see.</b> So the server's warning makes answers wait too. Where it is
+ *     hidden, the end of each request of 100 ms or more waits for the primary's agent, which finds the warning in the log. That
+ *     needs no standby unless the warning is there. Rows alone never wait for that, so a pipeline can read its own commit early.
  * <li><b>A cancel is offered to all edges.</b> A secret of four bytes has no room for the name of a node.
  * <li><b>The proxy has event loops of its own</b>, so that no query waits behind the checksum of a blob.
  * </ul>

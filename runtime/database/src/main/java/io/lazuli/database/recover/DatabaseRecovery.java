@@ -81,7 +81,7 @@ public final class DatabaseRecovery {
             report.add("unless two of its three copies were found and were in use to the end, or it had only this copy.");
             report.add("Its last commits may be ones that no client saw succeed.");
         }
-        Catalog recovered = new Catalog(old.serial() + entries.size(), NodeOrders.NONE, entries);
+        Catalog recovered = new Catalog(old.serial() + entries.size(), NodeOrders.NONE, entries, old.allowedExtensions());
         if (!recovered.equals(old)) {
             StoredDocuments.write(store, Catalog.DOCUMENT, recovered.text());
         }
@@ -91,13 +91,15 @@ public final class DatabaseRecovery {
     private Optional<SurvivingCopy> choose(Definition database) {
         List<SurvivingCopy> found = copies.stream().filter(copy -> copy.id().equals(database.id())).toList();
         List<SurvivingCopy> usable = found.stream().filter(SurvivingCopy::isUsable).toList();
-        Optional<SurvivingCopy> best = usable.stream().max(Comparator.comparing(SurvivingCopy::end));
+        Optional<SurvivingCopy> best = usable.stream()
+                .max(Comparator.comparing((SurvivingCopy copy) -> !copy.isForeign()).thenComparing(SurvivingCopy::end));
         report.add("database " + database.name() + " of project " + database.project() + ": " + (best.isPresent()
                 ? "usable copies found: " + usable.size()
                 : "NO USABLE COPY. It is lost; 'lazuli restore DEST --database " + database.name() + "' takes it from a backup"));
         for (SurvivingCopy copy : found) {
             report.add((best.equals(Optional.of(copy)) ? "  taken   " : "  unused  ") + copy.directory() + ": "
-                    + (copy.isUsable() ? "its WAL ends at " + copy.end() : copy.defect()));
+                    + (copy.isUsable() ? "its WAL ends at " + copy.end() : copy.defect())
+                    + (copy.isForeign() ? "; it was promoted by hand, so it comes last" : ""));
             copy.record().map(CopyRecord::floor).filter(floor -> copy.isUsable() && floor.compareTo(copy.end()) > 0)
                     .ifPresent(floor -> report.add("          its WAL is damaged: it had reached " + floor));
         }
@@ -121,8 +123,10 @@ public final class DatabaseRecovery {
 
     private static CatalogEntry reborn(CatalogEntry old, long serial, String node) {
         Definition definition = new Definition(HexFormat.of().toHexDigits(RANDOM.nextLong()), serial, old.name(), old.project(),
-                old.definition().majorVersion(), Life.LIVE, old.definition().verifiers(), node, NodeOrders.NONE);
-        return new CatalogEntry(definition, old.createdMillis(), old.passwordVersion(), old.passwords(), 0, "");
+                old.definition().majorVersion(), Life.LIVE, old.definition().verifiers(), node, NodeOrders.NONE,
+                old.definition().options());
+        return new CatalogEntry(definition, old.createdMillis(), old.passwordVersion(), old.passwords(), 0, "",
+                old.extraPasswords());
     }
 
     private void reportLeftOut(SurvivingCopy copy) {

@@ -53,6 +53,11 @@ record SurvivingCopy(Path directory, Optional<CopyRecord> record, WalPosition en
         return defect.isEmpty();
     }
 
+    /** Somebody has promoted it by hand, so it may lack commits however far its WAL reaches. */
+    boolean isForeign() {
+        return new StoppedCopy(directory).isForeign();
+    }
+
     void copyTo(Path target) throws IOException {
         new StoppedCopy(directory).copyTo(target);
     }

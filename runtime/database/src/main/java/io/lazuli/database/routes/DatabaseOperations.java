@@ -26,16 +26,19 @@ public interface DatabaseOperations {
      * Waits until the database is ready, but at most for the limit.
      *
      * @param majorVersion empty for the newest that enough nodes have
+     * @param locale as a person has written it; empty for the default
      */
-    Seen create(String name, String project, Optional<Integer> majorVersion, String requestId, Duration limit);
+    Seen create(String name, String project, Optional<Integer> majorVersion, Optional<String> locale, String requestId,
+            Duration limit);
 
     /** @param id empty for any */
     void delete(Named database, String id);
 
-    Databases.Logins logins(Named database);
+    /** @param login the name of an extra login; empty for the owner, here and below */
+    Databases.Logins logins(Named database, String login);
 
     /** @param fromVersion 0 for the current one. Nothing changes if the database has a later one */
-    DatabaseApi.Rolled roll(Named database, int fromVersion, Duration limit);
+    DatabaseApi.Rolled roll(Named database, String login, int fromVersion, Duration limit);
 
     /** @param node empty for that of the best standby */
     Seen switchOver(Named database, String node);

@@ -1,5 +1,7 @@
 package io.lazuli.database.routes;
 
+import static io.lazuli.database.routes.DatabaseViews.shown;
+
 import io.lazuli.api.Answer;
 import io.lazuli.api.ApiException;
 import io.lazuli.api.ApiJson;
@@ -8,14 +10,13 @@ import io.lazuli.api.Empty;
 import io.lazuli.api.Resource;
 import io.lazuli.api.Routes;
 import io.lazuli.api.database.DatabaseApi;
+import io.lazuli.api.database.LoginApi;
+import io.lazuli.api.database.ServerApi;
 import io.lazuli.database.model.DatabaseException;
-import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.Databases;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.routes.DatabaseOperations.Seen;
 import java.time.Duration;
-import java.util.Comparator;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -27,7 +28,8 @@ import java.util.function.Function;
  *
  * @param addresses by the host at which a client has reached this node
  */
-public record DatabaseRoutes(DatabaseOperations databases, Function<String, DatabaseApi.Address> addresses, Executor waiting) {
+public record DatabaseRoutes(DatabaseOperations databases, OptionOperations options,
+        Function<String, DatabaseApi.Address> addresses, Executor waiting) {
 
     private static final int MAX_REQUEST_ID_CHARS = 64;
 
@@ -46,17 +48,8 @@ public record DatabaseRoutes(DatabaseOperations databases, Function<String, Data
             databases.delete(named(request.database(), call), request.id());
             return Empty.INSTANCE;
         }));
-        routes.serve(DatabaseApi.PASSWORD, (request, call) -> run(call, address -> {
-            Databases.Logins logins = databases.logins(named(request.database(), call));
-            call.note("version " + logins.passwordVersion());
-            return DatabaseApi.Login.of(request.database(), Definition.login(request.database(), logins.activeIndex()),
-                    logins.passwords().get(logins.activeIndex()), logins.passwordVersion(), address);
-        }));
-        routes.serve(DatabaseApi.ROLL, (request, call) -> run(call, address -> {
-            DatabaseApi.Rolled rolled = databases.roll(named(request.database(), call), request.from(), limit(call));
-            call.note("version " + rolled.passwordVersion());
-            return rolled;
-        }));
+        routes.serve(DatabaseApi.PASSWORD, (request, call) -> password(request.database(), "", call));
+        routes.serve(DatabaseApi.ROLL, (request, call) -> roll(request.database(), "", request.from(), call));
         routes.serve(DatabaseApi.SWITCH_OVER, (request, call) ->
                 run(call, address -> shown(databases.switchOver(named(request.database(), call), request.to()), address)));
         routes.serve(DatabaseApi.PROMOTE, (request, call) -> run(call, address -> {
@@ -65,6 +58,69 @@ public record DatabaseRoutes(DatabaseOperations databases, Function<String, Data
             }
             return shown(databases.acceptLoss(named(request.database(), call)), address);
         }));
+        addLoginsTo(routes);
+        addServersTo(routes);
+    }
+
+    private void addLoginsTo(Routes routes) {
+        routes.serve(LoginApi.ADD, (request, call) -> run(call, address -> {
+            call.note("login " + request.login() + ", access " + ApiJson.word(request.access()));
+            return shown(
+                    options.addLogin(named(request.database(), call), request.login(), request.access(), limit(call)), address);
+        }));
+        routes.serve(LoginApi.REMOVE, (request, call) -> run(call, address -> {
+            call.note("login " + request.login());
+            options.removeLogin(named(request.database(), call), request.login(), limit(call));
+            return Empty.INSTANCE;
+        }));
+        routes.serve(LoginApi.PASSWORD, (request, call) -> password(request.database(), request.login(), call));
+        routes.serve(LoginApi.ROLL, (request, call) -> roll(request.database(), request.login(), request.from(), call));
+    }
+
+    private void addServersTo(Routes routes) {
+        routes.serve(ServerApi.SET, (request, call) -> run(call, address -> {
+            Seen changed = options.set(named(request.database(), call), request.settings().values(), limit(call));
+            call.note("settings " + changed.entry().definition().options().settings());
+            return shown(changed, address);
+        }));
+        routes.serve(ServerApi.SCRATCH, (request, call) -> run(call, address -> {
+            call.note(request.allowed() ? "allowed" : "forbidden");
+            return shown(options.allowScratch(named(request.database(), call), request.allowed(), limit(call)), address);
+        }));
+        routes.serve(ServerApi.RESTART, (request, call) ->
+                run(call, address -> shown(options.restart(named(request.database(), call)), address)));
+        routes.serve(ServerApi.LOG, (request, call) ->
+                run(call, address -> options.log(named(request.database(), call), request.node(), request.entries())));
+        routes.serve(ServerApi.EXTENSIONS, (request, call) -> run(call, address -> options.extensions()));
+        routes.serve(ServerApi.ALLOW_EXTENSION, (request, call) -> allowExtension(request.extension(), true, call));
+        routes.serve(ServerApi.FORBID_EXTENSION, (request, call) -> allowExtension(request.extension(), false, call));
+    }
+
+    private CompletionStage<ServerApi.Extensions> allowExtension(String extension, boolean allowed, Call call) {
+        call.note("extension " + extension);
+        return run(call, address -> options.allowExtension(extension, allowed, limit(call)));
+    }
+
+    /** @param login empty for the owner */
+    private CompletionStage<DatabaseApi.Login> password(String database, String login, Call call) {
+        return run(call, address -> {
+            Databases.Logins logins = databases.logins(named(database, call), login);
+            noteVersion(login, logins.passwordVersion(), call);
+            return DatabaseApi.Login.of(database, Definition.login(database, login, logins.activeIndex()),
+                    logins.passwords().get(logins.activeIndex()), logins.passwordVersion(), address);
+        });
+    }
+
+    private CompletionStage<DatabaseApi.Rolled> roll(String database, String login, int fromVersion, Call call) {
+        return run(call, address -> {
+            DatabaseApi.Rolled rolled = databases.roll(named(database, call), login, fromVersion, limit(call));
+            noteVersion(login, rolled.passwordVersion(), call);
+            return rolled;
+        });
+    }
+
+    private static void noteVersion(String login, int passwordVersion, Call call) {
+        call.note((login.isEmpty() ? "" : "login " + login + ", ") + "version " + passwordVersion);
     }
 
     private Seen create(DatabaseApi.Create request, Call call) {
@@ -72,8 +128,8 @@ public record DatabaseRoutes(DatabaseOperations databases, Function<String, Data
             throw ApiException.invalid("'requestId' can have at most " + MAX_REQUEST_ID_CHARS + " characters");
         }
         String project = call.admittedIn().or(call::project).orElse(Resource.DEFAULT_PROJECT);
-        return databases.create(request.database(), project, Optional.ofNullable(request.version()), request.requestId(),
-                limit(call));
+        return databases.create(request.database(), project, Optional.ofNullable(request.version()),
+                Optional.ofNullable(request.locale()), request.requestId(), limit(call));
     }
 
     private <T> CompletionStage<T> run(Call call, Function<DatabaseApi.Address, T> work) {
@@ -87,32 +143,6 @@ public record DatabaseRoutes(DatabaseOperations databases, Function<String, Data
 
     private static Duration limit(Call call) {
         return Duration.ofMillis(Math.min(MAX_WAIT_MILLIS, call.timeoutMillis() * 2 / 3));
-    }
-
-    private static DatabaseApi.Database shown(Seen seen, DatabaseApi.Address address) {
-        Definition definition = seen.entry().definition();
-        int version = seen.entry().passwordVersion();
-        Optional<DatabaseStatus> status = seen.status();
-        List<DatabaseStatus.Copy> copies = status.map(DatabaseStatus::copies).orElse(List.of());
-        long sizeBytes = copies.stream().filter(copy -> copy.role() == DatabaseStatus.Role.PRIMARY).findAny()
-                .or(() -> copies.stream().max(Comparator.comparingLong(DatabaseStatus.Copy::sizeBytes)))
-                .map(DatabaseStatus.Copy::sizeBytes).orElse(0L);
-        return new DatabaseApi.Database(
-                definition.name(), definition.project(), definition.id(), definition.majorVersion(), seen.entry().createdMillis(),
-                status.map(known -> ApiJson.word(known.health())).orElse(DatabaseApi.Database.UNKNOWN),
-                status.map(DatabaseStatus::primary).orElse(""), status.map(DatabaseStatus::epoch).orElse(0L),
-                status.map(DatabaseStatus::failovers).orElse(0L), status.map(DatabaseStatus::wantedCopies).orElse(0),
-                status.map(known -> ApiJson.word(known.room())).orElse(DatabaseApi.Database.UNKNOWN),
-                sizeBytes, copies.stream().mapToInt(DatabaseStatus.Copy::connections).sum(),
-                Definition.login(definition.name(), Definition.loginIndex(version)), version, address,
-                copies.stream().map(copy -> shown(copy, definition.nodes())).toList(),
-                status.map(DatabaseStatus::problems).orElse(List.of("Its supervisor does not answer. It may still serve.")));
-    }
-
-    private static DatabaseApi.Copy shown(DatabaseStatus.Copy copy, Definition.NodeOrders nodes) {
-        return new DatabaseApi.Copy(copy.node(), ApiJson.word(copy.role()), copy.votes(), copy.lagBytes(), copy.sizeBytes(),
-                copy.connections(), copy.pid(), copy.port(),
-                nodes.drained().contains(copy.node()) || nodes.retired().contains(copy.node()));
     }
 
     private static ApiException error(DatabaseException refused) {

@@ -110,6 +110,20 @@ public final class SupervisorRegion implements Supervisors {
                 () -> busy(("the database has no serving primary. " + String.join(" ", described.status().problems())).strip())));
     }
 
+    @Override
+    public CompletionStage<List<String>> log(String id, String target, int maxEntries) {
+        return dependencies.board().agentOf(target).map(agent -> Asking.<AgentRequest, AgentRequest.LogRead>ask(
+                        agent, replyTo -> new AgentRequest.ReadLog(id, maxEntries, replyTo), REQUEST_TIMEOUT, node.system()))
+                .orElseGet(() -> CompletableFuture.failedFuture(new TimeoutException("nothing is heard of it")))
+                .exceptionally(failure -> new AgentRequest.LogRead(List.of(), "it does not answer: " + Failures.cause(failure)))
+                .thenApply(read -> {
+                    if (!read.failure().isEmpty()) {
+                        throw busy("the log on " + target + " cannot be read, because " + read.failure());
+                    }
+                    return read.entries();
+                });
+    }
+
     private CompletionStage<Supervisor.Described> ask(String id, Supervisor.Request request) {
         return start().thenCompose(running -> Asking.<ShardingEnvelope<Supervisor.Command>, Supervisor.Reply>ask(running,
                 replyTo -> new ShardingEnvelope<>(id, new Supervisor.Ask(request, replyTo)), REQUEST_TIMEOUT, node.system()))

@@ -1,13 +1,19 @@
 package io.lazuli.database.supervisor;
 
+import io.lazuli.api.database.LoginApi;
 import io.lazuli.database.board.AgentRequest;
 import io.lazuli.database.board.Bulletin;
+import io.lazuli.database.model.Checkup;
 import io.lazuli.database.model.DatabaseException;
+import io.lazuli.database.model.DatabaseOptions;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.EngineOffer;
+import io.lazuli.database.model.ExtraLogin;
 import io.lazuli.database.model.Room;
 import io.lazuli.database.model.ServerAddress;
+import io.lazuli.database.model.ServerFacts;
+import io.lazuli.database.model.StartSettings;
 import io.lazuli.database.model.Upstream;
 import io.lazuli.database.model.WalPosition;
 import io.lazuli.database.plan.DatabaseState;
@@ -18,7 +24,7 @@ import io.lazuli.database.plan.StorageNodes;
 import io.lazuli.database.plan.Term;
 import io.lazuli.kernel.wire.WireCatalog;
 
-/** The messages of supervisors and agents: 2300–2349. */
+/** The messages of supervisors and agents: 2300–2349 and 2450–2469. */
 public final class SupervisorWireCatalog implements WireCatalog {
 
     @Override
@@ -65,6 +71,17 @@ public final class SupervisorWireCatalog implements WireCatalog {
                 .message(2338, Supervisor.AcceptLoss.class)
                 .message(2339, Supervisor.Describe.class)
                 .message(2340, Supervisor.Described.class)
-                .message(2341, Supervisor.Refused.class);
+                .message(2341, Supervisor.Refused.class)
+                .message(2342, DatabaseOptions.class)
+                .message(2343, ExtraLogin.class)
+                .message(2344, LoginApi.Access.class)
+                .message(2345, StartSettings.class)
+                .message(2346, AgentRequest.ReadLog.class)
+                .message(2347, AgentRequest.LogRead.class)
+                .message(2450, Checkup.class)
+                .message(2451, Checkup.Cause.class)
+                .message(2452, Checkup.Fault.class)
+                .message(2453, Checkup.Refusal.class)
+                .message(2454, ServerFacts.class);
     }
 }

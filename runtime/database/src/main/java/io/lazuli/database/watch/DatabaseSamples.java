@@ -7,6 +7,7 @@ import io.lazuli.database.model.DatabaseStatus.Role;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.LocalCopies.LocalCopy;
 import io.lazuli.database.model.Room;
+import io.lazuli.database.model.ServerFacts;
 import io.lazuli.service.Samples;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +41,15 @@ final class DatabaseSamples {
             samples.gauge("lazuli.database.connections", "Of users, to this node's copy", copy.connections(), DATABASE, name);
             samples.gauge("lazuli.database.room", "On this node's disk: 0 ample, 1 low, 2 full", local.room().ordinal(),
                     DATABASE, name);
+            ServerFacts facts = copy.checkup().facts();
+            if (facts.areKnown() && copy.pid() != 0) {
+                samples.gauge("lazuli.database.max.connections", "That users can have to this node's copy",
+                        facts.maxConnections(), DATABASE, name);
+                samples.gauge("lazuli.database.oldest.transaction.seconds", "Of users, on this node's copy",
+                        facts.oldestTransactionSeconds(), DATABASE, name);
+                samples.gauge("lazuli.database.transaction.id.age", "Of the oldest id that is not frozen; writes stop near 2^31",
+                        facts.transactionIdAge(), DATABASE, name);
+            }
             if (copy.sizeBytes() > 0) {
                 samples.gauge("lazuli.database.size.bytes", "Of this node's copy, without WAL", copy.sizeBytes(), DATABASE, name);
             }

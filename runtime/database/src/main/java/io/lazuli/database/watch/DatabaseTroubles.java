@@ -6,11 +6,20 @@ import io.lazuli.api.monitor.TroubleApi;
 import io.lazuli.api.monitor.TroubleApi.Trouble;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.Room;
+import io.lazuli.database.model.ServerFacts;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** Decides what is a trouble of a database, and words it for the console, the doctor and the status alike. Pure. */
 final class DatabaseTroubles {
+
+    /** conf/monitoring/alerts.yml has the same three limits. */
+    private static final int CONNECTIONS_PERCENT = 90;
+    private static final Duration LONG_TRANSACTION = Duration.ofHours(1);
+    /** Autovacuum freezes from 200 million on, and PostgreSQL refuses writes near 2.1 billion. */
+    private static final long OLD_TRANSACTION_IDS = 1_000_000_000;
 
     private DatabaseTroubles() {}
 
@@ -26,7 +35,10 @@ final class DatabaseTroubles {
             found.add(trouble(name, "is read-only for lack of room", "its clients can read, but their writes fail",
                     "make room on the disks of its nodes, or drop or truncate tables after BEGIN READ WRITE"));
         }
-        if (status.health() == DatabaseStatus.Health.DEGRADED) {
+        if (status.primaryCopy().flatMap(copy -> copy.checkup().fault()).isPresent()) {
+            found.add(trouble(name, "has a primary that cannot serve", "its clients may fail, and no standby is better off",
+                    show + ", and remove the cause or restore a backup"));
+        } else if (status.health() == DatabaseStatus.Health.DEGRADED) {
             found.add(trouble(name, "serves with too few copies", "it may stop serving if another node fails",
                     show + ", and start the nodes that are away. A copy that is being made or rewound needs no help"));
         }
@@ -37,7 +49,47 @@ final class DatabaseTroubles {
         if (!found.isEmpty()) {
             found.set(0, found.getFirst().withCause(String.join(" ", status.problems())));
         }
+        status.copies().stream().filter(copy -> copy.pid() != 0).forEach(copy -> addLoad(name, copy, found));
+        addLocale(name, status, found);
+        if (status.facts().transactionIdAge() >= OLD_TRANSACTION_IDS) {
+            found.add(trouble(name, "nears the wraparound of its transaction ids", "PostgreSQL will refuse all writes",
+                    "end the oldest transactions that 'lazuli database sessions " + name + "' shows, and run VACUUM FREEZE")
+                    .withCause("The oldest id that is not frozen is " + status.facts().transactionIdAge() + " old."));
+        }
         return List.copyOf(found);
+    }
+
+    private static void addLoad(String name, DatabaseStatus.Copy copy, List<Trouble> found) {
+        ServerFacts facts = copy.checkup().facts();
+        String sessions = "'lazuli database sessions " + name + "'";
+        if (facts.areKnown() && 100L * copy.connections() >= (long) CONNECTIONS_PERCENT * facts.maxConnections()) {
+            found.add(trouble(name, "runs out of connections on " + copy.node(), "new clients will be refused",
+                    "see " + sessions + ", and shrink the pools or raise max_connections by 'lazuli database set'")
+                    .withCause(copy.connections() + " of " + facts.maxConnections() + " are in use."));
+        }
+        if (facts.oldestTransactionSeconds() >= LONG_TRANSACTION.toSeconds()) {
+            found.add(trouble(name, "has a transaction of over an hour on " + copy.node(),
+                    "it keeps its locks, and VACUUM may be unable to free rows",
+                    "find it with " + sessions + ", and end it with 'lazuli database end-session'"));
+        }
+    }
+
+    private static void addLocale(String name, DatabaseStatus status, List<Trouble> found) {
+        List<DatabaseStatus.Copy> known =
+                status.copies().stream().filter(copy -> !copy.checkup().facts().localeVersions().isEmpty()).toList();
+        String versions = known.stream().map(copy -> copy.node() + " has " + copy.checkup().facts().localeVersions())
+                .collect(Collectors.joining("; ", "", "."));
+        String indexes = known.stream().flatMap(copy -> copy.checkup().facts().staleIndexes().stream()).distinct()
+                .collect(Collectors.joining(", "));
+        String consequence = "an index may miss rows with some letters, and let duplicates in";
+        if (known.stream().map(copy -> copy.checkup().facts().localeVersions()).distinct().count() > 1) {
+            found.add(trouble(name, "has copies whose locale libraries differ", consequence, "give its nodes the same versions"
+                    + (indexes.isEmpty() ? "" : ". If the primary's change, run REINDEX INDEX for " + indexes))
+                    .withCause(versions));
+        } else if (!indexes.isEmpty()) {
+            found.add(trouble(name, "has indexes from before its locale libraries changed", consequence,
+                    "run REINDEX INDEX for " + indexes).withCause(versions));
+        }
     }
 
     static List<Trouble> of(Archive archive) {

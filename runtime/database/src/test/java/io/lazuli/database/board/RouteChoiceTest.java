@@ -28,7 +28,7 @@ class RouteChoiceTest {
 
     @Test
     void nameLeadsToItsNewestLiveDatabase() {
-        Listing hidden = new Listing("3", "shop", 3, false, 1, Serves.WRITES, Optional.of(at("c")));
+        Listing hidden = new Listing("3", "shop", 3, false, 1, Serves.WRITES, Optional.of(at("c")), false);
         assertEquals(new Topology.Route("2", 1, Optional.of(at("b")), true, List.of()),
                 route(copy("a", 1, 9, Serves.WRITES), copy("b", 2, 1, Serves.LAST_WRITES), hidden));
     }
@@ -38,7 +38,7 @@ class RouteChoiceTest {
     }
 
     private static Listing copy(String node, int serial, long epoch, Serves serves) {
-        return new Listing(String.valueOf(serial), "shop", serial, true, epoch, serves, Optional.of(at(node)));
+        return new Listing(String.valueOf(serial), "shop", serial, true, epoch, serves, Optional.of(at(node)), false);
     }
 
     private static ServerAddress at(String node) {

@@ -64,7 +64,7 @@ class CatalogTest {
     void aRestoreNeitherReplacesAnotherProjectsDatabaseNorUndoesARoll() {
         Catalog live = Catalog.EMPTY.added(entry("1", "shop", Life.LIVE));
         Catalog restoring = live.added(entry("2", "shop", Life.HIDDEN));
-        assertThrows(DatabaseException.class, () -> restoring.rollBegun(restoring.get("1"), "sealed", "verifier"));
+        assertThrows(DatabaseException.class, () -> restoring.rollBegun(restoring.get("1"), "", "sealed", "verifier"));
         Definition foreign = new Definition("3", 0, "shop", "others", 15, Life.HIDDEN, List.of(), "", NodeOrders.NONE);
         Catalog contested = live.added(new CatalogEntry(foreign, 0, 1, List.of(), 0, ""));
         assertEquals(Reason.EXISTS, assertThrows(DatabaseException.class, () -> contested.published("3", true)).reason());
@@ -92,12 +92,13 @@ class CatalogTest {
         for (int step = 0; step < 20_000; step++) {
             CatalogEntry seen = history.get(Math.max(0, history.size() - 1 - random.nextInt(6)));
             switch (random.nextInt(3)) {
-                case 0 -> catalog = catalog.rollBegun(seen, "p" + step, "p" + step);
-                case 1 -> catalog = applied.serial() >= seen.rollSerial() ? catalog.rollEnded(seen) : catalog;
+                case 0 -> catalog = catalog.rollBegun(seen, "", "p" + step, "p" + step);
+                case 1 -> catalog = applied.serial() >= seen.rollSerial() ? catalog.rollEnded(seen, "") : catalog;
                 default -> applied = seen.definition().serial() > applied.serial() ? seen.definition() : applied;
             }
             CatalogEntry now = catalog.get("1");
-            assertEquals(now.passwords().get(now.activeIndex()), applied.verifiers().get(now.activeIndex()));
+            int active = now.passwordsOf("").activeIndex();
+            assertEquals(now.passwords().get(active), applied.verifiers().get(active));
             assertTrue(now.rollSerial() != 0 || now.passwords().equals(applied.verifiers()));
             history.add(now);
         }

@@ -45,9 +45,9 @@ class SlowSupervisorsTest implements Documents {
     void aRollThatTheServersHaveNotTakenIsFinishedByTheNextRequest() {
         assertTrue(assertThrows(DatabaseException.class, () -> roll("slow")).isTemporary());
         CatalogEntry begun = catalog.read().get("slow");
-        assertEquals("a", begun.passwords().get(begun.activeIndex()));
+        assertEquals("a", begun.passwords().get(begun.passwordsOf("").activeIndex()));
         appliedSerial = begun.rollSerial();
-        assertEquals(begun.withPasswords(2, begun.passwords(), 0), roll("slow"));
+        assertEquals(begun.withPasswords("", new LoginPasswords(2, begun.passwords(), 0)), roll("slow"));
     }
 
     @Test
@@ -62,7 +62,7 @@ class SlowSupervisorsTest implements Documents {
     }
 
     private CatalogEntry roll(String id, DatabaseUsers.User... users) {
-        return rolls.roll(catalog.read().get(id), List.of(users), Duration.ZERO);
+        return rolls.roll(catalog.read().get(id), "", List.of(users), Duration.ZERO);
     }
 
     private CompletionStage<DatabaseStatus> answer(Definition definition) {

@@ -74,6 +74,7 @@ final class ProxyFixture implements Topology {
     private final CaDirectory ca;
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private final Map<DatabasePorts, Integer> ports = new EnumMap<>(DatabasePorts.class);
+    volatile int cancelledPid;
     private final BlockingQueue<CompletableFuture<Void>> barriers = new LinkedBlockingQueue<>();
     private volatile Map<String, Route> routes = Map.of();
     private Runnable listener;
@@ -193,6 +194,12 @@ final class ProxyFixture implements Topology {
         CompletableFuture<Void> barrier = new CompletableFuture<>();
         barriers.add(barrier);
         return barrier;
+    }
+
+    /** Any request of a test may be slow, so this finds no cancelled wait unless it is told of one. */
+    @Override
+    public CompletionStage<Void> awaitIfCancelled(String id, long epoch, int backendPid) {
+        return cancelledPid == backendPid ? awaitReplicated(id, epoch) : CompletableFuture.completedStage(null);
     }
 
     private <T extends AutoCloseable> T own(T part) {

@@ -19,8 +19,8 @@ final class ModelNode implements CopySite {
     /** Ends a step as the death of the process does. */
     private static final class Crash extends Error {}
 
-    record Disk(Optional<CopyRecord> record, List<ModelServer.Entry> log, boolean hasData) {
-        static final Disk EMPTY = new Disk(Optional.empty(), List.of(), false);
+    record Disk(Optional<CopyRecord> record, List<ModelServer.Entry> log, boolean hasData, boolean foreign) {
+        static final Disk EMPTY = new Disk(Optional.empty(), List.of(), false, false);
     }
 
     final String name;
@@ -32,6 +32,7 @@ final class ModelNode implements CopySite {
     int side;
     Report.Intent intent = Report.Intent.STAYS;
     Room room = Room.AMPLE;
+    List<String> extensions = List.of();
     /** As it was before the last start. */
     Disk olderDisk = Disk.EMPTY;
     /** Whether its present primary has ever had a route, by which clients could connect. */
@@ -67,7 +68,7 @@ final class ModelNode implements CopySite {
         stepping = true;
         try {
             if (keeper.isEmpty()) {
-                olderDisk = new Disk(record, List.copyOf(server.log), server.hasData);
+                olderDisk = new Disk(record, List.copyOf(server.log), server.hasData, server.foreign);
                 keeper = CopyKeeper.open(this, order, definition -> server);
             } else if (order.filter(keeper.get()::isDismissedBy).isPresent()) {
                 restartWith(Disk.EMPTY);
@@ -116,6 +117,7 @@ final class ModelNode implements CopySite {
         server.log.clear();
         server.log.addAll(disk.log());
         server.hasData = disk.hasData();
+        server.foreign = disk.foreign();
         up = true;
     }
 
@@ -152,7 +154,7 @@ final class ModelNode implements CopySite {
             // What its first reader sees must never vanish.
             world.acknowledged(server.log);
         }
-        world.report(this, report);
+        world.report(this, report.on(host(), server.checkup()));
     }
 
     @Override

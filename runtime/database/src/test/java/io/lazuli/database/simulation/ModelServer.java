@@ -2,10 +2,14 @@ package io.lazuli.database.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.database.model.CancelledWaits;
+import io.lazuli.database.model.Checkup;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.Room;
 import io.lazuli.database.model.Server;
 import io.lazuli.database.model.ServerAddress;
+import io.lazuli.database.model.ServerFacts;
+import io.lazuli.database.model.StartSettings;
 import io.lazuli.database.model.Upstream;
 import io.lazuli.database.model.WalPosition;
 import java.io.IOException;
@@ -14,12 +18,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /** What the protocol relies on of PostgreSQL: a log, streaming, and commits that wait for a named standby. */
 final class ModelServer implements Server {
 
     private static final long CONNECT_TIMEOUT_MILLIS = 1_000;
+    private static final long PROBE_INTERVAL_MILLIS = 5_000;
 
     /** One record of the log. Its number is unique in a run. */
     record Entry(int timeline, long number) {}
@@ -33,6 +39,12 @@ final class ModelServer implements Server {
     /** Whether a firewall keeps it from other servers, while its node is reachable. */
     boolean walledIn;
     boolean refusesChanges;
+    boolean foreign;
+    /** What its next probe finds. */
+    Optional<Checkup.Fault> defect = Optional.empty();
+    /** It does not start with other values than these. */
+    Predicate<StartSettings> startsWith = any -> true;
+    int starts;
     Room writeLimit = Room.AMPLE;
 
     private final World world;
@@ -43,6 +55,11 @@ final class ModelServer implements Server {
     private Standbys standbys = new Standbys(List.of(), List.of());
     private Optional<ModelServer> source = Optional.empty();
     private String applicationName = "";
+    private StartSettings wanted = StartSettings.NONE;
+    private StartSettings started = StartSettings.NONE;
+    private Optional<Checkup.Refusal> refusal = Optional.empty();
+    private Optional<Checkup.Fault> fault = Optional.empty();
+    private long probedAtMillis;
 
     ModelServer(World world, ModelNode node) {
         this.world = world;
@@ -88,6 +105,51 @@ final class ModelServer implements Server {
         return hasData;
     }
 
+    /** As {@code pg_ctl promote}: it takes the next number, whoever else has that, and writes more than its primary. */
+    void promoteByHand() {
+        if (mode == Mode.STANDBY && hasData) {
+            int timeline = end().timeline() + 1;
+            IntStream.range(0, 1_000).forEach(any -> append(timeline));
+            source = Optional.empty();
+            foreign = true;
+        }
+    }
+
+    @Override
+    public boolean isForeign() {
+        return foreign && hasData;
+    }
+
+    @Override
+    public void markForeign() {
+        foreign = true;
+    }
+
+    @Override
+    public void tune(Definition definition) {
+        wanted = StartSettings.of(definition.options());
+        refusal = refusal.filter(known -> known.settings().equals(wanted));
+    }
+
+    @Override
+    public Checkup checkup() {
+        if (mode != Mode.STOPPED && world.nowMillis - probedAtMillis >= PROBE_INTERVAL_MILLIS + world.random.nextInt(500)) {
+            probedAtMillis = world.nowMillis;
+            fault = defect;
+        }
+        return new Checkup(fault, world.nowMillis - probedAtMillis, started, refusal, ServerFacts.NONE);
+    }
+
+    @Override
+    public CancelledWaits cancelledWaits() {
+        throw new UnsupportedOperationException("no keeper asks for them");
+    }
+
+    @Override
+    public List<String> log(int maxEntries) {
+        throw new UnsupportedOperationException("no keeper asks for it");
+    }
+
     @Override
     public void initialize() {
         node.mayBeDisturbed();
@@ -99,6 +161,11 @@ final class ModelServer implements Server {
     @Override
     public Optional<WalPosition> fence() throws IOException {
         node.mayBeDisturbed();
+        if (mode != Mode.STANDBY) {
+            starts++;
+            refusal = Optional.of(new Checkup.Refusal(wanted, "no memory")).filter(any -> !startsWith.test(wanted));
+            started = refusal.isEmpty() ? wanted : new StartSettings(started.values(), wanted.restarts());
+        }
         boolean crashes = crashesInReplay && mode == Mode.STANDBY;
         kill();
         if (crashes) {
@@ -132,10 +199,13 @@ final class ModelServer implements Server {
         if (walledIn) {
             world.run(CONNECT_TIMEOUT_MILLIS);
         }
-        primaryAt(upstream);
+        Optional<Checkup.Fault> lacking = primaryAt(upstream).defect.filter(known -> known.cause() == Checkup.Cause.FILES);
         kill();
         hasData = false;
         corrupt = false;
+        foreign = false;
+        defect = defect.filter(known -> known.cause() != Checkup.Cause.FILES).or(() -> lacking);
+        fault = Optional.empty();
         log.clear();
         node.mayBeDisturbed();
         log.addAll(primaryAt(upstream).log);
@@ -148,6 +218,10 @@ final class ModelServer implements Server {
         expect(Mode.STANDBY);
         assertTrue(source.isEmpty(), "a standby is promoted while it follows");
         assertTrue(world.timelines.add(timeline), "two promotions take the timeline " + timeline);
+        if (foreign && world.state.voters().size() > 1) {
+            throw new IOException("timeline " + timeline + " cannot follow a foreign log");
+        }
+        foreign = false;
         standbys = first;
         mode = Mode.PRIMARY;
         append(timeline);

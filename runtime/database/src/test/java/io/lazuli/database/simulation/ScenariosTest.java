@@ -77,13 +77,13 @@ class ScenariosTest {
 
     @Test
     void shortenedLogHasNoVote() {
-        assertBHasNoVoteAfter(() -> b.restartWith(new ModelNode.Disk(b.load(), List.copyOf(c.server.log), true)));
+        assertBHasNoVoteAfter(() -> b.restartWith(new ModelNode.Disk(b.load(), List.copyOf(c.server.log), true, false)));
     }
 
     @Test
     void shortenedLogOfThePrimaryHasNoVote() {
         leaveOnlyStaleC();
-        a.restartWith(new ModelNode.Disk(a.load(), List.copyOf(c.server.log), true));
+        a.restartWith(new ModelNode.Disk(a.load(), List.copyOf(c.server.log), true, false));
         world.run(LONG_MILLIS);
         assertWaitsFor("the former disk of a or b");
     }

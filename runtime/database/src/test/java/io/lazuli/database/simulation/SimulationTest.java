@@ -2,6 +2,7 @@ package io.lazuli.database.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.database.model.Checkup;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.Definition.NodeOrders;
@@ -11,6 +12,7 @@ import io.lazuli.database.plan.Report;
 import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.LongForm;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,7 +53,7 @@ class SimulationTest {
         ModelNode node = random.nextBoolean() ? world.primary()
                 : List.copyOf(world.nodes.values()).get(random.nextInt(world.nodes.size()));
         List<String> named = List.of(node.name);
-        int kind = random.nextInt(24);
+        int kind = random.nextInt(28);
         world.trace("fault " + kind + " at " + node.name);
         switch (kind) {
             case 0, 1 -> node.server.kill();
@@ -80,6 +82,14 @@ class SimulationTest {
             }
             case 16 -> node.room = random.nextBoolean() ? Room.LOW : Room.FULL;
             case 17 -> node.server.corrupt = true;
+            case 18 -> {
+                // The copy loses its vote, as if it had lost its disk.
+                if (losesDisks && world.state.voters().size() > 1) {
+                    node.server.promoteByHand();
+                }
+            }
+            case 19 -> node.server.defect = Optional.of(new Checkup.Fault(Checkup.Cause.MACHINE, "has a disk that fails"));
+            case 20 -> world.define(world.state.definition().options().restarted());
             default -> heal(world);
         }
     }
@@ -91,6 +101,7 @@ class SimulationTest {
             node.paused = false;
             node.side = 0;
             node.room = Room.AMPLE;
+            node.server.defect = Optional.empty();
             node.intent = Report.Intent.STAYS;
         }
     }

@@ -2,6 +2,7 @@ package io.lazuli.database.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.database.model.DatabaseOptions;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.plan.DatabaseState;
@@ -50,6 +51,7 @@ final class World {
             new PriorityQueue<>(Comparator.comparing(Message::dueMillis).thenComparing(Message::number));
     private final List<String> trace = new ArrayList<>();
     private long numbers;
+    private DatabaseOptions options = DatabaseOptions.NONE;
 
     /** Returns when the database is ready. */
     World(long seed, int nodeCount) {
@@ -77,7 +79,13 @@ final class World {
     }
 
     void define(Definition.Life life, Definition.NodeOrders orders) {
-        store(Planner.define(state, new Definition("id", nextNumber(), "shop", "default", 15, life, List.of(), "", orders)));
+        store(Planner.define(state, new Definition("id", nextNumber(), "shop", "default", 15, life, List.of(), "", orders,
+                options)));
+    }
+
+    void define(DatabaseOptions next) {
+        options = next;
+        define(Definition.Life.LIVE, state.definition().nodes());
     }
 
     void store(List<Event> events) {
@@ -153,7 +161,8 @@ final class World {
         List<ModelNode> reachable = nodes.values().stream().filter(ModelNode::isReachable).toList();
         planner.advance(nowMillis, new StorageNodes(nodes.keySet(),
                 reachable.stream().map(node -> node.name).collect(Collectors.toSet()),
-                reachable.stream().map(node -> new StorageNodes.Site(node.host(), node.name, List.of(15), 0, 0)).toList()));
+                reachable.stream().map(node -> new StorageNodes.Site(node.host(), node.name, List.of(15), 0, 0,
+                        Map.of(15, node.extensions))).toList()));
         while (!network.isEmpty() && network.peek().dueMillis() <= nowMillis) {
             network.remove().delivery().run();
         }

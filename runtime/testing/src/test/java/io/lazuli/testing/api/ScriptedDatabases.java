@@ -2,6 +2,7 @@ package io.lazuli.testing.api;
 
 import io.lazuli.api.database.ArchiveApi;
 import io.lazuli.api.database.DatabaseApi;
+import io.lazuli.api.database.ServerApi;
 import io.lazuli.database.archive.ArchiveOperations;
 import io.lazuli.database.archive.ArchiveRoutes;
 import io.lazuli.database.model.DatabaseException;
@@ -11,6 +12,7 @@ import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.Room;
 import io.lazuli.database.routes.DatabaseOperations;
 import io.lazuli.database.routes.DatabaseRoutes;
+import io.lazuli.database.routes.OptionOperations;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -30,12 +32,17 @@ final class ScriptedDatabases {
 
     static DatabaseRoutes routes(Script script) {
         Script.Reply named = given -> seen(((DatabaseOperations.Named) given[0]).name(), "shop");
+        ServerApi.Extensions extensions = new ServerApi.Extensions(List.of(new ServerApi.Extension("vector", List.of("node-3"))));
         return new DatabaseRoutes(script.fake(DatabaseOperations.class, Map.<String, Object>of(
                 "list", List.of(seen("orders", "shop"), seen("silent", "default")),
                 "show", named, "switchOver", named, "acceptLoss", named,
                 "create", (Script.Reply) given -> seen((String) given[0], (String) given[1]),
                 "logins", new Databases.Logins(2, List.of("former", "current")),
                 "roll", new DatabaseApi.Rolled("orders", "orders_a", "orders_b", 3, List.of("Updating cart.")))),
+                script.fake(OptionOperations.class, Map.<String, Object>of(
+                        "addLogin", named, "set", named, "allowScratch", named, "restart", named,
+                        "log", new ServerApi.Log("node-2", List.of("ERROR:  division by zero")),
+                        "extensions", extensions, "allowExtension", extensions)),
                 host -> new DatabaseApi.Address(host, 10_032, 10_033, "required"), Runnable::run);
     }
 

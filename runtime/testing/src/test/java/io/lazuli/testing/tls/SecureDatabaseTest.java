@@ -134,7 +134,7 @@ class SecureDatabaseTest {
             assertThrows(ConnectException.class, () -> new Socket(HOST, unused).close());
         }
         AdminClient admin = cloud.admin().impatient(Await.PATIENCE);
-        admin.call(DatabaseApi.CREATE, new DatabaseApi.Create(SHOP.database(), "once", null));
+        admin.call(DatabaseApi.CREATE, new DatabaseApi.Create(SHOP.database(), "once", null, null));
         Await.until("all copies run", () -> admin.call(DatabaseApi.SHOW, SHOP).state().equals("ready"));
         login = admin.call(DatabaseApi.PASSWORD, SHOP);
     }
