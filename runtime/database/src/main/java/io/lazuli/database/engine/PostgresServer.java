@@ -205,6 +205,10 @@ final class PostgresServer implements Server {
         postmaster.kill();
     }
 
+    void hurryProbe() {
+        probe.hurry();
+    }
+
     Seed asSeed() {
         return new Seed(database, files, programs, postmaster, this);
     }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.ConfigFactory;
+import io.lazuli.database.model.Checkup;
+import io.lazuli.database.model.DatabaseOptions;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.Server;
 import io.lazuli.database.model.Server.Kinship;
@@ -35,6 +37,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.postgresql.util.PasswordUtil;
 
@@ -81,6 +84,26 @@ final class Copies {
 
         void configure(Copy... standbys) throws Exception {
             server.configure(DEFINITION, named(standbys));
+        }
+
+        void configure(DatabaseOptions options) throws Exception {
+            server.configure(DEFINITION.with(options), ALONE);
+        }
+
+        /** It does not wait for the interval between probes. */
+        Checkup awaitCheckup(Predicate<Checkup> condition) throws Exception {
+            await(() -> {
+                ((PostgresServer) server).hurryProbe();
+                return condition.test(server.checkup());
+            });
+            return server.checkup();
+        }
+
+        /** Returns what a probe has found that began after this call. */
+        Checkup probe() throws Exception {
+            long calledNanos = System.nanoTime();
+            return awaitCheckup(
+                    seen -> seen.probeAgeMillis() + 1 < TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - calledNanos));
         }
 
         WalPosition position() throws Exception {

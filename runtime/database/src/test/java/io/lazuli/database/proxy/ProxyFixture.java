@@ -74,7 +74,6 @@ final class ProxyFixture implements Topology {
     private final CaDirectory ca;
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
     private final Map<DatabasePorts, Integer> ports = new EnumMap<>(DatabasePorts.class);
-    volatile int cancelledPid;
     private final BlockingQueue<CompletableFuture<Void>> barriers = new LinkedBlockingQueue<>();
     private volatile Map<String, Route> routes = Map.of();
     private Runnable listener;
@@ -196,10 +195,10 @@ final class ProxyFixture implements Topology {
         return barrier;
     }
 
-    /** Any request of a test may be slow, so this finds no cancelled wait unless it is told of one. */
+    /** Any request of a test may be slow, so this finds no cancelled wait. */
     @Override
     public CompletionStage<Void> awaitIfCancelled(String id, long epoch, int backendPid) {
-        return cancelledPid == backendPid ? awaitReplicated(id, epoch) : CompletableFuture.completedStage(null);
+        return CompletableFuture.completedStage(null);
     }
 
     private <T extends AutoCloseable> T own(T part) {

@@ -171,6 +171,28 @@ class SessionTest {
     }
 
     @Test
+    void theSuccessOfACommitWhoseWaitHasTimedOutIsNotToldWithoutAStandby() throws Exception {
+        start("");
+        Ends ends = edge.session();
+        ends.client().tell(ends.server(), QUERY);
+        ends.server().send(ProtocolTest.CANCELLED_WAIT, COMMITTED, IDLE);
+        edge.barrier().completeExceptionally(new TimeoutException());
+        ends.client().expect(Farewell.NOT_REPLICATED);
+    }
+
+    @Test
+    void aWithheldAnswerArrivesAlthoughTheServerHasClosed() throws Exception {
+        start("");
+        Ends ends = edge.session();
+        ends.client().send(QUERY).socket().shutdownOutput();
+        ends.server().expect(QUERY, Message.TERMINATE);
+        ends.server().send(ProtocolTest.CANCELLED_WAIT, COMMITTED, IDLE).socket().close();
+        edge.barrier().complete(null);
+        ends.client().expect(ProtocolTest.CANCELLED_WAIT, COMMITTED, IDLE);
+        ends.client().expectEnd();
+    }
+
+    @Test
     void theTunnelLeadsProgramsToServersOnlyAndEndsWithARevocation() throws Exception {
         start("tls.nodes = required");
         ServerAddress published = edge.first.address();
