@@ -16,7 +16,7 @@ import org.dhatim.fastexcel.RichText;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 
-/** A result as a workbook of Excel. A value that Excel would round is written as text, and no text is a formula. */
+/** A result as a workbook of Excel. A number that Excel would round is written as text, and no text is a formula. */
 final class XlsxSheet implements Sheet {
 
     /** A sheet also has its head, and may have a last row that says what is cut off. */
@@ -36,9 +36,9 @@ final class XlsxSheet implements Sheet {
     private static final Pattern DECIMAL = Pattern.compile("-?\\d{1,15}(\\.\\d{1,30})?");
     private static final Pattern FINITE = Pattern.compile("-?\\d.*");
 
-    /** Excel has milliseconds at most. */
+    /** Excel has milliseconds at most. Further digits are cut off, because rounding could lead to the next day. */
     private static final Pattern TIME =
-            Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?: (\\d\\d:\\d\\d:\\d\\d(\\.\\d{1,3})?)(\\+00)?)?");
+            Pattern.compile("(\\d{4}-\\d\\d-\\d\\d)(?: (\\d\\d:\\d\\d:\\d\\d(?:\\.\\d{1,3})?)\\d{0,3}(\\+00)?)?");
     private static final LocalDate DAY_ZERO = LocalDate.of(1899, 12, 30);
 
     /** Excel counts a 29 February 1900. */
@@ -138,8 +138,8 @@ final class XlsxSheet implements Sheet {
         double dayNanos = parts.group(2) == null ? 0 : LocalTime.parse(parts.group(2)).toNanoOfDay();
         sheet.value(row, column,
                 ChronoUnit.DAYS.between(DAY_ZERO, LocalDate.parse(parts.group(1))) + dayNanos / Duration.ofDays(1).toNanos());
-        sheet.style(row, column).format("yyyy-mm-dd" + (parts.group(2) == null ? "" : " hh:mm:ss")
-                + (parts.group(3) == null ? "" : ".000") + (parts.group(4) == null ? "" : "\\+\\0\\0")).set();
+        sheet.style(row, column).format("yyyy-mm-dd" + (parts.group(2) == null ? "" : " hh:mm:ss.000")
+                + (parts.group(3) == null ? "" : "\\+\\0\\0")).set();
         return true;
     }
 

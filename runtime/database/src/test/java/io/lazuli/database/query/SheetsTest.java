@@ -16,6 +16,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -81,10 +82,29 @@ class SheetsTest {
 
     @Test
     void xlsxHasTimesOnlyWhereExcelCanHoldThem() throws Exception {
-        assertEquals(List.of("n:36526.0", "n:36526.5", "inlineStr:2000-01-01 12:00:00.000001", "inlineStr:1900-02-28",
-                        "inlineStr:infinity", "inlineStr:2000-01-01 BC"),
-                cells(new Column("t", "date", Column.TIME), "2000-01-01", "2000-01-01 12:00:00+00", "2000-01-01 12:00:00.000001",
-                        "1900-02-28", "infinity", "2000-01-01 BC"));
+        assertEquals(List.of("n:36526.0", "n:36526.5", "n:61.0", "inlineStr:1900-02-28", "inlineStr:10000-01-01 00:00:00",
+                        "inlineStr:infinity", "inlineStr:2000-01-01 BC", "inlineStr:2000-01-01 12:00:00.5+00 BC"),
+                cells(new Column("t", "date", Column.TIME), "2000-01-01", "2000-01-01 12:00:00+00", "1900-03-01",
+                        "1900-02-28", "10000-01-01 00:00:00", "infinity", "2000-01-01 BC", "2000-01-01 12:00:00.5+00 BC"));
+    }
+
+    @Test
+    void xlsxHasTimestampsAsDatesToTheMillisecond() throws Exception {
+        List<String> cells = cells(new Column("t", "timestamp", Column.TIME), "2000-01-01 12:00:00.5",
+                "2000-01-01 12:00:00.123456+00", "9999-12-31 23:59:59.999999");
+        LocalDateTime dayZero = LocalDateTime.parse("1899-12-30T00:00");
+        assertEquals(List.of("2000-01-01T12:00:00.500", "2000-01-01T12:00:00.123", "9999-12-31T23:59:59.999"),
+                cells.stream().map(cell -> Double.parseDouble(cell.replace("n:", "")) * Duration.ofDays(1).toMillis())
+                        .map(millis -> dayZero.plus(Duration.ofMillis(Math.round(millis))).toString()).toList());
+    }
+
+    @Test
+    void xlsxShowsTheMillisecondsOfEveryTimestamp() throws Exception {
+        cells(new Column("t", "timestamp", Column.TIME), "2000-01-01 12:00:00");
+        try (ZipFile zip = new ZipFile(directory.resolve("saved.xlsx").toFile())) {
+            String styles = new String(zip.getInputStream(zip.getEntry("xl/styles.xml")).readAllBytes(), StandardCharsets.UTF_8);
+            assertTrue(styles.contains("\"yyyy-mm-dd hh:mm:ss.000\""), styles);
+        }
     }
 
     @Test
