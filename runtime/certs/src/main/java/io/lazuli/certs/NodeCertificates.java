@@ -1,6 +1,8 @@
 package io.lazuli.certs;
 
 import io.lazuli.api.certs.CertificateApi;
+import io.lazuli.kernel.DatabasePorts;
+import io.lazuli.kernel.MemberFacts;
 import io.lazuli.net.certificate.Certificates;
 import io.lazuli.net.client.TrustFiles;
 import io.lazuli.net.tls.CloudTls;
@@ -20,6 +22,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
@@ -44,14 +47,22 @@ public final class NodeCertificates implements Service {
         }
         if (settings.isForClients() || settings.authorities().isPresent()) {
             TrustFiles trust = TrustFiles.in(node.place().directory());
-            CertificateWatch watch = new CertificateWatch(tls, trust, node.warnings(), node.machineClock());
+            Optional<X509Certificate> loopbackRoot = loopbackRoot(node, tls);
+            CertificateWatch watch = new CertificateWatch(tls, trust, loopbackRoot, node.warnings(), node.machineClock());
             watch.run();
-            if (settings.authorities().isPresent() && trust.exist()) {
+            if ((settings.authorities().isPresent() || loopbackRoot.isPresent()) && trust.exist()) {
                 node.provide(TrustFiles.class, trust);
             }
             node.repeat(new Periodic.OnEveryNode("certificates", Duration.ofMillis(settings.reloadIntervalMillis()), watch));
             node.metrics("certificates", samples -> measure(tls, samples));
         }
+    }
+
+    /** Present if the node's roles reach databases by a port on loopback. */
+    private static Optional<X509Certificate> loopbackRoot(ServiceContext node, CloudTls tls) {
+        boolean served = node.place().hasRole(MemberFacts.EDGE)
+                && TlsMode.ofPort(node.config(), DatabasePorts.WRITE.key()) == TlsMode.REQUIRED;
+        return served ? Optional.of(tls.loopbackAuthority().root()) : Optional.empty();
     }
 
     /** Of each use and source, the certificate that is due first. */

@@ -20,14 +20,15 @@ public record DatabaseEndpoint(String host, int port, boolean requiresTls) {
     private static final String ROLE_ENDPOINT = "lazuli.node.role-database-endpoint";
 
     /**
-     * The address for the roles of this compute node. Where TLS is required, those of an edge node get a plain port on loopback.
+     * The address for the roles of this compute node. Where TLS is required, those of an edge node get a port on loopback, where
+     * it is optional.
      *
      * @throws SettingsException if the configured endpoint is malformed
      */
     public static DatabaseEndpoint forRoles(ServiceContext node, DatabasePorts port) {
         if (node.place().hasRole(MemberFacts.EDGE)) {
             return node.require(ClientPorts.class).of(port.key()).loopback()
-                    .map(plain -> new DatabaseEndpoint(LoopbackPort.HOST, plain.number(), false))
+                    .map(loopback -> new DatabaseEndpoint(LoopbackPort.HOST, loopback.number(), false))
                     .orElseGet(() -> at(node, port, node.place().host(), port.own(node.config())));
         }
         SettingsReader settings = new SettingsReader(node.config());

@@ -68,7 +68,9 @@ final class EdgePorts implements AutoCloseable {
         Entrance entrance = Entrance.of(port, identity, security, settings.maxConnections(), List.of());
         int shared = port.shared(node.config());
         Stream<Binding> forRoles = security.loopback().stream().map(loopback -> new Binding(
-                Entrance.of(port, identity, security.withoutTls(), settings.maxConnections(), EVERYBODY),
+                Entrance.of(port, identity,
+                        security.withOptionalTls(node.require(CloudTls.class).loopbackAuthority().certificates()),
+                        settings.maxConnections(), EVERYBODY),
                 new HostPort(LoopbackPort.HOST, loopback.release()), false));
         return Stream.concat(forRoles, Stream.of(port.own(node.config()), shared).distinct().filter(number -> number != 0)
                 .map(number -> new Binding(entrance, new HostPort(node.place().bindHost(), number), number == shared)));

@@ -15,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The cloud's CA beside the public roots, in the forms that other processes read when they start.
+ * The cloud's CA and the node's loopback CA beside the public roots, in the forms that other processes read when they start.
  *
  * @param directory of this node alone
  */
@@ -35,8 +35,8 @@ public record TrustFiles(Path directory) {
     }
 
     /** Writes the files, unless their sources are as they were. */
-    public void update(Path authorities) throws IOException {
-        String own = Pem.of(Pem.certificatesOf(authorities));
+    public void update(List<X509Certificate> roots) throws IOException {
+        String own = Pem.of(roots);
         Path security = Path.of(System.getProperty("java.home"), "lib", "security");
         Path ofJava = Files.exists(security.resolve("jssecacerts")) ? security.resolve("jssecacerts")
                 : security.resolve("cacerts");
@@ -51,8 +51,7 @@ public record TrustFiles(Path directory) {
         DurableFiles.replace(cloudRoots(), own);
         write(bundle(), (ofSystem.isPresent() ? Files.readString(ofSystem.get(), StandardCharsets.ISO_8859_1) : Pem.of(javaRoots))
                 .concat("\n" + own).getBytes(StandardCharsets.ISO_8859_1));
-        write(javaStore(),
-                KeyStores.fileOf(Stream.concat(javaRoots.stream(), Pem.certificatesOf(authorities).stream()).toList()));
+        write(javaStore(), KeyStores.fileOf(Stream.concat(javaRoots.stream(), roots.stream()).toList()));
         write(stamp, sources.getBytes(StandardCharsets.ISO_8859_1));
     }
 

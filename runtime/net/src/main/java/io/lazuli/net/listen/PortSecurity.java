@@ -29,6 +29,11 @@ public record PortSecurity(
         return plain(limits);
     }
 
+    /** That of {@link #loopback}, for a protocol whose clients may insist on TLS. */
+    public PortSecurity withOptionalTls(ServerCertificates shown) {
+        return new PortSecurity(TlsMode.OPTIONAL, Optional.of(shown), limits, Optional.empty());
+    }
+
     public boolean requiresTls() {
         return mode == TlsMode.REQUIRED;
     }

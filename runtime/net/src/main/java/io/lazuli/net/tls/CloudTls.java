@@ -46,6 +46,7 @@ public final class CloudTls {
     private final Optional<NodeTls> nodes;
     private final ServerCertificates certificates;
     private final Trust trust;
+    private LoopbackAuthority loopbackAuthority;
 
     /**
      * Reads the files. Those that only optional HTTPS needs may be unusable; {@link #problems} names them.
@@ -88,6 +89,14 @@ public final class CloudTls {
 
     public ServerCertificates certificates() {
         return certificates;
+    }
+
+    /** It is made at the first call, which blocks. */
+    public synchronized LoopbackAuthority loopbackAuthority() {
+        if (loopbackAuthority == null) {
+            loopbackAuthority = LoopbackAuthority.create(settings.nativeEngine(), clock);
+        }
+        return loopbackAuthority;
     }
 
     /** For the node's own HTTP clients: the public roots and the cloud's CA. */

@@ -13,6 +13,7 @@ import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.DatabasePorts;
 import io.lazuli.net.certificate.KeyStores;
+import io.lazuli.net.client.TrustFiles;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
@@ -70,6 +71,7 @@ class SecureDatabaseTest {
     private static TestCloud cloud;
     private static DatabaseApi.Login login;
     private static volatile DatabaseEndpoint forRoles;
+    private static volatile Path rootsOfRoles;
 
     private static final class RoleView implements Service {
 
@@ -80,7 +82,10 @@ class SecureDatabaseTest {
 
         @Override
         public void start(ServiceContext node) {
-            forRoles = DatabaseEndpoint.forRoles(node, DatabasePorts.WRITE);
+            if (node.place().id().value().equals("node-1")) {
+                forRoles = DatabaseEndpoint.forRoles(node, DatabasePorts.WRITE);
+                rootsOfRoles = TrustFiles.in(node.place().directory()).bundle();
+            }
         }
     }
 
@@ -202,16 +207,27 @@ class SecureDatabaseTest {
     @Test
     void theRolesOfAnEdgeNeedNoTls() throws SQLException {
         assertFalse(forRoles.requiresTls());
-        String url = "jdbc:postgresql://" + forRoles.host() + ":" + forRoles.port() + "/shop?sslmode=disable";
-        try (Connection session = DriverManager.getConnection(url, login.user(), login.password())) {
-            assertTrue(session.isValid(0));
-        }
+        connectAsRole("");
+        connectAsRole("?sslmode=disable");
+    }
+
+    @Test
+    void theRolesOfAnEdgeCanRequireTlsAndVerifyTheCertificate() throws SQLException {
+        connectAsRole("?sslmode=require");
+        connectAsRole("?sslmode=verify-full&sslrootcert=" + rootsOfRoles);
     }
 
     @Test
     void thePortOfAnotherProgramIsNotSharedAndTheNodesWarn() {
         Await.until("a node warns",
                 () -> SecureCloud.warnings(cloud).contains("not served at " + HOST + ":" + stranger.getLocalPort()));
+    }
+
+    private static void connectAsRole(String options) throws SQLException {
+        String url = "jdbc:postgresql://" + forRoles.host() + ":" + forRoles.port() + "/shop" + options;
+        try (Connection session = DriverManager.getConnection(url, login.user(), login.password())) {
+            assertTrue(session.isValid(0));
+        }
     }
 
     private static int execute(String node, String sql) throws SQLException {
