@@ -14,7 +14,7 @@ import io.lazuli.storage.store.disk.StoreRoom;
 import java.io.IOException;
 import java.nio.file.Path;
 
-/** Provides {@link Queries}, and serves the routes that show the data of databases. */
+/** Provides {@link Queries}, and serves the routes that show the data and the sessions of databases. */
 public final class NodeDatabaseQueries implements Service {
 
     @Override
@@ -32,6 +32,8 @@ public final class NodeDatabaseQueries implements Service {
                 settings, servers, new Runner(servers, node.require(Topology.class)), places, spool(node), node.machineClock());
         node.provide(Queries.class, queries);
         node.routes(new QueryRoutes(queries, new SlowStatements(servers, places), Thread::startVirtualThread)::addTo);
+        node.routes(new SessionRoutes(
+                new CloudSessions(servers, node.require(Topology.class)), Thread::startVirtualThread)::addTo);
     }
 
     private static CloudQueries.Spool spool(ServiceContext node) {

@@ -120,6 +120,7 @@ final class ScriptedCloud implements AutoCloseable {
         ScriptedDatabases.archives(script).addTo(routes);
         ScriptedQueries.routes(script).addTo(routes);
         ScriptedReports.routes(clock).addTo(routes);
+        ScriptedSessions.routes(script).addTo(routes);
         ScriptedSecrets.routes(script).addTo(routes);
         ScriptedIdentities.addTo(routes, clock);
         new GatewayRoutes(gateways).addTo(routes);
