@@ -21,6 +21,7 @@ import picocli.CommandLine.Option;
         synopsisSubcommandLabel = "COMMAND", subcommands = {
             CreateDatabase.class, DatabaseCommand.ListDatabases.class, DatabaseCommand.Show.class, DatabaseShell.class,
             QueryCommand.class, ImportCommand.class, ExportCommand.class,
+            SessionCommand.ListSessions.class, SessionCommand.ListLocks.class, SessionCommand.EndSession.class,
             DatabaseCommand.Password.class, PrimaryChange.Switchover.class, PrimaryChange.Promote.class,
             FromArchive.Restore.class, FromArchive.Copy.class, DeleteDatabase.class,
             LoginCommand.class, ServerCommands.Set.class, ServerCommands.Scratch.class, ServerCommands.Restart.class,

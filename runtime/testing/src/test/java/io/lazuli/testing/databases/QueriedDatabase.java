@@ -19,8 +19,8 @@ import java.util.List;
 record QueriedDatabase(TestCloud cloud) implements AutoCloseable {
 
     static QueriedDatabase start(int nodes, String querySettings, Service... more) {
-        QueriedDatabase shop = new QueriedDatabase(TestCloud.startWith(
-                () -> List.of(more), nodes, "lazuli.store.max-groups = 1", "lazuli.database.query {" + querySettings + "}"));
+        QueriedDatabase shop = new QueriedDatabase(TestCloud.startWith(() -> List.of(more), nodes, "lazuli.store.max-groups = 1",
+                "lazuli.database { max-connections = 20, query {" + querySettings + "} }"));
         shop.cloud.command("database", "create", "shop");
         shop.awaitReady();
         return shop;

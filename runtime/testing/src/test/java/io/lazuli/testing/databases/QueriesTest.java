@@ -30,6 +30,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -232,6 +233,13 @@ class QueriesTest {
         queries.forEach(query -> assertRefused(503, "changes its primary", query.join()));
         shop.awaitReady();
         shop.change("truncate on_primary; insert into on_primary values (1)");
+    }
+
+    @Nested
+    class Sessions extends SessionTests {
+        Sessions() {
+            super(shop);
+        }
     }
 
     private static CompletableFuture<HttpResponse<String>> sleeping(String sql) {
