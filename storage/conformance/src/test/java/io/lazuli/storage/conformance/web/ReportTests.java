@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.Route;
@@ -11,15 +12,19 @@ import io.lazuli.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** The data of a database in the console: tables, the field for SQL, reports and their pages. */
+/** The data of a database in the console: tables, sessions, the field for SQL, reports and their pages. */
 abstract class ReportTests extends ConsoleTests {
 
     private static final String ODD = "<b>a/b \"c\"";
@@ -73,6 +78,28 @@ abstract class ReportTests extends ConsoleTests {
         assertThat(page.getByText("101 to 150")).isVisible();
         open("/databases/shop/statements");
         assertThat(row("create table days").or(row("insert into")).first()).isVisible();
+    }
+
+    @Test
+    void theSessionThatBlocksAnotherIsShownFirstAndIsEndedAfterAQuestion() throws SQLException {
+        JsonNode login = api("GET", "/databases/shop/password", null);
+        try (Connection holder = DriverManager.getConnection(
+                login.path("jdbcUrl").asText(), login.path("user").asText(), login.path("password").asText())) {
+            holder.createStatement().execute("select pg_advisory_lock(7), '<img src=x>' as holding");
+            CompletableFuture<Void> waiter = CompletableFuture.runAsync(
+                    () -> cloud.command("database", "query", "shop", "select pg_advisory_lock(7)"), Thread::startVirtualThread);
+            Await.until("it waits", () -> api("GET", "/databases/shop/sessions", null).at("/sessions/0/blocks").asInt() == 1);
+            open("/databases/shop");
+            page.locator(".tabs").getByText("Sessions").click();
+            assertThat(page.locator("tbody tr").first()).containsText("Blocks 1");
+            assertThat(row("Waits for")).containsText("advisory key 7");
+            assertThat(page.locator("main img")).hasCount(0);
+            row("holding").getByText("End", new Locator.GetByTextOptions().setExact(true)).click();
+            assertThat(dialog()).containsText("<img src=x>");
+            dialogButton("End session").click();
+            assertThat(row("holding")).hasCount(0);
+            waiter.join();
+        }
     }
 
     @Test

@@ -8,7 +8,9 @@ import { projectLink } from '../projects/parts.js';
 import { deleteDatabase } from './dialogs.js';
 import { stateBadges } from './parts.js';
 
-const TABS = [['', 'Overview'], ['tables', 'Tables'], ['sql', 'SQL'], ['statements', 'Slow statements']];
+const TABS = [
+  ['', 'Overview'], ['tables', 'Tables'], ['sql', 'SQL'], ['sessions', 'Sessions'], ['statements', 'Slow statements'],
+];
 
 export function databaseHeader(database, tab, badge = stateBadges(database)) {
   const { name, project } = database;

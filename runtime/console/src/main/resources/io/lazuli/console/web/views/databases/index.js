@@ -10,6 +10,7 @@ import { deletedCard } from './archive.js';
 import { showDatabase } from './database.js';
 import { createDatabase } from './dialogs.js';
 import { copiesText, databaseHref, lagText, serves, sizeText, standbysOf, stateBadges } from './parts.js';
+import { showSessions } from './sessions.js';
 import { showSql } from './sql.js';
 import { showStatements } from './statements.js';
 import { showTable, showTables } from './tables.js';
@@ -21,7 +22,7 @@ const POLL_MILLIS = 5000;
 export const routes = {
   '/databases': showDatabases, '/databases/:name': showDatabase, '/databases/:name/tables': showTables,
   '/databases/:name/tables/:schema/:table': showTable, '/databases/:name/sql': showSql,
-  '/databases/:name/statements': showStatements,
+  '/databases/:name/sessions': showSessions, '/databases/:name/statements': showStatements,
 };
 
 export async function search(text, signal) {
