@@ -102,7 +102,8 @@ final class Accounts {
         String database = AdminSession.identifier(name);
         // The users' database is older than all scratch databases.
         List<String> renamed = session.texts("""
-                select datname from pg_database where oid >= 16384 and oid < (select oid from pg_database where datname = ?)
+                select datname from pg_database where datname not in ('postgres', 'template0', 'template1')
+                and oid < (select oid from pg_database where datname = ?)
                 and not exists (select from pg_database where datname = ?) order by oid limit 1""",
                 Definition.SCRATCH_ENTRY, name);
         for (String other : renamed) {
