@@ -1,5 +1,7 @@
 package io.lazuli.testsupport;
 
+import org.junit.jupiter.api.Tag;
+
 /**
  * The tags of system tests, as in {@code @Tag(Area.STORE)}. {@code mvn verify} leaves out every test that has a tag.
  * {@code .ci/run} reads the values from this file, and {@code contributing.md} says what each area holds. A tag must stand in
@@ -17,6 +19,7 @@ public final class Area {
     public static final String DOCUMENTS = "documents";
     public static final String OFFICE = "office";
     public static final String OPERATIONS = "operations";
+    public static final String POSTGRES = "postgres";
     public static final String QUERIES = "queries";
     public static final String RECOVERY = "recovery";
     public static final String ROLES = "roles";

@@ -28,7 +28,7 @@ final class ServerLog {
     private static final Pattern OF_THE_CLOUD = Pattern.compile("lazuli_(admin|reader|restore)");
     /** What the server says when the cloud has written its configuration. */
     private static final Pattern OF_A_RELOAD =
-            Pattern.compile("received SIGHUP.*|parameter \"(lazuli\\.generation|wal_.*)\" .*");
+            Pattern.compile("received SIGHUP.*|parameter \"(lazuli\\.generation|wal_|primary_|synchronous_standby)\\w*\" .*");
     /** So that an answer fits into one message between nodes. */
     private static final int MAX_ANSWER_CHARS = 150_000;
     private static final int MAX_ENTRY_CHARS = 8_192;

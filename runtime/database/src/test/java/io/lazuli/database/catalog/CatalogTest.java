@@ -4,14 +4,23 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.api.database.LoginApi;
+import io.lazuli.database.model.Checkup;
 import io.lazuli.database.model.DatabaseException;
 import io.lazuli.database.model.DatabaseException.Reason;
+import io.lazuli.database.model.DatabaseOptions;
+import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.Definition.Life;
 import io.lazuli.database.model.Definition.NodeOrders;
+import io.lazuli.database.model.ExtraLogin;
+import io.lazuli.database.model.Room;
+import io.lazuli.database.model.ServerFacts;
+import io.lazuli.database.model.StartSettings;
 import io.lazuli.testsupport.TestSeed;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
@@ -34,6 +43,41 @@ class CatalogTest {
         Catalog catalog = Catalog.EMPTY.added(entry("1", "shop", Life.LIVE));
         assertEquals(text, catalog.text());
         assertEquals(catalog, Catalog.of(Optional.of(text)));
+    }
+
+    @Test
+    void theStoredFormOfOptionsStays() {
+        String text = """
+                {"serial":3,"nodes":{"drained":[],"retired":[],"fewerCopies":[]},"entries":[{"definition":{"id":"1","serial":3,\
+                "name":"shop","project":"default","majorVersion":15,"life":"LIVE","verifiers":["a","b"],"seedNode":"",\
+                "nodes":{"drained":[],"retired":[],"fewerCopies":[]},"options":{"locale":"de-DE","logins":[{"name":"app",\
+                "access":"WRITE","id":"f","verifiers":["c","d"]}],"scratch":true,"settings":{"work_mem":"8MB"},"restarts":1,\
+                "takenBack":"","extensions":["citext"],"allowedExtensions":["pg_stat_statements"]}},"createdMillis":7,\
+                "passwordVersion":1,"passwords":["a","b"],"rollSerial":0,"requestId":"","extraPasswords":{"app":{"version":2,\
+                "sealed":["c","d"],"rollSerial":0}}}],"allowedExtensions":["pg_stat_statements"]}""";
+        DatabaseOptions options = DatabaseOptions.NONE.withLocale("de-DE").withScratch(true).restarted()
+                .withLogins(List.of(new ExtraLogin("app", LoginApi.Access.WRITE, "f", List.of("c", "d"))))
+                .withSettings(Map.of("work_mem", "8MB"), "").withExtensions(List.of("citext"));
+        Catalog catalog = Catalog.EMPTY.added(entry("1", "shop", Life.LIVE))
+                .changed("1", entry -> entry.with(options).withPasswords("app", new LoginPasswords(2, List.of("c", "d"), 0)))
+                .allowing("vector", false);
+        assertEquals(text, catalog.text());
+        assertEquals(catalog, Catalog.of(Optional.of(text)));
+    }
+
+    @Test
+    void onlyTheSettingsThatAServerHasRefusedAreTakenBack() {
+        DatabaseOptions options = DatabaseOptions.NONE.withSettings(
+                Map.of("shared_buffers", "1TB", "max_connections", "200", "work_mem", "8MB"), "");
+        Checkup checkup = new Checkup(Optional.empty(), 0, new StartSettings(Map.of("max_connections", "200"), 0),
+                Optional.of(new Checkup.Refusal(StartSettings.of(options), "No memory.")), ServerFacts.NONE);
+        DatabaseStatus status = new DatabaseStatus("1", DatabaseStatus.Health.READY, 1, 1, "a", 0, 3, Room.AMPLE,
+                List.of(new DatabaseStatus.Copy("b", DatabaseStatus.Role.STANDBY, true, 0, 0, 0, 1, 1, checkup)), List.of());
+        assertEquals(options.withSettings(Map.of("max_connections", "200", "work_mem", "8MB"),
+                        "shared_buffers=1TB was taken back, because the server on b has not started with it. No memory."),
+                CatalogUpkeep.following(options, status));
+        DatabaseOptions later = options.withSettings(Map.of("shared_buffers", "1GB"), "");
+        assertEquals(later, CatalogUpkeep.following(later, status));
     }
 
     @Test

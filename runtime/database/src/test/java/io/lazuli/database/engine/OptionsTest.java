@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One real server, whose database has the default locale. Each test begins without other options. */
 @Needs(Prerequisite.POSTGRESQL)
-@Tag(Area.DATABASES)
+@Tag(Area.POSTGRES)
 class OptionsTest {
 
     private static final DatabaseOptions UNICODE = DatabaseOptions.NONE.withLocale(DatabaseLocale.UNICODE);

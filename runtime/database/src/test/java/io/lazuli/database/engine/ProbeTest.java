@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A real primary and its standby, whose files and settings somebody spoils. Each test mends what it has spoiled. */
 @Needs(Prerequisite.POSTGRESQL)
-@Tag(Area.DATABASES)
+@Tag(Area.POSTGRES)
 class ProbeTest {
 
     private static Copies copies;

@@ -6,10 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.api.Resource;
 import io.lazuli.api.database.ArchiveApi.Archive;
 import io.lazuli.api.monitor.TroubleApi.Trouble;
+import io.lazuli.database.model.Checkup;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.DatabaseStatus.Health;
 import io.lazuli.database.model.Room;
+import io.lazuli.database.model.ServerFacts;
+import io.lazuli.database.model.StartSettings;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class DatabaseTroublesTest {
@@ -43,6 +47,44 @@ class DatabaseTroublesTest {
                         "the database shop has failed its test restore: a bad index"),
                 DatabaseTroubles.of(archive("no room", "a bad index")).stream()
                         .map(trouble -> trouble.problem() + ": " + trouble.cause()).toList());
+    }
+
+    @Test
+    void connectionsLongTransactionsAndWraparoundAreToldFromTheirLimitsOn() {
+        assertEquals(List.of(), problems(copy("a", 89, new ServerFacts(
+                "15.4", true, 100, 3_599, 999_999_999, List.of(), "", List.of(), List.of(), List.of()))));
+        assertEquals(List.of("the database shop runs out of connections on a",
+                        "the database shop has a transaction of over an hour on a",
+                        "the database shop nears the wraparound of its transaction ids"),
+                problems(copy("a", 90, new ServerFacts(
+                        "15.4", true, 100, 3_600, 1_000_000_000, List.of(), "", List.of(), List.of(), List.of())))
+                        .stream().map(Trouble::problem).toList());
+    }
+
+    @Test
+    void localeLibrariesThatDifferOrHaveChangedAreToldWithTheirNodesAndIndexes() {
+        assertEquals(List.of(), problems(copy("a", "glibc 2.36"), copy("b", "glibc 2.36"), copy("c", "")));
+        Trouble differ = problems(copy("a", "glibc 2.36"), copy("b", "glibc 2.41", "public.lowered")).getFirst();
+        assertEquals("a has glibc 2.36; b has glibc 2.41.", differ.cause());
+        assertTrue(differ.remedy().endsWith("REINDEX INDEX for public.lowered"), differ.remedy());
+        assertEquals("run REINDEX INDEX for public.lowered",
+                problems(copy("a", "glibc 2.41", "public.lowered")).getFirst().remedy());
+    }
+
+    private static DatabaseStatus.Copy copy(String node, String localeVersions, String... staleIndexes) {
+        return copy(node, 0,
+                new ServerFacts("15.4", true, 100, 0, 0, List.of(), localeVersions, List.of(staleIndexes), List.of(), List.of()));
+    }
+
+    /** The one on a is the primary. */
+    private static DatabaseStatus.Copy copy(String node, int connections, ServerFacts facts) {
+        return new DatabaseStatus.Copy(node, node.equals("a") ? DatabaseStatus.Role.PRIMARY : DatabaseStatus.Role.STANDBY, true,
+                0, 0, connections, 1, 1, new Checkup(Optional.empty(), 0, StartSettings.NONE, Optional.empty(), facts));
+    }
+
+    private static List<Trouble> problems(DatabaseStatus.Copy... copies) {
+        return DatabaseTroubles.of(
+                "shop", new DatabaseStatus("1f", Health.READY, 1, 1, "a", 0, 3, Room.AMPLE, List.of(copies), List.of()));
     }
 
     private static Archive archive(String failure, String testFailure) {

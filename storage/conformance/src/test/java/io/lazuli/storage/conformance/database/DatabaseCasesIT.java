@@ -180,6 +180,44 @@ class DatabaseCasesIT {
     }
 
     @Test
+    void aCommitWhoseWaitHasTimedOutIsNotReportedWhileSlowReadsStillWork() throws IOException, SQLException {
+        try (Connection client = database.connect(second); Connection reader = database.connect(third)) {
+            CompletableFuture<Boolean> committed = database.commitThatTimesOut(primary, client);
+            assertEquals(List.of("1"), query(reader, "select 1 from pg_sleep(0.2)"));
+            assertFalse(committed.copy().completeOnTimeout(false, WRONG_ANSWER_MILLIS, TimeUnit.MILLISECONDS).join());
+            keepDown(primary);
+            assertFalse(committed.join(), "the client was told of a commit that no standby has");
+        }
+        database.insert(second);
+        install(primary);
+        database.assertWholeOn(NODES);
+    }
+
+    @Test
+    void aStandbyThatSomebodyHasPromotedWinsNoElectionAndIsCopiedAfresh() throws IOException, SQLException {
+        try (NumberedRows rows = new NumberedRows(database, NODES)) {
+            rows.awaitCommits();
+            database.promoteByHand(second);
+            int timeline = rows.awaitCommits();
+            database.copy(primary).killPostmaster();
+            rows.awaitPrimaryAfter(timeline, NODES);
+        }
+        database.assertWholeOn(NODES);
+    }
+
+    @Test
+    void aPrimaryThatLacksAFileYieldsAndIsCopiedAfresh() throws IOException, SQLException {
+        long failovers = database.failovers();
+        try (NumberedRows rows = new NumberedRows(database, NODES)) {
+            int timeline = rows.awaitCommits();
+            database.deleteTableFile(primary);
+            rows.awaitPrimaryAfter(timeline, NODES);
+        }
+        database.assertWholeOn(NODES);
+        assertTrue(database.failovers() <= failovers + 1 && !database.primary().equals(primary));
+    }
+
+    @Test
     void whatIsReadAfterACrashSurvivesTheLossOfThePrimarysDataAndAnInterruptedCopy() throws IOException, SQLException {
         try (Connection client = database.connect(second)) {
             commitThatWaits(client);

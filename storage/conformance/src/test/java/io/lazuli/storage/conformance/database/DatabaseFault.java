@@ -26,7 +26,21 @@ enum DatabaseFault {
     /** SIGTERM. */
     STOP,
     /** SIGSTOP to both other nodes, while their servers run on. */
-    NO_MAJORITY;
+    NO_MAJORITY,
+    /** Somebody promotes a standby, which then writes more than its primary. Then the primary's server dies. */
+    PROMOTE_STANDBY,
+    /** {@code pg_ctl restart}. */
+    RESTART_SERVER,
+    /** Somebody drops the slots, and pauses the replay of a standby. When rows are committed again, the primary's server dies. */
+    DROP_SLOTS,
+    /** A statement's timeout ends its wait for a standby, without a warning. Then the machine dies. */
+    TIMEOUT,
+    DELETE_WAL,
+    /** That of the table with the numbers. */
+    DELETE_FILE,
+    /** Only for the probe of the copy, so its server still commits. */
+    HANG_DISK,
+    SPOIL_CONFIGURATION;
 
     String option() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -56,7 +56,8 @@ import org.junit.jupiter.api.condition.OS;
 class DatabaseFaultIT {
 
     private static final String FULL_PLAN = "kill-server:20,kill-node:20,pause-node:20,pause-machine:20,partition:20,"
-            + "disk:3,rewind:3,stop:3,no-majority:1,power:3";
+            + "disk:3,rewind:3,stop:3,no-majority:1,promote-standby:3,restart-server:3,drop-slots:3,timeout:3,delete-wal:3,"
+            + "delete-file:3,hang-disk:1,spoil-configuration:3,power:3";
     private static final String RESTORE_PLAN =
             "kill-node:2,kill-server:1,pause-node:1,pause-machine:1,partition:2,rewind:1,disk:1,stop:1,power:2";
     private static final int NODES = 3;

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,7 +67,7 @@ final class DatabaseFaultRun {
 
             Instant struckAt = Instant.ofEpochMilli(System.currentTimeMillis());
             long faultNanos = System.nanoTime();
-            strike(fault, victim);
+            strike(fault, victim, rows);
             Duration writesAgain = Duration.ZERO;
             if (fault == DatabaseFault.NO_MAJORITY) {
                 rows.awaitCommits(spared, WITHOUT_MAJORITY);
@@ -129,8 +130,9 @@ final class DatabaseFaultRun {
         }).findFirst();
     }
 
-    private void strike(DatabaseFault fault, String victim) throws IOException {
+    private void strike(DatabaseFault fault, String victim, NumberedRows rows) throws IOException, SQLException {
         TrialCopy copy = database.copy(victim);
+        String standby = without(nodes, victim).getFirst();
         switch (fault) {
             case KILL_SERVER -> copy.killPostmaster();
             case KILL_NODE -> cloud.kill(List.of(victim));
@@ -161,13 +163,38 @@ final class DatabaseFaultRun {
                     cloud.pause(node);
                 }
             }
+            case PROMOTE_STANDBY -> {
+                database.promoteByHand(standby);
+                rows.awaitCommits();
+                copy.killPostmaster();
+            }
+            case RESTART_SERVER -> copy.pgCtl("restart");
+            case DROP_SLOTS -> {
+                database.asSuperuser(standby, "select pg_wal_replay_pause()");
+                database.asSuperuser(victim, "select pg_terminate_backend(active_pid, 1000), pg_drop_replication_slot(slot_name)"
+                        + " from pg_replication_slots");
+                rows.awaitCommits();
+                copy.killPostmaster();
+            }
+            case TIMEOUT -> {
+                try (Connection client = database.connect(standby)) {
+                    CompletableFuture<Boolean> committed = database.commitThatTimesOut(victim, client);
+                    killMachine(victim);
+                    committed.join();
+                }
+            }
+            case DELETE_WAL -> copy.deleteWal();
+            case DELETE_FILE -> database.deleteTableFile(victim);
+            case HANG_DISK -> copy.hangProbes();
+            case SPOIL_CONFIGURATION -> copy.spoilConfiguration();
         }
     }
 
     private void heal(DatabaseFault fault, String victim) throws IOException {
         switch (fault) {
-            case KILL_SERVER -> { }
-            case KILL_NODE, POWER, DISK, STOP -> cloud.start(victim);
+            case KILL_SERVER, PROMOTE_STANDBY, RESTART_SERVER, DROP_SLOTS, DELETE_WAL, DELETE_FILE, SPOIL_CONFIGURATION -> { }
+            case HANG_DISK -> database.copy(victim).releaseProbes();
+            case KILL_NODE, POWER, DISK, STOP, TIMEOUT -> cloud.start(victim);
             case PAUSE_NODE, PAUSE_MACHINE -> {
                 database.copy(victim).resume();
                 cloud.resume(victim);

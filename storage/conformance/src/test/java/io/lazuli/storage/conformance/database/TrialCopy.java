@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -92,6 +93,43 @@ record TrialCopy(Path directory) {
         pause();
         Files.move(data(), Files.createTempDirectory(directory, "lost").resolve("data"));
         kill();
+    }
+
+    /** As an operator does it, whatever comes of it. The server refuses root. */
+    void pgCtl(String command) throws IOException {
+        Object owner = Files.getAttribute(data(), "unix:uid");
+        List<String> asOwner = !System.getProperty("user.name").equals("root") ? List.of() : owner.equals(0)
+                ? List.of("unshare", "-U", "--map-user=nobody") : List.of("setpriv", "--reuid=" + owner, "--clear-groups");
+        Process process = new ProcessBuilder(Stream.concat(asOwner.stream(), Stream.of(
+                ClientPrograms.ofPostgres("pg_ctl"), command, "--timeout=10", "--pgdata=" + data())).toList())
+                .directory(directory.toFile()).redirectErrorStream(true)
+                .redirectOutput(directory.resolve("pg_ctl.log").toFile()).start();
+        System.out.println("pg_ctl " + command + " has ended with " + process.onExit().join().exitValue());
+    }
+
+    void deleteWal() throws IOException {
+        try (Stream<Path> files = Files.list(data().resolve("pg_wal"))) {
+            for (Path segment : files.filter(file -> file.getFileName().toString().matches("\\p{XDigit}{24}")).toList()) {
+                Files.deleteIfExists(segment);
+            }
+        }
+    }
+
+    void spoilConfiguration() throws IOException {
+        Files.writeString(data().resolve("postgresql.auto.conf"), "no such = = line\n");
+    }
+
+    /** A pipe that nobody reads blocks a write, as a disk does that hangs. */
+    void hangProbes() throws IOException {
+        SystemCommands.run("mkfifo", directory.resolve("pipe").toString());
+        Files.move(Files.createLink(directory.resolve("link"), directory.resolve("pipe")), directory.resolve("probe"),
+                StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    void releaseProbes() throws IOException {
+        Files.move(Files.createFile(directory.resolve("plain")), directory.resolve("probe"), StandardCopyOption.ATOMIC_MOVE);
+        Files.readAllBytes(directory.resolve("pipe"));
+        Files.delete(directory.resolve("pipe"));
     }
 
     /** Returns while a rewind or a base backup runs, or after it if this thread was too slow to see its program. */

@@ -13,7 +13,9 @@ import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.CommandLine;
 import io.lazuli.testing.Output;
+import java.io.IOException;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -28,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
@@ -169,6 +172,43 @@ final class TrialDatabase {
     void awaitWaitingCommit(String node) {
         Await.until("a commit waits for a standby", () -> !asSuperuser(node,
                 "select pid from pg_stat_activity where wait_event = 'SyncRep' and query like 'insert into numbers%'").isEmpty());
+    }
+
+    /** It then writes more than its primary will for a while, unless its node has ended it by then. */
+    void promoteByHand(String standby) throws IOException {
+        copy(standby).pgCtl("promote");
+        try (Connection admin = open(server(standby), Definition.ADMIN, copy(standby).password())) {
+            query(admin, "set synchronous_commit = local; select pg_switch_wal(), pg_logical_emit_message(true, 'ballast', '')");
+        } catch (SQLException ended) {
+            System.out.println("the promoted standby has written nothing: " + ended.getMessage());
+        }
+    }
+
+    void deleteTableFile(String node) throws IOException {
+        Files.delete(copy(node).data().resolve(asSuperuser(node, "select pg_relation_filepath('numbers')").getFirst()));
+    }
+
+    /**
+     * Stalls the standbys, and returns when the primary has told the proxy of a commit that they lack, without a warning.
+     *
+     * @return completes with whether the client was told of a success
+     */
+    CompletableFuture<Boolean> commitThatTimesOut(String primary, Connection client) throws SQLException {
+        String pid = query(client, "select pg_backend_pid(); set client_min_messages = error; set statement_timeout = 1000")
+                .getFirst();
+        long number = lastNumber.incrementAndGet();
+        copy(primary).stallStandbys();
+        CompletableFuture<Boolean> committed = CompletableFuture.supplyAsync(() -> {
+            try {
+                query(client, "do $$ begin insert into numbers values (" + number + "); commit; end $$");
+                return acknowledged.add(number);
+            } catch (SQLException refused) {
+                return false;
+            }
+        }, Thread::startVirtualThread);
+        Await.until("the statement has ended", () -> !asSuperuser(primary,
+                "select 1 from pg_stat_activity where state = 'idle' and query like 'do %' and pid = " + pid).isEmpty());
+        return committed;
     }
 
     private HostPort server(String node) throws SQLException {
