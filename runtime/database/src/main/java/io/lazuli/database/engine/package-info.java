@@ -19,8 +19,10 @@
  *       first ends what is left.
  *   <li><b>The node writes the server's log.</b> PostgreSQL's collector bounds no total size. The log also tells the state of
  *       a server that takes no connections.
- *   <li><b>{@code max_connections} only grows.</b> A standby needs at least its primary's value. A node with a lower setting
- *       reserves the difference for the superuser.
+ *   <li><b>{@code max_connections} only grows.</b> A standby needs at least its primary's value. A lower setting reserves the
+ *       difference for the superuser.
+ *   <li><b>Work in the users' database is done by the probe.</b> Their locks can delay it, and must not delay a configuration,
+ *       for which standbys and clients wait.
  * </ul>
  */
 package io.lazuli.database.engine;

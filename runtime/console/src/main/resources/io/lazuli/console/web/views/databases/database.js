@@ -34,8 +34,10 @@ export async function showDatabase(view) {
     database = await api.get(path`/databases/${name}`, { signal });
     patch(state, stateBadges(database));
     const tone = database.state === 'waiting' || isReadOnly(database) ? 'bad' : 'warn';
-    patch(problems, database.problems.map(text => notice({ tone }, h('div', { class: 'wrap' }, withCommands(text)))));
-    problems.hidden = database.problems.length === 0;
+    const told = (texts, options) => texts.map(text => notice(options, h('div', { class: 'wrap' }, withCommands(text))));
+    const notices = [...told(database.problems, { tone }), ...told(database.notes ?? [], { tone: 'info' })];
+    patch(problems, notices);
+    problems.hidden = notices.length === 0;
     size.update({ value: sizeText(database), hint: 'without WAL' });
     connections.update({ value: formatNumber(database.connections), hint: 'to all copies' });
     count.update({ value: copiesText(database), hint: database.wantedCopies === 1 ? 'no standby can take over' : '' });
@@ -68,6 +70,7 @@ const copyTable = () => table({
       title: 'Role',
       cell: ({ role, votes }) => h('span', { class: 'row' }, badge(...ROLES[role] ?? [role]), !votes && badge('No vote', 'warn')),
     },
+    { title: 'Version', cell: ({ version }) => version || '–', hideOnPhone: true },
     { title: 'Lag', align: 'right', cell: copy => copy.role === 'primary' ? '–' : lagText([copy]) },
     { title: 'Size', align: 'right', cell: sizeText, hideOnPhone: true },
     { title: 'Connections', align: 'right', cell: ({ connections }) => formatNumber(connections) },
