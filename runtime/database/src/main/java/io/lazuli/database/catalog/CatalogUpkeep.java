@@ -1,6 +1,5 @@
 package io.lazuli.database.catalog;
 
-import io.lazuli.database.model.Checkup;
 import io.lazuli.database.model.DatabaseOptions;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.Definition.Life;
@@ -8,7 +7,6 @@ import io.lazuli.database.model.StartSettings;
 import io.lazuli.kernel.Blocking;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
@@ -62,13 +60,12 @@ record CatalogUpkeep(StoredCatalog catalog, NodeOrderBook nodes, Passwords passw
         }
     }
 
-    /** Notes the extensions that the primary has, and takes back the settings with which a server has not started. */
+    /** Notes the extensions that the primary has, and takes back new settings with which a server has not started. */
     static DatabaseOptions following(DatabaseOptions options, DatabaseStatus status) {
         DatabaseOptions next = status.facts().areKnown() ? options.withExtensions(status.facts().extensions()) : options;
         StartSettings wanted = StartSettings.of(options);
         for (DatabaseStatus.Copy copy : status.copies()) {
-            Optional<Checkup.Refusal> refusal = copy.checkup().refusal().filter(known -> known.settings().equals(wanted));
-            if (refusal.isPresent()) {
+            if (copy.checkup().refuses(wanted) && status.primaryCopy().isPresent() && !status.primaryRunsWith(wanted)) {
                 Map<String, String> settings = new TreeMap<>(options.settings());
                 settings.keySet().removeAll(wanted.values().keySet());
                 settings.putAll(copy.checkup().started().values());
@@ -76,7 +73,7 @@ record CatalogUpkeep(StoredCatalog catalog, NodeOrderBook nodes, Passwords passw
                         .filter(setting -> !settings.entrySet().contains(setting)).map(Object::toString)
                         .collect(Collectors.joining(" and "));
                 return next.withSettings(settings, (refused.isEmpty() ? "A reset" : refused) + " was taken back, because the"
-                        + " server on " + copy.node() + " has not started with it. " + refusal.get().reason());
+                        + " server on " + copy.node() + " has not started with it. " + copy.checkup().refusal().orElseThrow().reason());
             }
         }
         return next;

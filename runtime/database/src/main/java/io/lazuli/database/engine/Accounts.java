@@ -125,13 +125,13 @@ final class Accounts {
         if (!VERIFIER.matcher(verifier).matches()) {
             throw new IOException("the password of " + name + " is not given as a SCRAM verifier");
         }
-        if (session.exists("select from pg_shadow where usename = ? and passwd = ? and ? = any (useconfig)",
-                name, verifier, "role=" + ownerName)) {
+        if (session.exists("select from pg_shadow where usename = ? and passwd = ? and ? = any (useconfig)"
+                + " and pg_has_role(usesysid, ?::name, 'member')", name, verifier, "role=" + ownerName, ownerName)) {
             return;
         }
         String login = AdminSession.identifier(name);
         String owner = AdminSession.identifier(ownerName);
-        session.execute((hasRole(session, name) ? "" : "create role " + login + " in role " + owner + "; ")
+        session.execute((hasRole(session, name) ? "" : "create role " + login + "; ") + "grant " + owner + " to " + login + "; "
                 + "alter role " + login + " login password '" + verifier + "'; alter role " + login + " set role = " + owner);
     }
 

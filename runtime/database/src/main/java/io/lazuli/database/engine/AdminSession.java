@@ -33,15 +33,11 @@ final class AdminSession implements AutoCloseable {
     static final Duration SLOW = Duration.ofMinutes(1);
     static final Duration LOCK_TIMEOUT = Duration.ofSeconds(2);
 
-    /** They outrank what an owner has set for its database. The log of slow statements would show verifiers of passwords. */
-    static final String OVERRIDES = "-c search_path=pg_catalog -c role=none -c local_preload_libraries= -c statement_timeout=0"
-            + " -c idle_session_timeout=0 -c default_transaction_read_only=off -c log_min_duration_statement=-1"
-            + " -c default_transaction_isolation=read\\ committed -c standard_conforming_strings=on";
-
     private static final Logger LOG = LoggerFactory.getLogger(AdminSession.class);
     private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
+    private static final int FIRST_WITH_TRANSACTION_TIMEOUT = 17;
     private static final Duration CHECKPOINT_TIMEOUT = Duration.ofMinutes(10);
-    private static final String OPTIONS = OVERRIDES + " -c synchronous_commit=local -c jit=off"
+    private static final String OPTIONS = " -c synchronous_commit=local -c jit=off"
             + " -c log_min_error_statement=panic -c lock_timeout=" + LOCK_TIMEOUT.toMillis();
 
     /** Reads the present row. */
@@ -58,14 +54,16 @@ final class AdminSession implements AutoCloseable {
     }
 
     static AdminSession open(HostPort server, String password) throws IOException, InterruptedException {
-        return open(server, "postgres", password);
+        return open(server, "postgres", password, Installations.OLDEST_MAJOR_VERSION);
     }
 
     /** In a database of users it must touch only {@code pg_catalog}, and users can make its statements wait or fail. */
-    static AdminSession open(HostPort server, String database, String password) throws IOException, InterruptedException {
+    static AdminSession open(HostPort server, String database, String password, int majorVersion)
+            throws IOException, InterruptedException {
         Properties properties = new Properties();
         properties.putAll(Map.of("user", Definition.ADMIN, "password", password, "sslmode", "disable", "gssEncMode", "disable",
-                "options", OPTIONS, "ApplicationName", "lazuli", "assumeMinServerVersion", "15", "tcpKeepAlive", "true"));
+                "options", overrides(majorVersion) + OPTIONS, "ApplicationName", "lazuli", "assumeMinServerVersion", "15",
+                "tcpKeepAlive", "true"));
         String host = server.host().contains(":") && !server.host().startsWith("[") ? "[" + server.host() + "]" : server.host();
         String url = "jdbc:postgresql://" + host + ":" + server.port() + "/" + database;
         AdminSession session = new AdminSession(server);
@@ -76,6 +74,14 @@ final class AdminSession implements AutoCloseable {
             }
             return session;
         });
+    }
+
+    /** They outrank what an owner has set for its database. The log of slow statements would show verifiers of passwords. */
+    static String overrides(int majorVersion) {
+        return "-c search_path=pg_catalog -c role=none -c local_preload_libraries= -c statement_timeout=0"
+                + " -c idle_session_timeout=0 -c default_transaction_read_only=off -c log_min_duration_statement=-1"
+                + " -c default_transaction_isolation=read\\ committed -c standard_conforming_strings=on"
+                + (majorVersion < FIRST_WITH_TRANSACTION_TIMEOUT ? "" : " -c transaction_timeout=0");
     }
 
     static String identifier(String name) {

@@ -50,6 +50,8 @@ final class CopyFiles {
     final Path log;
     /** Probes write to it. */
     final Path probe;
+    /** See {@link LostFiles}. */
+    final Path lostFiles;
     private final Path unfinished;
     /** It exists while {@code standby.signal} does, unless somebody else has removed that. A promotion removes it. */
     private final Path wasStandby;
@@ -68,6 +70,7 @@ final class CopyFiles {
         passfile = directory.resolve("pgpass");
         log = directory.resolve("server.log");
         probe = directory.resolve("probe");
+        lostFiles = directory.resolve("lost-files");
         unfinished = directory.resolve(UNFINISHED);
         wasStandby = directory.resolve("was-standby");
         foreign = directory.resolve("foreign");
@@ -146,6 +149,7 @@ final class CopyFiles {
     /** Leaves an empty data directory that is marked as unfinished. */
     void reset(String password) throws IOException, InterruptedException {
         markUnfinished();
+        Files.deleteIfExists(lostFiles);
         unmarkStandby();
         DurableFiles.deleteTree(data);
         Files.createDirectory(data);

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,7 +20,7 @@ import java.util.regex.Pattern;
  *
  * @param waitsForDisk is told when a look at the disk begins and ends
  */
-record DataCheck(CopyFiles files, Consumer<Boolean> waitsForDisk) {
+record DataCheck(CopyFiles files, LostFiles lost, Consumer<Boolean> waitsForDisk) {
 
     private static final List<String> NEEDED = List.of("global", "global/pg_control", "global/pg_filenode.map", "base",
             "pg_wal", "pg_xact", "pg_multixact/offsets", "pg_multixact/members");
@@ -45,13 +46,20 @@ record DataCheck(CopyFiles files, Consumer<Boolean> waitsForDisk) {
 
     /** A table that was dropped or rewritten meanwhile has left the catalog before its file has gone. */
     Optional<String> ofRelations(AdminSession session) throws IOException, InterruptedException {
-        for (String path : session.texts(RELATIONS)) {
-            Optional<String> found = defect(path);
-            if (found.isPresent() && session.exists(RELATIONS + " and path = ?", path)) {
-                return found;
-            }
+        List<String> relations = session.texts(RELATIONS);
+        Map<String, String> defects = new TreeMap<>();
+        for (String path : relations) {
+            defect(path).ifPresent(text -> defects.put(path, text));
         }
-        return missingSegment(session).map(name -> "lacks the WAL segment " + name + ", which a restart would need");
+        if (!defects.isEmpty()) {
+            List<String> missing = defects.keySet().stream().filter(lost::isMissing).toList();
+            defects.keySet().retainAll(Set.copyOf(session.texts(RELATIONS)));
+            lost.note(missing.stream().filter(defects::containsKey).toList());
+        }
+        lost.update(relations);
+        Optional<String> found = lost.fault().or(() -> defects.values().stream().findFirst());
+        return found.isPresent() ? found
+                : missingSegment(session).map(name -> "lacks the WAL segment " + name + ", which a restart would need");
     }
 
     /** A catalog without its file fails the query that would list it. Only one that fails twice has not just been rewritten. */

@@ -26,6 +26,26 @@ final class ExtraLogins {
             union all
             select format('grant %s on %s', case relkind when 'S' then ? else ? end, oid::regclass) from pg_class
             where relowner in (table owners) and relkind in ('r', 'p', 'v', 'm', 'f', 'S') and relpersistence <> 't'""";
+    private static final String AS_INVOKER = """
+            with owners as (select oid from pg_roles where rolname = any (?))
+            select format('alter routine %s security invoker; ', oid::regprocedure) from pg_proc
+            where prosecdef and proowner in (table owners)
+            union all
+            select format('alter view %s set (security_invoker); ', oid::regclass) from pg_class
+            where relkind = 'v' and relpersistence <> 't' and relowner in (table owners)""";
+    /** A view has the rights of its owner, and a partition has policies of its own. */
+    private static final String AROUND_POLICIES = """
+            select c.oid::regclass::text from pg_class c
+            where (c.relkind in ('v', 'm') and not coalesce(c.reloptions::text ~* 'security_invoker=(t|on|y|1)', false)
+                   and exists (select from pg_rewrite r join pg_depend on classid = r.tableoid and objid = r.oid
+                               join pg_class t on refclassid = t.tableoid and refobjid = t.oid
+                               where ev_class = c.oid and t.relrowsecurity and not t.relforcerowsecurity)
+                   or c.relkind in ('r', 'p') and not c.relrowsecurity
+                   and exists (select from pg_inherits join pg_class t on t.oid = inhparent
+                               where inhrelid = c.oid and t.relrowsecurity))
+                  and exists (select from pg_roles g where starts_with(rolname, current_database() || '.')
+                              and has_table_privilege(g.oid, c.oid, 'select'))
+            order by 1 limit 10""";
 
     private ExtraLogins() {}
 
@@ -69,11 +89,14 @@ final class ExtraLogins {
                 grant(session, definition.name(), login);
             }
         }
-        for (String role : removedRoles(session, definition)) {
-            if (isCurrent.getAsBoolean()) {
-                // A grant in a scratch database keeps the role. Its rights here go all the same.
-                session.execute(disowning(definition.name(), List.of(role)));
-                session.execute("drop role " + AdminSession.identifier(role));
+        List<String> removed = removedRoles(session, definition);
+        if (!removed.isEmpty() && isCurrent.getAsBoolean()) {
+            session.execute(disowning(session, definition.name(), removed));
+            // A grant in a scratch database keeps a role, which then has no right here and cannot log in.
+            List<String> unused = session.texts("select rolname from pg_roles where rolname = any (?)"
+                    + " and not rolcanlogin and oid not in (select refobjid from pg_shdepend)", removed);
+            if (!unused.isEmpty() && isCurrent.getAsBoolean()) {
+                session.execute("drop role " + list(unused));
             }
         }
     }
@@ -83,6 +106,11 @@ final class ExtraLogins {
                 + " where classoid = 'pg_authid'::regclass and starts_with(rolname, current_database() || '.') order by 1");
     }
 
+    /** Some of the relations through which a login reads rows that a policy hides from it. */
+    static List<String> waysAroundPolicies(AdminSession session) throws IOException, InterruptedException {
+        return session.texts(AROUND_POLICIES);
+    }
+
     /** The statements are one transaction. TRUNCATE would ignore policies, and a trigger would run as the owner. */
     private static void grant(AdminSession session, String database, ExtraLogin login) throws IOException, InterruptedException {
         String name = ExtraLogin.role(database, login.name());
@@ -90,7 +118,7 @@ final class ExtraLogins {
         List<String> owners = List.of(Definition.owner(database), Definition.login(database, 0), Definition.login(database, 1));
         List<String> roles =
                 List.of(name, Definition.login(database, login.name(), 0), Definition.login(database, login.name(), 1));
-        List<String> statements = new ArrayList<>(List.of(disowning(database, roles),
+        List<String> statements = new ArrayList<>(List.of(disowning(session, database, roles),
                 "grant connect on database " + AdminSession.identifier(database) + " to " + role));
         if (login.access() != LoginApi.Access.GRANTED) {
             boolean writes = login.access() == LoginApi.Access.WRITE;
@@ -105,10 +133,11 @@ final class ExtraLogins {
         session.execute(String.join("; ", statements));
     }
 
-    /** The owner gets their objects. Their grants go, and so does each policy that names only them. */
-    private static String disowning(String database, List<String> roles) {
-        return "reassign owned by " + list(roles) + " to " + AdminSession.identifier(Definition.owner(database))
-                + "; drop owned by " + list(roles);
+    /** The owner gets their objects, but their code must not get its rights. Their grants and their own policies go. */
+    private static String disowning(AdminSession session, String database, List<String> roles)
+            throws IOException, InterruptedException {
+        return String.join("", session.texts(AS_INVOKER, roles)) + "reassign owned by " + list(roles) + " to "
+                + AdminSession.identifier(Definition.owner(database)) + "; drop owned by " + list(roles);
     }
 
     private static List<String> removedRoles(AdminSession session, Definition definition)

@@ -32,7 +32,8 @@ final class FactsQuery {
         List<String> staleIndexes = locale.staleIndexes(session);
         List<String> weakCommits = session.texts(WEAK_COMMITS);
         List<String> grantedLogins = ExtraLogins.grantedIds(session);
+        List<String> waysAround = grantedLogins.isEmpty() ? List.of() : ExtraLogins.waysAroundPolicies(session);
         return session.one(FIGURES, row -> new ServerFacts(row.getString(1), sandboxed, maxConnections, row.getLong(2),
-                row.getLong(3), extensions, locale.present(), staleIndexes, weakCommits, grantedLogins));
+                row.getLong(3), extensions, locale.present(), staleIndexes, weakCommits, grantedLogins, waysAround));
     }
 }

@@ -38,7 +38,7 @@ final class PostgresServer implements Server {
         rebuilder = new Rebuilder(files, programs, postmaster, standby);
         usage = new Usage(files);
         probe = new Probe(database, files, postmaster, programs);
-        postmaster.beforeEnd = () -> probe.forget(Checkup.Cause.CONFIGURATION);
+        postmaster.beforeEnd = probe::serverEnds;
     }
 
     @Override
@@ -130,8 +130,7 @@ final class PostgresServer implements Server {
         programs.requireEngine();
         try (Source source = Source.open(upstream, links)) {
             endPrimary();
-            rebuilder.copy(source, slot);
-            probe.forget(Checkup.Cause.FILES);
+            rebuilder.copy(source, slot, probe::dataAreNew);
         } finally {
             endUnfinished();
         }

@@ -249,7 +249,7 @@ final class Postmaster {
     /** One more connection, for any thread. */
     AdminSession connect(String database) throws IOException, InterruptedException {
         requireRunning();
-        return AdminSession.open(localAddress, database, files.password());
+        return AdminSession.open(localAddress, database, files.password(), programs.majorVersion);
     }
 
     /** Stands for the present run of the server, for any thread. It is empty unless the server listens. */

@@ -56,7 +56,7 @@ final class Probe {
     private final Programs programs;
     private final DataCheck data;
     private final AtomicBoolean running = new AtomicBoolean();
-    private volatile Result last = new Result(Optional.empty(), System.nanoTime(), ServerFacts.NONE);
+    private volatile Result last;
     private volatile Deadline next = new Deadline(Duration.ZERO);
     private volatile boolean hurried;
     private volatile long waitsForDiskSinceNanos = NOT_WAITING;
@@ -72,7 +72,9 @@ final class Probe {
         this.files = files;
         this.postmaster = postmaster;
         this.programs = programs;
-        data = new DataCheck(files, waits -> waitsForDiskSinceNanos = waits ? System.nanoTime() : NOT_WAITING);
+        data = new DataCheck(
+                files, new LostFiles(files), waits -> waitsForDiskSinceNanos = waits ? System.nanoTime() : NOT_WAITING);
+        last = new Result(data.lost().fault().map(text -> new Fault(Cause.FILES, text)), System.nanoTime(), ServerFacts.NONE);
     }
 
     Checkup checkup() {
@@ -100,8 +102,18 @@ final class Probe {
         hurry();
     }
 
-    /** The server has ended, or is about to. A fault stays until a probe of the next run is passed, unless that run mends it. */
-    synchronized void forget(Cause mended) {
+    /** A fault stays until a probe of the next run is passed, unless the next start mends it. */
+    void serverEnds() {
+        data.lost().serverEnds();
+        forget(Cause.CONFIGURATION);
+    }
+
+    void dataAreNew() {
+        data.lost().dataAreNew();
+        forget(Cause.FILES);
+    }
+
+    private synchronized void forget(Cause mended) {
         last = new Result(last.fault().filter(fault -> fault.cause() != mended), last.beganNanos(), last.facts());
         closeSession();
         hurry();

@@ -114,7 +114,7 @@ final class Programs {
      */
     void check(HostPort server, String database) throws IOException, InterruptedException {
         List<String> onFunctions;
-        try (AdminSession session = AdminSession.open(server, database, files.password())) {
+        try (AdminSession session = AdminSession.open(server, database, files.password(), majorVersion)) {
             onFunctions = session.list("""
                     select distinct nspname, relname from pg_class i join pg_namespace n on n.oid = relnamespace
                     join pg_am a on a.oid = relam and amname = 'btree' and relkind = 'i' and relpersistence <> 't'
@@ -135,7 +135,7 @@ final class Programs {
         ProcessBuilder builder = builder("pg_amcheck", Stream.concat(choice, Stream.of("--host=" + server.host(),
                 "--port=" + server.port(), "--username=" + Definition.ADMIN, "--no-password", "--install-missing", database))
                 .toList(), "KILL");
-        builder.environment().put("PGOPTIONS", AdminSession.OVERRIDES + " -c lock_timeout=0");
+        builder.environment().put("PGOPTIONS", AdminSession.overrides(majorVersion) + " -c lock_timeout=0");
         run("pg_amcheck", builder, "", log::append, MAX_CHECK_SILENCE);
     }
 
@@ -186,7 +186,7 @@ final class Programs {
         List<String> command = Stream.concat(Stream.of(find(name).toString()), arguments.stream()).toList();
         Optional<ServerSandbox> sandbox = name.equals("postgres") ? sandboxes.of(find(name)) : Optional.empty();
         ProcessBuilder builder = Child.builder(sandbox.isEmpty() ? files.user().wrap(command, deathSignal)
-                : sandbox.get().wrap(files.user(), Stream.concat(ServerSandbox.mountsOf(files).stream(),
+                : sandbox.get().wrap(files.user(), Stream.concat(sandbox.get().mountsOf(files).stream(),
                         extensions.orElseThrow().mounts().stream()).toList(), command, deathSignal), files.directory);
         builder.environment().put("PGPASSFILE", files.passfile.toString());
         return builder;

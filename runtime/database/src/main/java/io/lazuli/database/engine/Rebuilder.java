@@ -69,11 +69,13 @@ final class Rebuilder {
         files.markFinished();
     }
 
-    void copy(Source source, String slot) throws IOException, InterruptedException {
+    /** @param onReset runs when the former data are gone */
+    void copy(Source source, String slot, Runnable onReset) throws IOException, InterruptedException {
         boolean unchecked = BadPages.mustBeCopied(source);
         postmaster.kill();
         Slots.claim(source.session(), slot);
         files.reset(source.upstream().password());
+        onReset.run();
         List<String> arguments = new ArrayList<>(List.of("--pgdata=" + files.data, "--dbname=" + toolConninfo(source),
                 "--slot=" + slot, "--wal-method=stream", "--checkpoint=fast", "--no-manifest", "--no-password", "--no-sync",
                 "--progress"));

@@ -4,9 +4,13 @@ import io.lazuli.database.model.Definition;
 import java.io.IOException;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Lets the owner create more databases in its servers, as the tools of migrations and tests do. */
 final class ScratchDatabases {
+
+    private static final Logger LOG = LoggerFactory.getLogger(ScratchDatabases.class);
 
     private ScratchDatabases() {}
 
@@ -50,8 +54,10 @@ final class ScratchDatabases {
      */
     static void dropUnwanted(AdminSession session, Definition definition, BooleanSupplier isCurrent)
             throws IOException, InterruptedException {
-        for (String name : definition.options().scratch() ? List.<String>of()
-                : session.texts("select datname from pg_database where oid >= 16384 and datname <> current_database()")) {
+        // Those that are older than the entry were not made by the owner. The entry goes last.
+        for (String name : definition.options().scratch() ? List.<String>of() : session.texts("""
+                select datname from pg_database where datname <> current_database()
+                and oid >= (select oid from pg_database where datname = ?) order by oid desc""", Definition.SCRATCH_ENTRY)) {
             if (!isCurrent.getAsBoolean()) {
                 return;
             }
@@ -60,6 +66,7 @@ final class ScratchDatabases {
                 session.execute("alter database " + database + " is_template false");
             }
             session.execute("drop database " + database + " with (force)");
+            LOG.info("a scratch database of '{}' is dropped, because it allows none", definition.name());
         }
     }
 }

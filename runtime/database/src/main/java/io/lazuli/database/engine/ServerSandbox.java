@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param mounts the arguments of bubblewrap that all copies of one installation share
  */
-record ServerSandbox(List<String> mounts) {
+record ServerSandbox(List<String> mounts, Path nodeDirectory) {
 
     private static final Logger LOG = LoggerFactory.getLogger(ServerSandbox.class);
     private static final List<String> PREFIXES = List.of("/", "/usr", "/usr/local");
@@ -44,7 +44,8 @@ record ServerSandbox(List<String> mounts) {
                 : Installations.systemProgram(settings.program());
         String obstacle = settings.program() + " is not installed";
         if (program.isPresent()) {
-            ServerSandbox sandbox = new ServerSandbox(mounts(program.get(), settings, postgres, nodeDirectory));
+            ServerSandbox sandbox =
+                    new ServerSandbox(mounts(program.get(), settings, postgres, nodeDirectory), nodeDirectory.toRealPath());
             Child trial = Child.run(sandbox.wrap(user, List.of(), List.of(postgres.toString(), "--version"), "KILL"));
             if (trial.exitCode() == 0) {
                 return Optional.of(sandbox);
@@ -80,16 +81,25 @@ record ServerSandbox(List<String> mounts) {
     }
 
     /** The copy's directory is read-only, so a server can change neither its configuration nor what its copy has promised. */
-    static List<String> mountsOf(CopyFiles files) throws IOException {
+    List<String> mountsOf(CopyFiles files) throws IOException {
         String directory = files.directory.toString();
         List<String> arguments = new ArrayList<>(List.of("--ro-bind", directory, directory, "--chdir", directory));
         for (Path written : List.of(files.data, files.wal)) {
             if (written.equals(files.data) || Files.isSymbolicLink(written)) {
-                String path = (Files.isSymbolicLink(written) ? written.toRealPath() : written).toString();
+                String path = (Files.isSymbolicLink(written) ? target(written) : written).toString();
                 arguments.addAll(List.of("--bind", path, path));
             }
         }
         return arguments;
+    }
+
+    /** An operator may keep data on another disk. But a server can make the link of {@code pg_wal} itself. */
+    private Path target(Path link) throws IOException {
+        Path target = link.toRealPath();
+        if (target.startsWith(nodeDirectory) || nodeDirectory.startsWith(target)) {
+            throw new IOException(link + " leads to " + target + ", which would show the server other data of its node");
+        }
+        return target;
     }
 
     /** Bubblewrap stays as the parent, and passes no signal on. The command gets its death signal when bubblewrap dies. */

@@ -36,6 +36,10 @@ public record Checkup(
         return fault.filter(known -> known.cause() == cause).isPresent();
     }
 
+    public boolean refuses(StartSettings wanted) {
+        return refusal.filter(known -> known.settings().equals(wanted)).isPresent();
+    }
+
     /** Whether another copy may serve better. No SQL can make this true. */
     public boolean isUnfit() {
         return fault.isPresent() && !has(Cause.OWNER);

@@ -52,6 +52,11 @@ public record DatabaseStatus(String id, Health health, long appliedSerial, long 
         return copies.stream().filter(copy -> copy.role() == Role.PRIMARY).findAny();
     }
 
+    /** Then these values work, and a copy that refuses them has a problem of its own. */
+    public boolean primaryRunsWith(StartSettings settings) {
+        return primaryCopy().filter(copy -> copy.checkup().started().values().equals(settings.values())).isPresent();
+    }
+
     /** Those of the primary. */
     public ServerFacts facts() {
         return primaryCopy().map(copy -> copy.checkup().facts()).orElse(ServerFacts.NONE);

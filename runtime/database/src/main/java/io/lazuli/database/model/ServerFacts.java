@@ -14,12 +14,14 @@ import java.util.List;
  * @param staleIndexes some that were built with other versions of those libraries
  * @param weakCommits the statements by which the owner has set that commits wait for no standby
  * @param grantedLogins the ids of the {@link ExtraLogin}s that have their rights
+ * @param waysAroundPolicies some views and partitions through which such a login reads what a policy hides
  */
 public record ServerFacts(String version, boolean sandboxed, int maxConnections, long oldestTransactionSeconds,
         long transactionIdAge, List<String> extensions, String localeVersions, List<String> staleIndexes,
-        List<String> weakCommits, List<String> grantedLogins) {
+        List<String> weakCommits, List<String> grantedLogins, List<String> waysAroundPolicies) {
 
-    public static final ServerFacts NONE = new ServerFacts("", false, 0, 0, 0, List.of(), "", List.of(), List.of(), List.of());
+    public static final ServerFacts NONE =
+            new ServerFacts("", false, 0, 0, 0, List.of(), "", List.of(), List.of(), List.of(), List.of());
 
     public boolean areKnown() {
         return !version.isEmpty();

@@ -32,12 +32,13 @@ record Restarts(Situation now) {
     }
 
     private boolean isOutdated(Report report) {
-        return !report.checkup().started().equals(wanted());
+        return !report.checkup().started().equals(wanted()) && !report.checkup().refuses(wanted());
     }
 
+    /** Values with which the primary runs already are not in doubt. */
     private boolean isRefused() {
-        return now.reports().values().stream().flatMap(report -> report.checkup().refusal().stream())
-                .anyMatch(refusal -> refusal.settings().equals(wanted()));
+        return now.primaryReport().filter(report -> report.checkup().started().values().equals(wanted().values())).isEmpty()
+                && now.reports().values().stream().anyMatch(report -> report.checkup().refuses(wanted()));
     }
 
     private StartSettings wanted() {

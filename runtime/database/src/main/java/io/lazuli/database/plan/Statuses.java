@@ -96,6 +96,8 @@ final class Statuses {
             return report.checkup().fault().map(Checkup.Fault::text);
         } else if (!report.problem().isEmpty()) {
             return Optional.of("has a problem: " + report.problem().replaceFirst("\\.$", ""));
+        } else if (report.checkup().refusal().isPresent()) {
+            return Optional.of("starts only without the database's settings. " + report.checkup().refusal().get().reason());
         } else if (report.foreign()) {
             return Optional.of("was promoted by hand. It has no vote, and is copied afresh from the primary");
         } else if (!now.missingExtensions(node).isEmpty()) {

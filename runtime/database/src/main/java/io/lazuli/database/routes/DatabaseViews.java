@@ -43,13 +43,14 @@ final class DatabaseViews {
                 copies.stream().map(copy -> shown(copy, definition.nodes())).toList(),
                 status.map(DatabaseStatus::problems).orElse(List.of("Its supervisor does not answer. It may still serve.")),
                 options.locale(), logins(seen.entry()), options.scratch(), options.settings(),
-                copies.stream().anyMatch(copy -> isRestarting(copy, options)),
+                status.filter(known -> isRestarting(known, StartSettings.of(options))).isPresent(),
                 facts.areKnown() ? facts.extensions() : options.extensions(), notes(definition, facts));
     }
 
-    private static boolean isRestarting(DatabaseStatus.Copy copy, DatabaseOptions options) {
-        return copy.role() != DatabaseStatus.Role.AWAY && copy.role() != DatabaseStatus.Role.FAILED
-                && !copy.checkup().started().equals(StartSettings.of(options));
+    private static boolean isRestarting(DatabaseStatus status, StartSettings wanted) {
+        return status.copies().stream().anyMatch(copy -> copy.role() != DatabaseStatus.Role.AWAY
+                && copy.role() != DatabaseStatus.Role.FAILED && !copy.checkup().started().equals(wanted)
+                && !(copy.checkup().refuses(wanted) && status.primaryRunsWith(wanted)));
     }
 
     private static List<LoginApi.Login> logins(Databases.Entry entry) {
@@ -70,6 +71,10 @@ final class DatabaseViews {
         }
         facts.weakCommits().forEach(statement -> notes.add("Commits wait for no standby, and a failover or a crash can lose them,"
                 + " because of " + statement + ". RESET synchronous_commit in its place ends that."));
+        if (!facts.waysAroundPolicies().isEmpty()) {
+            notes.add("Its logins get round row-level security through " + String.join(", ", facts.waysAroundPolicies())
+                    + ". Give a view security_invoker and a partition policies of its own, or revoke them from the logins.");
+        }
         if (!definition.options().takenBack().isEmpty()) {
             notes.add(definition.options().takenBack());
         }

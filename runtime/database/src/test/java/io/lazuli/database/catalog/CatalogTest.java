@@ -71,13 +71,21 @@ class CatalogTest {
                 Map.of("shared_buffers", "1TB", "max_connections", "200", "work_mem", "8MB"), "");
         Checkup checkup = new Checkup(Optional.empty(), 0, new StartSettings(Map.of("max_connections", "200"), 0),
                 Optional.of(new Checkup.Refusal(StartSettings.of(options), "No memory.")), ServerFacts.NONE);
+        DatabaseStatus.Copy standby = new DatabaseStatus.Copy("b", DatabaseStatus.Role.STANDBY, true, 0, 0, 0, 1, 1, checkup);
         DatabaseStatus status = new DatabaseStatus("1", DatabaseStatus.Health.READY, 1, 1, "a", 0, 3, Room.AMPLE,
-                List.of(new DatabaseStatus.Copy("b", DatabaseStatus.Role.STANDBY, true, 0, 0, 0, 1, 1, checkup)), List.of());
+                List.of(primary(checkup.started()), standby), List.of());
         assertEquals(options.withSettings(Map.of("max_connections", "200", "work_mem", "8MB"),
                         "shared_buffers=1TB was taken back, because the server on b has not started with it. No memory."),
                 CatalogUpkeep.following(options, status));
         DatabaseOptions later = options.withSettings(Map.of("shared_buffers", "1GB"), "");
         assertEquals(later, CatalogUpkeep.following(later, status));
+        assertEquals(options, CatalogUpkeep.following(options, new DatabaseStatus("1", DatabaseStatus.Health.READY, 1, 1, "a",
+                0, 3, Room.AMPLE, List.of(primary(StartSettings.of(options)), standby), List.of())));
+    }
+
+    private static DatabaseStatus.Copy primary(StartSettings started) {
+        return new DatabaseStatus.Copy("a", DatabaseStatus.Role.PRIMARY, true, 0, 0, 0, 1, 1,
+                new Checkup(Optional.empty(), 0, started, Optional.empty(), ServerFacts.NONE));
     }
 
     @Test

@@ -160,13 +160,17 @@ class OptionsTest {
                 revoke select on early from "my-shop.bi\"""");
         assertEquals("1", as("app", "select count(*) from early"));
         assertEquals("1", as("few", "select count(*) from early"));
-        copy.probe();
+        copy.sql("create view all_rows as table early; create view own_rows with (security_invoker) as table early");
+        assertEquals(List.of("public.all_rows"), copy.probe().facts().waysAroundPolicies());
         refused("42501", () -> as("bi", "table early"));
+        copy.sql("grant create on schema public to \"my-shop.few\"");
+        as("few", "create function who() returns name security definer return current_user");
 
         // The login that is made again must not keep the rights of the former one.
         giveLogins(login("app", Access.READ, "4"));
         refused("42501", () -> as("app", "insert into later.t default values"));
         refused("28P01", () -> as("few", "select 1"));
+        assertEquals("my-shop.app", as("app", "select who()"));
         giveLogins();
         assertEquals("0", copy.sql("select count(*) from pg_roles where rolname like 'my-shop.%'"));
     }
@@ -194,6 +198,10 @@ class OptionsTest {
 
         copy.configure(UNICODE);
         copy.awaitCheckup(seen -> uncheckedSql("select count(*) from pg_database").equals("4"));
+        copy.admin("create database rescue");
+        copy.probe();
+        copy.probe();
+        copy.admin("drop database rescue");
         refused("42501", () -> copy.sql("create database test_shop"));
     }
 

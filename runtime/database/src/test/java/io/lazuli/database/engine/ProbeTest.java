@@ -39,6 +39,7 @@ class ProbeTest {
     private static Copies copies;
     private static Copies.Copy primary;
     private static Copies.Copy standby;
+    private static int timeline = 2;
 
     @BeforeAll
     static void create(@TempDir Path directory) throws Exception {
@@ -46,7 +47,7 @@ class ProbeTest {
         primary = copies.add("a", "disk-timeout = 1s");
         standby = copies.add("b", "");
         primary.server().initialize();
-        primary.promote(2);
+        primary.promote(timeline);
         primary.sql("create table t (n int); insert into t values (1)");
         standby.server().copyFrom(primary.upstream(), standby.name());
     }
@@ -85,13 +86,36 @@ class ProbeTest {
             Path file = copy.directory().resolve("data").resolve(path);
             whileMissing(file, () -> {
                 copy.admin("select pg_terminate_backend(pid) from pg_stat_activity where datname = 'my-shop'");
-                awaitFault(copy, Cause.FILES, "lacks the file " + path);
+                awaitFault(copy, Cause.FILES, path);
                 return null;
             });
+            copy.probe();
+            Files.deleteIfExists(copy.directory().resolve("lost-files"));
             Files.setPosixFilePermissions(file, Set.of());
             awaitFault(copy, Cause.FILES, "cannot read and write the file " + path);
             Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-------"));
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void fileThatAReplayHasMadeAnewStaysLostUntilItsTableGoes(boolean seenBeforeTheCrash) throws Exception {
+        primary.sql("create table lost as select n from generate_series(1, 10000) n");
+        primary.server().checkpoint();
+        primary.sql("insert into lost values (0)");
+        Path file = primary.directory().resolve("data").resolve(primary.sql("select pg_relation_filepath('lost')"));
+        primary.probe();
+        Files.delete(file);
+        if (seenBeforeTheCrash) {
+            awaitFault(primary, Cause.FILES, "has lost the file");
+        }
+        standby.fence();
+        primary.crash();
+        primary.promote(++timeline, standby);
+        assertTrue(Files.exists(file) && primary.probe().has(Cause.FILES));
+        assertTrue(copies.add(primary.name(), "").server().checkup().has(Cause.FILES), "after a start of its node");
+        standby.follow(primary);
+        primary.sql("drop table lost");
     }
 
     @Test

@@ -52,12 +52,12 @@ class DatabaseTroublesTest {
     @Test
     void connectionsLongTransactionsAndWraparoundAreToldFromTheirLimitsOn() {
         assertEquals(List.of(), problems(copy("a", 89, new ServerFacts(
-                "15.4", true, 100, 3_599, 999_999_999, List.of(), "", List.of(), List.of(), List.of()))));
+                "15.4", true, 100, 3_599, 999_999_999, List.of(), "", List.of(), List.of(), List.of(), List.of()))));
         assertEquals(List.of("the database shop runs out of connections on a",
                         "the database shop has a transaction of over an hour on a",
                         "the database shop nears the wraparound of its transaction ids"),
                 problems(copy("a", 90, new ServerFacts(
-                        "15.4", true, 100, 3_600, 1_000_000_000, List.of(), "", List.of(), List.of(), List.of())))
+                        "15.4", true, 100, 3_600, 1_000_000_000, List.of(), "", List.of(), List.of(), List.of(), List.of())))
                         .stream().map(Trouble::problem).toList());
     }
 
@@ -72,8 +72,8 @@ class DatabaseTroublesTest {
     }
 
     private static DatabaseStatus.Copy copy(String node, String localeVersions, String... staleIndexes) {
-        return copy(node, 0,
-                new ServerFacts("15.4", true, 100, 0, 0, List.of(), localeVersions, List.of(staleIndexes), List.of(), List.of()));
+        return copy(node, 0, new ServerFacts(
+                "15.4", true, 100, 0, 0, List.of(), localeVersions, List.of(staleIndexes), List.of(), List.of(), List.of()));
     }
 
     /** The one on a is the primary. */
