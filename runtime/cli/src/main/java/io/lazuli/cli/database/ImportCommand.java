@@ -6,6 +6,7 @@ import io.lazuli.cli.importing.CsvOptions;
 import io.lazuli.cli.importing.DumpLoad;
 import io.lazuli.cli.importing.ImportFile;
 import io.lazuli.cli.importing.Imported;
+import io.lazuli.cli.importing.RoleMap;
 import io.lazuli.cli.importing.Target;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
@@ -16,6 +17,9 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.zip.ZipException;
 import org.postgresql.core.BaseConnection;
@@ -39,6 +43,10 @@ final class ImportCommand extends OneDatabase {
 
     @Option(names = "--no-transaction", description = "Commit each statement of a dump. A failure then leaves a part.")
     private boolean commitsEach;
+
+    @Option(names = "--role", paramLabel = "DUMPED=LOGIN",
+            description = "Give the grants and policies of a dump's role to a login of this database. Repeatable.")
+    private List<String> roles = new ArrayList<>();
 
     @ArgGroup(exclusive = false, heading = "For a CSV file:%n")
     private CsvOptions csv;
@@ -68,17 +76,19 @@ final class ImportCommand extends OneDatabase {
     private Imported load() throws IOException, SQLException {
         ImportFile source = ImportFile.of(file);
         boolean isCsv = source.format() == ImportFile.Format.CSV;
-        if (isCsv ? commitsEach : csv != null) {
-            throw new CliException(isCsv ? "it is no dump, so it takes no --no-transaction"
+        if (isCsv ? commitsEach || !roles.isEmpty() : csv != null) {
+            throw new CliException(isCsv ? "it is no dump, so it takes no " + (commitsEach ? "--no-transaction" : "--role")
                     : "it is a dump, so it takes none of the options for CSV");
         }
+        RoleMap map = roles.isEmpty() ? RoleMap.NONE : RoleMap.parse(roles, name(),
+                Objects.requireNonNullElse(new DatabaseClient(this).show(name()).value().logins(), List.of()));
         try (SqlAccess access = SqlAccess.open(this, name(), false); Connection connection = access.connect()) {
             BaseConnection session = connection.unwrap(BaseConnection.class);
             EndHook hook = new EndHook(() -> SqlSession.cancel(session, console()));
             try {
                 target = Optional.of(new Target(session));
                 return isCsv ? new CsvLoad(target.get(), console(), csv == null ? new CsvOptions() : csv).run(source, charset)
-                        : new DumpLoad(target.get(), console(), commitsEach).run(source, charset, options().environment());
+                        : new DumpLoad(target.get(), console(), commitsEach, map).run(source, charset, options().environment());
             } finally {
                 hook.remove();
             }

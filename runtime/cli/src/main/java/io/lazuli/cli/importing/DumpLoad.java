@@ -26,23 +26,28 @@ public final class DumpLoad {
     private final Target target;
     private final Console console;
     private final boolean commitsEach;
+    private final RoleMap roleMap;
+    private final SearchPath path;
     private final LeftOut leftOut = new LeftOut();
     private final List<DumpStatement> inserts = new ArrayList<>();
     private long insertChars;
     private long rows;
     private boolean inBracket;
 
-    public DumpLoad(Target target, Console console, boolean commitsEach) {
+    public DumpLoad(Target target, Console console, boolean commitsEach, RoleMap roleMap) {
         this.target = target;
         this.console = console;
         this.commitsEach = commitsEach;
+        this.roleMap = roleMap;
+        path = new SearchPath(target);
     }
 
     /** @param environment its PATH is searched for pg_restore */
     public Imported run(ImportFile file, Optional<Charset> charset, Map<String, String> environment)
             throws IOException, SQLException {
-        DumpRules rules = new DumpRules(target.ask("select current_database()").getFirst(),
-                Set.copyOf(target.ask("select rolname from pg_roles")));
+        String database = target.ask("select current_database()").getFirst();
+        DumpRoles roles = new DumpRoles(Set.copyOf(target.ask("select rolname from pg_roles")), roleMap);
+        DumpRules rules = new DumpRules(database, target.ask(DumpLocale.OF_TARGET).getFirst(), roles);
         try (InputStream script = file.format() == ImportFile.Format.PLAIN
                 ? file.open(console, "importing") : ArchiveScript.open(file, console, environment)) {
             DumpReader reader = new DumpReader(ImportText.ofScript(script, charset), target::hasStandardStrings);
@@ -60,6 +65,10 @@ public final class DumpLoad {
                     : new CliException("in the script of 'pg_restore --create', " + e.getMessage());
         }
         List<String> notes = leftOut.notes();
+        notes.addAll(roles.notes());
+        notes.addAll(RowSecurity.notes(target, database, roleMap));
+        // ANALYZE runs the functions of indexes.
+        path.widen();
         console.progress("committing");
         notes.addAll(target.finish(""));
         return new Imported(file.format().label(), "", rows, List.of(), notes);
@@ -71,7 +80,7 @@ public final class DumpLoad {
         }
         try {
             switch (step) {
-                case Step.Run run -> target.execute(run.sql());
+                case Step.Run run -> path.execute(statement, run.sql());
                 case Step.Insert() -> {
                     inserts.add(statement);
                     insertChars += statement.text().length();
@@ -101,10 +110,14 @@ public final class DumpLoad {
         }
     }
 
+    /** One without rows is not sent. A dump has such for the tables of extensions, which only a superuser may fill. */
     private void copy(DumpStatement statement, DumpReader reader) throws IOException {
         long firstLine = reader.beginData();
+        if (reader.endsData()) {
+            return;
+        }
         try {
-            rows += target.copy(statement.text(), reader::data);
+            rows += path.widened(() -> target.copy(statement.text(), reader::data));
         } catch (SQLException e) {
             Matcher row = ROW_OF_COPY.matcher(Target.explain(e));
             throw failure(row.find() ? firstLine + Long.parseLong(row.group(1)) - 1 : statement.line(), statement, e);
@@ -112,14 +125,15 @@ public final class DumpLoad {
     }
 
     /** Many go in one message. If that fails, they go one by one, which tells the line. */
-    private void sendInserts() {
+    private void sendInserts() throws IOException {
         if (inserts.isEmpty()) {
             return;
         }
         DumpStatement suspect = inserts.getFirst();
         try {
             try {
-                rows += target.attempt(inserts.stream().map(DumpStatement::text).collect(Collectors.joining(";")));
+                String batch = inserts.stream().map(DumpStatement::text).collect(Collectors.joining(";"));
+                rows += path.widened(() -> target.attempt(batch));
             } catch (SQLException e) {
                 if (Target.isLost(e) || Target.failsWith(e, Set.of("57014"))) {
                     throw e;

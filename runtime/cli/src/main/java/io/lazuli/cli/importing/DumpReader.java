@@ -171,23 +171,28 @@ final class DumpReader {
     /** The next part of the data, which may end within a row. It is empty after the last one. */
     String data() throws IOException {
         StringBuilder part = new StringBuilder();
-        while (inData && (part.length() < BUFFER_CHARS || Character.isHighSurrogate(part.charAt(part.length() - 1)))) {
-            if (atRowStart && peek(0) == '\\' && peek(1) == '.' && (peek(2) == '\n' || peek(2) == '\r' || peek(2) == END)) {
-                at += 2;
-                inData = false;
-            } else if (peek(0) == END) {
+        while (!endsData() && (part.length() < BUFFER_CHARS || Character.isHighSurrogate(part.charAt(part.length() - 1)))) {
+            if (peek(0) == END) {
                 throw new CliException(CUT_OFF + "the data of COPY in line " + firstLine + " have no end");
-            } else {
-                int start = at;
-                char c;
-                do {
-                    c = advance();
-                } while (c != '\n' && at < filled);
-                part.append(buffer, start, at - start);
-                atRowStart = c == '\n';
             }
+            int start = at;
+            char c;
+            do {
+                c = advance();
+            } while (c != '\n' && at < filled);
+            part.append(buffer, start, at - start);
+            atRowStart = c == '\n';
         }
         return part.toString();
+    }
+
+    /** Whether no data are left. It takes the mark of their end. */
+    boolean endsData() throws IOException {
+        if (inData && atRowStart && peek(0) == '\\' && peek(1) == '.' && (peek(2) == '\n' || peek(2) == '\r' || peek(2) == END)) {
+            at += 2;
+            inData = false;
+        }
+        return !inData;
     }
 
     private void takeWhile(IntPredicate fits) throws IOException {

@@ -1,8 +1,6 @@
 package io.lazuli.cli.importing;
 
 import io.lazuli.cli.terminal.CliException;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -30,19 +28,25 @@ final class DumpRules {
     private static final String TABLESPACES = "Tablespaces";
     private static final String OF_DATABASE = "Properties of the dumped database";
     private static final String FOR_SUPERUSERS = "What only a superuser can make";
+    private static final String EXTENSIONS =
+            "Extensions that are not installed, or that the cloud's owner must allow with 'lazuli database extension add NAME'";
+    private static final String WEAK_COMMITS = "synchronous_commit, because a failover could then lose acknowledged commits";
     private static final Step SILENT = new Step.Omit("");
-    private static final int MAX_OWNERS = 10_000;
 
     /** Backticks and a second command cannot be part of them. */
     private static final Pattern HARMLESS = Pattern.compile("\\\\((un)?restrict|encoding) +\\w+");
     private static final Pattern CONNECT = Pattern.compile("\\\\c(?:onnect)? +([^`\\\\]+)");
-    private static final Pattern LOCALE = Pattern.compile("(?:LOCALE|LC_COLLATE) = '(?!(?:C|POSIX|C\\.(?i:utf-?8))')([^']*)'");
+    private static final Pattern SETTING =
+            Pattern.compile("(ALTER (SYSTEM|(DATABASE|ROLE|USER) \\S+( IN DATABASE \\S+)?) )?SET (SESSION |LOCAL )?");
+    private static final String DURABLE = "on|true|yes|1|remote_apply|default";
+    private static final Pattern WEAK_SET_CONFIG = Pattern.compile("(?i)select\\s+(pg_catalog\\.)?set_config\\s*"
+            + "\\(\\s*'synchronous_commit'\\s*,\\s*'(?!(" + DURABLE + ")')[^()]*\\)\\s*");
 
     private record Rule(Pattern shape, Function<DumpStatement, Step> step) {}
 
     private final String database;
-    private final Set<String> roles;
-    private final Set<String> formerOwners = new HashSet<>();
+    private final String locale;
+    private final DumpRoles roles;
     private String connected = "";
     private boolean hasCreated;
 
@@ -60,7 +64,7 @@ final class DumpRules {
             rule("SET (CLIENT_ENCODING|ROW_SECURITY) ", sql -> SILENT),
             rule("SET DEFAULT_TABLESPACE ", sql -> sql.text().endsWith("''") ? SILENT : new Step.Omit(TABLESPACES)),
             rule("SET ", sql -> new Step.Try(sql.text(), NO_SETTING, SETTINGS)),
-            rule("CREATE DATABASE ", DumpRules::createDatabase),
+            rule("CREATE DATABASE ", this::createDatabase),
             rule("DROP DATABASE ", sql -> new Step.Omit(OF_DATABASE)),
             rule("ALTER DATABASE \\S+ OWNER ", this::owner),
             rule("ALTER DATABASE \\S+ SET \\S", this::databaseSetting),
@@ -69,14 +73,13 @@ final class DumpRules {
             rule("(CREATE|ALTER|DROP) (ROLE|GROUP|USER(?! MAPPING)) ", sql -> new Step.Omit("Roles")),
             rule("(CREATE|ALTER|DROP) TABLESPACE ", sql -> new Step.Omit(TABLESPACES)),
             rule("ALTER (?!.*[^.] RENAME ).*[^,] OWNER TO \\S+$", this::owner),
-            rule("(GRANT|REVOKE|ALTER DEFAULT PRIVILEGES) ", sql -> new Step.Try(sql.text(), NOT_APPLICABLE, GRANTS)),
+            rule("(GRANT|REVOKE|ALTER DEFAULT PRIVILEGES) ", this::grant),
             rule("CREATE POLICY .* TO ", this::policy),
             rule("(COMMENT|SECURITY LABEL) .*\\b(EXTENSION|POLICY|EVENT TRIGGER|PUBLICATION|SUBSCRIPTION|SCHEMA|LANGUAGE) ",
                     sql -> new Step.Try(sql.text(), NOT_APPLICABLE, "Comments on what is missing or not yours")),
             rule("SECURITY LABEL |(CREATE|ALTER|DROP) (SUBSCRIPTION|EVENT TRIGGER) ", sql -> new Step.Omit(FOR_SUPERUSERS)),
             rule("(CREATE|ALTER) PUBLICATION ", sql -> new Step.Try(sql.text(), Set.of(DENIED, NO_OBJECT), FOR_SUPERUSERS)),
-            rule("CREATE EXTENSION ",
-                    sql -> new Step.Try(sql.text(), NO_EXTENSION, "Extensions that are not installed or need a superuser")),
+            rule("CREATE EXTENSION ", sql -> new Step.Try(sql.text(), NO_EXTENSION, EXTENSIONS)),
             rule("CREATE SCHEMA ", sql -> sql.name(2).equals("public")
                     ? new Step.Try(sql.text(), Set.of("42P06"), "") : new Step.Run(sql.text())),
             rule("(?!.*,)DROP EXTENSION ", sql -> new Step.Try(sql.text(), Set.of(DENIED, NO_OBJECT), "")),
@@ -89,12 +92,10 @@ final class DumpRules {
             // The import analyzes the tables anew.
             rule("SELECT \\* FROM PG_CATALOG \\. PG_RESTORE_\\w+_STATS ", sql -> SILENT));
 
-    /**
-     * @param database the name of the one that is filled
-     * @param roles that its server has
-     */
-    DumpRules(String database, Set<String> roles) {
+    /** The name and the locale are those of the database that is filled. */
+    DumpRules(String database, String locale, DumpRoles roles) {
         this.database = database;
+        this.locale = locale;
         this.roles = roles;
     }
 
@@ -105,6 +106,9 @@ final class DumpRules {
     /** @throws CliException if the statement must end the import */
     Step of(DumpStatement statement) {
         String shape = statement.shape();
+        if (weakensCommits(statement, shape)) {
+            return new Step.Omit(WEAK_COMMITS);
+        }
         Step step = rules.stream().filter(rule -> rule.shape().matcher(shape).lookingAt()).findFirst()
                 .map(rule -> rule.step().apply(statement)).orElseGet(() -> new Step.Run(statement.text()));
         hasCreated |= step instanceof Step.Run && shape.startsWith("CREATE ");
@@ -123,9 +127,9 @@ final class DumpRules {
         return HARMLESS.matcher(command.text()).matches() ? SILENT : refuse(command, "import runs no commands for psql");
     }
 
-    private static Step createDatabase(DumpStatement sql) {
-        Matcher locale = LOCALE.matcher(sql.text());
-        return locale.find() ? new Step.Omit("The collation " + locale.group(1) + ", because text is sorted as in C") : SILENT;
+    private Step createDatabase(DumpStatement sql) {
+        return DumpLocale.differing(sql, locale).<Step>map(dumped -> new Step.Omit("The locale " + dumped + ". This database has "
+                + locale + ", so text may sort and match otherwise; 'lazuli database create' takes --locale")).orElse(SILENT);
     }
 
     private Step databaseSetting(DumpStatement sql) {
@@ -134,30 +138,27 @@ final class DumpRules {
     }
 
     private Step owner(DumpStatement sql) {
-        if (formerOwners.size() < MAX_OWNERS) {
-            formerOwners.add(sql.name(sql.words().size() - 1));
-        }
+        roles.addOwner(sql);
         return new Step.Omit(OWNERS);
     }
 
-    /** The policy of a former owner is that of the new one. Otherwise a table that forces its policies would seem empty. */
+    private Step grant(DumpStatement sql) {
+        return roles.grant(sql).<Step>map(text -> new Step.Try(text, NOT_APPLICABLE, GRANTS)).orElse(new Step.Omit(GRANTS));
+    }
+
     private Step policy(DumpStatement sql) {
-        int first = sql.indexOf("TO") + 1;
-        int last = first;
-        while (last + 2 < sql.words().size() && sql.words().get(last + 1).shape().equals(",")) {
-            last += 2;
+        return roles.policy(sql).<Step>map(Step.Run::new).orElse(new Step.Omit("Policies for roles that do not exist here"));
+    }
+
+    /** Whether it gives synchronous_commit a value with which a commit may end before a standby has it on its disk. */
+    private static boolean weakensCommits(DumpStatement sql, String shape) {
+        Matcher setting = SETTING.matcher(shape);
+        if (!setting.lookingAt()) {
+            return shape.startsWith("SELECT ") && WEAK_SET_CONFIG.matcher(sql.text()).matches();
         }
-        List<String> kept = new ArrayList<>();
-        for (int i = first; i <= last; i += 2) {
-            String role = sql.name(i);
-            if (formerOwners.contains(role) || role.matches("current_(user|role)|session_user")) {
-                kept.add("CURRENT_USER");
-            } else if (roles.contains(role) || role.equals("public")) {
-                kept.add(Names.quoted(role));
-            }
-        }
-        return kept.isEmpty() ? new Step.Omit("Policies for roles that do not exist here")
-                : new Step.Run(sql.replacing(first, last, String.join(", ", kept)));
+        int name = setting.group().split(" ").length;
+        return name + 2 < sql.words().size() && sql.name(name).equalsIgnoreCase("synchronous_commit")
+                && !sql.name(name + 2).matches("(?i)" + DURABLE);
     }
 
     private static Step refuse(DumpStatement statement, String why) {

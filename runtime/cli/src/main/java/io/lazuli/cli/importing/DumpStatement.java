@@ -1,5 +1,6 @@
 package io.lazuli.cli.importing;
 
+import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -21,8 +22,9 @@ record DumpStatement(long line, String text, List<Word> words) {
         return words.stream().map(Word::shape).collect(Collectors.joining(" "));
     }
 
-    int indexOf(String shape) {
-        return words.stream().map(Word::shape).toList().indexOf(shape);
+    /** The index may be out of range. */
+    boolean has(int index, String shape) {
+        return index >= 0 && index < words.size() && words.get(index).shape().equals(shape);
     }
 
     /** The word as the server reads a name. */
@@ -36,6 +38,11 @@ record DumpStatement(long line, String text, List<Word> words) {
     /** The text with something else in the place of those words, both included. */
     String replacing(int first, int last, String other) {
         return text.substring(0, words.get(first).start()) + other + text.substring(words.get(last).end());
+    }
+
+    /** The same with a list. Only the words before it keep their places. */
+    DumpStatement with(int first, int last, Collection<String> items) {
+        return new DumpStatement(line, replacing(first, last, String.join(", ", items)), words.subList(0, first));
     }
 
     /** Its beginning, up to the first text in quotes, which may be a password. */

@@ -8,6 +8,8 @@ import java.util.Map;
 /** The statements of a dump that were not applied, by topic. */
 final class LeftOut {
 
+    static final int MAX_NAMES = 20;
+
     private static final int MAX_EXAMPLES = 5;
     private static final int MAX_TOPICS = 50;
 
@@ -36,8 +38,15 @@ final class LeftOut {
 
     List<String> notes() {
         List<String> notes = new ArrayList<>();
-        topics.forEach((name, topic) -> notes.add("Left out: " + name + ":\n  " + String.join("\n  ", topic.examples)
-                + (topic.more == 0 ? "" : "\n  and " + topic.more + " more")));
+        topics.forEach((name, topic) -> notes.add(
+                listing("Left out: " + name, topic.examples, topic.examples.size() + topic.more)));
         return notes;
+    }
+
+    /** @param names the first of {@code count} */
+    static String listing(String heading, List<String> names, long count) {
+        List<String> shown = names.subList(0, Math.min(names.size(), MAX_NAMES));
+        return heading + ":\n  " + String.join("\n  ", shown)
+                + (count == shown.size() ? "" : "\n  and " + (count - shown.size()) + " more");
     }
 }

@@ -15,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.postgresql.copy.CopyIn;
 import org.postgresql.core.BaseConnection;
+import org.postgresql.core.TransactionState;
 import org.postgresql.jdbc.PreferQueryMode;
 import org.postgresql.util.PSQLException;
 import org.postgresql.util.ServerErrorMessage;
@@ -102,7 +103,11 @@ public final class Target {
         return copy.endCopy();
     }
 
+    /** A block or a function of the dump may have changed synchronous_commit. */
     void commit() throws SQLException {
+        if (connection.getTransactionState() == TransactionState.OPEN) {
+            execute("reset synchronous_commit");
+        }
         try {
             connection.commit();
             hasCommitted = true;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.api.database.LoginApi;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import java.io.ByteArrayInputStream;
@@ -26,6 +27,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -38,6 +41,8 @@ class DumpTextTest {
             "do $x$ begin; $$; \n" + END + "\n$y$ end $x$", "select $$$a$$, $1, a$b$", "select e'a''\\';', 1 as e", "vacuum",
             "create rule r as on insert to t do (select 1; select 2)", "select 1 /* ; /* ' */ */ - -- ;\n 2", "select $$$$",
             "create function f() returns int begin atomic select 1; select case when true then 2 end; end");
+    private static final List<LoginApi.Login> LOGINS = Stream.of("app", "bi")
+            .map(name -> new LoginApi.Login(name, LoginApi.Access.GRANTED, "shop." + name, "", 1)).toList();
 
     private final Random random = Samples.seeded();
 
@@ -132,6 +137,93 @@ class DumpTextTest {
     }
 
     @Test
+    void aListKeepsItsMappedRolesWhateverTheirNames() throws IOException {
+        for (int round = 0; round < 500; round++) {
+            String role = "r" + Samples.text(random, 5, "a", "B", "\"", "'", ",", "=", " to ", ";", "é", ".", "\n");
+            List<String> names = Stream.generate(() -> any(random, List.of(role, role + "x", "public")))
+                    .limit(1 + random.nextInt(4)).toList();
+            String form = any(random, List.of("grant select (a, b), update on public.to, \"from\" to %s with grant option",
+                    "revoke grant option for all on function f(int, text) from %s cascade",
+                    "alter default privileges in schema a, b revoke all on tables from %s",
+                    "create policy \"to\" on t as restrictive for all to %s using (a similar to 'b')"));
+            DumpRoles roles = mapping(role + "=app");
+            Step step = steps(form.formatted(names.stream().map(Names::quoted).collect(Collectors.joining(" ,"))) + ";", roles)
+                    .getFirst();
+            String kept = names.stream().filter(name -> !name.equals(role + "x")).distinct()
+                    .map(name -> Names.quoted(name.equals(role) ? "shop.app" : name)).collect(Collectors.joining(", "));
+            assertEquals(kept.isEmpty() ? "" : form.formatted(kept), sent(step));
+            String notes = roles.notes().toString();
+            assertEquals(names.contains(role + "x"), notes.contains(Names.quoted(role + "x")), notes);
+            assertEquals(names.contains(role), !notes.contains("got nothing"), notes);
+        }
+    }
+
+    @Test
+    void withAMapTheOwnerTakesThePlaceOfGrantorsAndCreators() throws IOException {
+        String script = """
+                alter table t owner to boss;
+                alter default privileges for role boss grant all on tables to group Web granted by boss;
+                alter default privileges for role other grant all on tables to web;
+                grant pg_monitor to web;
+                create policy p on t to boss;
+                """;
+        DumpRoles roles = mapping("web=app", "boss=bi");
+        assertEquals(List.of("", "alter default privileges for role CURRENT_USER grant all on tables to \"shop.app\" ",
+                "alter default privileges for role other grant all on tables to \"shop.app\"", "grant pg_monitor to web",
+                "create policy p on t to CURRENT_USER, \"shop.bi\""),
+                steps(script, roles).stream().map(DumpTextTest::sent).toList());
+        assertTrue(roles.notes().getFirst().startsWith("\"boss\" owns objects"));
+        assertEquals(script.split(";\n")[1], sent(steps(script).get(1)));
+    }
+
+    @Test
+    void aMapThatCannotHoldIsRefused() {
+        assertRefused("'lazuli database login add shop web --access granted'", () -> mapping("a=web"));
+        assertRefused("two logins", () -> mapping("a=app", "a=bi"));
+        assertRefused("cannot map public", () -> mapping("public=app"));
+        for (String pair : List.of("", "app", "=app", "a=")) {
+            assertRefused("DUMPED=LOGIN", () -> mapping(pair));
+        }
+    }
+
+    @Test
+    void anyGrantOrSettingIsRewrittenOrLeftToTheServer() throws IOException {
+        for (int round = 0; round < 5_000; round++) {
+            String sql = any(random, List.of("grant ", "revoke ", "alter default privileges ", "create policy p ", "set ",
+                    "create database ")) + Samples.text(random, 10, "on ", "to ", "from ", "for role ", "group ", "granted by ",
+                    "a ", ", ", ". ", "'' ", "locale ", "= ", "local ", "synchronous_commit ");
+            assertEquals(1, steps(sql + ";", mapping("a=app")).size(), sql);
+        }
+    }
+
+    @Test
+    void noFormOfASettingWeakensCommits() throws IOException {
+        for (int round = 0; round < 500; round++) {
+            boolean weak = random.nextBoolean();
+            String value = any(random,
+                    weak ? List.of("off", "LOCAL", "remote_write", "0", "False") : List.of("ON", "remote_apply"));
+            String quote = any(random, List.of("", "'", "\""));
+            String sql = random.nextInt(5) == 0 ? "SELECT pg_catalog.set_config('synchronous_commit', '" + value + "', false)"
+                    : any(random, List.of("set ", "SET local ", "set Session ", "alter database \"a set\" set ",
+                            "alter system set ", "alter role all set ", "ALTER USER a IN DATABASE b SET "))
+                    + any(random, List.of("synchronous_commit", "SYNCHRONOUS_COMMIT", "\"Synchronous_commit\""))
+                    + any(random, List.of("=", " to ", " /* a */ = ")) + quote + value + quote;
+            assertEquals(weak, steps(sql + ";").getFirst() instanceof Step.Omit omit && omit.topic().contains("failover"), sql);
+        }
+    }
+
+    @Test
+    void aLocaleIsNamedIfItSortsOrMatchesOtherwise() throws IOException {
+        for (List<String> sample : List.of(List.of("LOCALE = 'de_DE.utf8'", "de-DE", ""), List.of("LOCALE = 'POSIX'", "C", ""),
+                List.of("LOCALE = 'C'", "C.UTF-8", "C"), List.of("LC_COLLATE = 'C' LC_CTYPE = 'en_US.UTF-8'", "C", "C.UTF-8"),
+                List.of("LC_COLLATE = 'C' LC_CTYPE = 'C.utf8'", "C.UTF-8", ""), List.of("", "C", ""),
+                List.of("LOCALE = 'C' ICU_LOCALE = 'sv-SE'", "de-DE", "sv-SE"))) {
+            DumpStatement sql = reader("CREATE DATABASE a WITH " + sample.getFirst() + ";").next().orElseThrow();
+            assertEquals(sample.getLast(), DumpLocale.differing(sql, sample.get(1)).orElse(""), sample::toString);
+        }
+    }
+
+    @Test
     void aScriptIsReadInTheCharacterSetThatItDeclares() throws IOException {
         String script = "SET client_encoding = 'LATIN1';\nselect 'é';";
         for (byte[] bytes : List.of(script.getBytes(StandardCharsets.ISO_8859_1), script.getBytes(StandardCharsets.UTF_16))) {
@@ -178,6 +270,14 @@ class DumpTextTest {
         return script + END;
     }
 
+    private static DumpRoles mapping(String... pairs) {
+        return new DumpRoles(Set.of(), RoleMap.parse(List.of(pairs), "shop", LOGINS));
+    }
+
+    private static String sent(Step step) {
+        return step instanceof Step.Run run ? run.sql() : step instanceof Step.Try attempt ? attempt.sql() : "";
+    }
+
     private static DumpReader decoding(byte[] bytes) throws IOException {
         return new DumpReader(ImportText.ofScript(new ByteArrayInputStream(bytes), Optional.empty()), () -> true);
     }
@@ -208,8 +308,12 @@ class DumpTextTest {
     }
 
     private List<Step> steps(String script) throws IOException {
+        return steps(script, new DumpRoles(Set.of("pg_monitor"), RoleMap.NONE));
+    }
+
+    private List<Step> steps(String script, DumpRoles roles) throws IOException {
         DumpReader reader = reader(script);
-        DumpRules rules = new DumpRules("shop", Set.of("pg_monitor"));
+        DumpRules rules = new DumpRules("shop", "C.UTF-8", roles);
         List<Step> steps = new ArrayList<>();
         for (Optional<DumpStatement> next = reader.next(); next.isPresent(); next = reader.next()) {
             steps.add(rules.of(next.get()));

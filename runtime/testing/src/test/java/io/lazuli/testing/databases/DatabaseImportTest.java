@@ -2,7 +2,9 @@ package io.lazuli.testing.databases;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.database.engine.Installations;
@@ -48,6 +50,14 @@ class DatabaseImportTest {
                 (select string_agg(lo_get(oid)::text, '') from pg_largeobject_metadata))""";
     private static final String BEGINNING = "--\n-- PostgreSQL database dump\n--\n";
     private static final String END = "-- PostgreSQL database dump complete\n";
+    private static final String TENANTS = """
+            CREATE TABLE public.invoices AS SELECT n AS id, n % 3 AS tenant FROM generate_series(1, 30) n;
+            ALTER TABLE public.invoices OWNER TO app_owner;
+            ALTER TABLE public.invoices ENABLE ROW LEVEL SECURITY;
+            CREATE POLICY own ON public.invoices TO auditor, "App, ""a""=b" USING (tenant = current_setting('app.tenant')::int);
+            GRANT SELECT, UPDATE (id) ON TABLE public.invoices TO "App, ""a""=b", auditor;
+            ALTER DEFAULT PRIVILEGES FOR ROLE app_owner IN SCHEMA public GRANT INSERT ON TABLES TO "App, ""a""=b";
+            """;
 
     @AutoClose
     private static TestCloud cloud;
@@ -173,6 +183,104 @@ class DatabaseImportTest {
         assertEquals("2", ask(shop, "select n from t where has_table_privilege('public', 't', 'select')"));
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"-Fp --create", "-Fc"})
+    void aDumpsSynchronousCommitIsLeftOutAndNamed(String options) throws Exception {
+        ask(old, "alter database old set synchronous_commit = off");
+        Path dump = dump(options);
+        ask(old, "alter database old reset synchronous_commit");
+        Output output = lazuli("import", "shop", dump.toString());
+        assertTrue(output.error().contains("Left out: synchronous_commit"), output::toString);
+        assertFalse(output.error().contains("locale"), output::toString);
+        assertEquals("{work_mem=5MB}", ask(shop, "select setconfig from pg_db_role_setting where setrole = 0"));
+    }
+
+    @Test
+    void noScriptWeakensTheCommitOfItsImport() throws Exception {
+        lazuli("import", "shop", script("""
+                CREATE TABLE t (at_commit text);
+                CREATE FUNCTION note() RETURNS trigger LANGUAGE plpgsql
+                    AS $$ BEGIN UPDATE t SET at_commit = current_setting('synchronous_commit'); RETURN NULL; END $$;
+                CREATE CONSTRAINT TRIGGER note AFTER INSERT ON t INITIALLY DEFERRED FOR EACH ROW EXECUTE FUNCTION note();
+                DO $$ BEGIN SET synchronous_commit = off; END $$;
+                INSERT INTO t VALUES ('');
+                """).toString());
+        assertEquals("on", ask(shop, "table t"));
+    }
+
+    @Test
+    void anImportTellsWhereRowLevelSecurityDoesNotBindTheOwner() throws Exception {
+        String told = lazuli("import", "shop", script(TENANTS + """
+                CREATE TABLE public.forced ();
+                ALTER TABLE public.forced ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY;
+                CREATE VIEW public.direct AS TABLE public.invoices;
+                CREATE MATERIALIZED VIEW public.indirect AS TABLE public.direct;
+                CREATE VIEW public.invoking WITH (security_invoker) AS TABLE public.invoices;
+                """).toString()).error();
+        for (String part : List.of("their policies:\n  public.invoices\nGive", "login add shop LOGIN", "FORCE ROW LEVEL SECURITY",
+                "read them:\n  public.direct\n  public.indirect\nRevoke", "Left out: Policies", "\n  \"App, \"\"a\"\"=b\"\n")) {
+            assertTrue(told.contains(part), part + " in " + told);
+        }
+    }
+
+    @Test
+    void aMappedLoginHasTheDumpsGrantsAndPoliciesAlsoAfterAnExport() throws Exception {
+        Path dump = script(TENANTS);
+        assertRefused("lazuli database login add shop app", "import", "shop", dump.toString(), "--role", "a=app");
+        String told;
+        try (Connection app = addLogin("app", "granted"); Connection next = addLogin("next", "granted")) {
+            told = lazuli("import", "shop", dump.toString(), "--role", "App, \"a\"=b=app", "--role", "typo=app").error();
+            assertTenant(app);
+            for (String name : List.of("shop.sql", "shop.dump")) {
+                lazuli("export", "shop", files.resolve(name).toString());
+            }
+            for (String name : List.of("shop.sql", "shop.dump")) {
+                empty();
+                lazuli("import", "shop", files.resolve(name).toString(), "--role", "shop.app=next");
+                assertTenant(next);
+                assertThrows(SQLException.class, () -> ask(app, "table invoices"));
+            }
+            empty();
+            lazuli("import", "shop", files.resolve("shop.dump").toString());
+            assertTenant(app);
+        }
+        for (String part : List.of("names \"typo\"", "\n  \"auditor\"\n", "must use the login app,")) {
+            assertTrue(told.contains(part), part + " in " + told);
+        }
+    }
+
+    @Test
+    void anExtensionOnTheCloudsListIsCreatedAndAnotherNamesTheCommand() throws Exception {
+        String told = lazuli("import", "shop", script("""
+                CREATE EXTENSION IF NOT EXISTS pg_stat_statements WITH SCHEMA public;
+                CREATE EXTENSION IF NOT EXISTS dblink WITH SCHEMA public;
+                COPY pg_catalog.pg_description (description) FROM stdin;
+                \\.
+                """).toString()).error();
+        assertTrue(told.contains("'lazuli database extension add NAME':\n  CREATE EXTENSION IF NOT EXISTS dblink"), told);
+        assertEquals("pg_stat_statements", ask(shop, "select string_agg(extname, ',') from pg_extension where oid >= 16384"));
+    }
+
+    @Test
+    void aFunctionThatNamesUnaccentWithoutItsSchemaIsImported() throws Exception {
+        assumeTrue(shop.getMetaData().getDatabaseMajorVersion() < 17, "later versions build indexes with a fixed path");
+        Output output = lazuli("import", "shop", script("""
+                SELECT pg_catalog.set_config('search_path', '', false);
+                SET check_function_bodies = false;
+                CREATE EXTENSION unaccent WITH SCHEMA public;
+                CREATE FUNCTION public.bare(text) RETURNS text LANGUAGE sql IMMUTABLE AS $$ SELECT unaccent('unaccent', $1) $$;
+                CREATE TABLE public.t (name text, bare text GENERATED ALWAYS AS (public.bare(name)) STORED);
+                COPY public.t (name) FROM stdin;
+                é
+                \\.
+                INSERT INTO public.t VALUES ('ü');
+                CREATE INDEX ON public.t (public.bare(name));
+                CREATE TABLE public.path AS SELECT current_schemas(false);
+                """).toString());
+        assertFalse(output.error().contains("ANALYZE"), output::toString);
+        assertEquals("eu{}", ask(shop, "select string_agg(bare, '' order by bare) || (table path)::text from t"));
+    }
+
     @Test
     void aFailureNamesItsLineAndUndoesAlsoWhatTheScriptHasCommitted() throws Exception {
         String start = "BEGIN; CREATE TABLE t (n int); COMMIT;\n";
@@ -240,6 +348,22 @@ class DatabaseImportTest {
     private static JsonNode create(String name) {
         cloud.command("database", "create", name);
         return cloud.command("database", "password", name, "--json").json();
+    }
+
+    private static Connection addLogin(String name, String access) throws SQLException {
+        return DriverManager.getConnection(
+                lazuli("login", "add", "shop", name, "--access", access, "--json").json().path("jdbcUrl").asText());
+    }
+
+    /** The login has the rights of {@link #TENANTS}, and no others. */
+    private static void assertTenant(Connection login) throws SQLException {
+        ask(login, "set app.tenant = 1");
+        assertEquals("10", ask(login, "select count(*) from invoices"));
+        ask(shop, "create table later ()");
+        assertEquals("invoices SELECT, later INSERT", ask(login, "select string_agg(table_name || ' ' || privilege_type, ', '"
+                + " order by table_name) from information_schema.table_privileges where grantee = current_user"));
+        ask(login, "update invoices set id = id");
+        ask(shop, "drop table later");
     }
 
     /** Its name does not tell its format. */
