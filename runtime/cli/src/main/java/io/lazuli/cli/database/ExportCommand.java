@@ -103,13 +103,20 @@ final class ExportCommand extends OneDatabase {
             }
         }
         run.failure().ifPresent(failure -> {
-            throw new CliException("nothing was exported: " + (failure.contains("row-level security")
-                    ? failure.replaceFirst("(?s).*?policy for table (\".*?\")(;.*|$)", "the table $1") + " forces row-level "
-                            + "security, which would hide rows; lift that with ALTER TABLE ... NO FORCE ROW LEVEL SECURITY, "
-                            + "or use 'lazuli backup', which reads all rows" : failure));
+            throw new CliException("nothing was exported: " + explain(failure));
         });
         if (!run.errors().join().isEmpty()) {
             console().note(run.errors().join());
         }
+    }
+
+    private String explain(String failure) {
+        String backup = ", or use 'lazuli backup', which reads all rows";
+        if (failure.contains("row-level security")) {
+            return failure.replaceFirst("(?s).*?policy for table (\".*?\")(;.*|$)", "the table $1") + " forces row-level "
+                    + "security, which would hide rows; lift that with ALTER TABLE ... NO FORCE ROW LEVEL SECURITY" + backup;
+        }
+        return !failure.contains("permission denied for") ? failure : failure + "; if another login has made that, let it GRANT"
+                + " SELECT on it to \"" + name() + "_owner\"" + backup;
     }
 }

@@ -345,6 +345,21 @@ class DatabaseImportTest {
         assertEquals(List.of("shop.dump"), List.of(files.toFile().list()));
     }
 
+    @Test
+    void aLargeObjectOfAnotherLoginFailsTheExportUntilItIsGranted() throws Exception {
+        String file = files.resolve("shop.dump").toString();
+        try (Connection writer = addLogin("writer", "granted")) {
+            String object = ask(writer, "select lo_from_bytea(0, 'large')");
+            try {
+                assertRefused("GRANT SELECT on it to \"shop_owner\"", "export", "shop", file);
+                ask(writer, "grant select on large object " + object + " to shop_owner");
+                lazuli("export", "shop", file);
+            } finally {
+                ask(writer, "select lo_unlink(" + object + ")");
+            }
+        }
+    }
+
     private static JsonNode create(String name) {
         cloud.command("database", "create", name);
         return cloud.command("database", "password", name, "--json").json();
