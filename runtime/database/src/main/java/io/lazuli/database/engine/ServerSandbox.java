@@ -65,6 +65,8 @@ record ServerSandbox(List<String> mounts, Path nodeDirectory) {
                 .flatMap(paths -> paths).filter(path -> path.isAbsolute() && Files.exists(path)).distinct().toList();
         List<String> arguments = new ArrayList<>(
                 List.of(program.toString(), "--unshare-user", "--cap-drop", "ALL", "--die-with-parent", "--dev", "/dev"));
+        // The loader finds the libraries of a relocatable installation by this link. /proc itself would show other processes.
+        arguments.addAll(List.of("--symlink", postgres.toString(), "/proc/self/exe"));
         shown.forEach(path -> arguments.addAll(List.of("--ro-bind", path.toString(), path.toString())));
         for (Path hidden : Stream.concat(Stream.of(nodeDirectory), settings.hidden().stream().map(Path::of))
                 .filter(Files::exists).toList()) {

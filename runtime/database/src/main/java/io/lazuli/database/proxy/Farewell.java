@@ -42,8 +42,9 @@ record Farewell(String sqlState, String text) {
             "no standby has confirmed a request that was cancelled or slow; connect again, and check whether it was committed");
 
     static Farewell unknown(String database) {
-        return new Farewell(UNKNOWN_DATABASE,
-                named(database) + " does not exist, or this node hears none of its copies; see 'lazuli database list'");
+        return new Farewell(UNKNOWN_DATABASE, named(database) + (database.equals("postgres")
+                ? " does not exist for this login; 'lazuli database scratch NAME' lets an owner's tools create databases"
+                : " does not exist, or this node hears none of its copies; see 'lazuli database list'"));
     }
 
     static Farewell tooManyHeld(String database) {

@@ -161,7 +161,7 @@ class OptionsTest {
         assertEquals("1", as("app", "select count(*) from early"));
         assertEquals("1", as("few", "select count(*) from early"));
         copy.sql("create view all_rows as table early; create view own_rows with (security_invoker) as table early");
-        assertEquals(List.of("public.all_rows"), copy.probe().facts().waysAroundPolicies());
+        copy.awaitCheckup(seen -> seen.facts().waysAroundPolicies().equals(List.of("public.all_rows")));
         refused("42501", () -> as("bi", "table early"));
         copy.sql("grant create on schema public to \"my-shop.few\"");
         as("few", "create function who() returns name security definer return current_user");
