@@ -215,11 +215,12 @@ final class ClusterUpdateService implements UpdateService {
                 throw new FabricException(FabricErrorCode.VERSION_NOT_FOUND,
                         "'" + name + "' has no staged version; 'lazuli deploy FILE --name " + name + " --staged' makes one");
             }
+            List<String> lostLogins = databases.checkSwap(state);
             DeploymentRequest swap = new DeploymentRequest.Swap(change.requestId(), staged, change.policy());
             SignInChanges lost = new SignInChanges(state.roles(), state.versions().staged().orElse(state.current()).roles());
             return requireStagedReady(state).thenCompose(ready -> lost.opensAny() && !change.weakenSignIn()
                     ? replaceKeepingSignIn(state, state.versions().staged().orElseThrow(), lost, change)
-                    : ask(name, swap, change).thenApply(accepted -> accepted.warning(lost.warnings())));
+                    : ask(name, swap, change).thenApply(accepted -> accepted.warning(lost.warnings()).warning(lostLogins)));
         });
     }
 
@@ -459,6 +460,11 @@ final class ClusterUpdateService implements UpdateService {
             CompletionStage<PackageManifest> withKeys = carried.keys().isEmpty()
                     ? CompletableFuture.completedStage(packaged) : explained(packages.manifest(digest, carried.keys()));
             return withKeys.thenCompose(manifest -> {
+                Overrides kept = DatabasePins.keepingLogins(state.current().databases(),
+                        RoleSpec.databasesOf(RoleValues.roles(manifest, Overrides.NONE)), change.overrides());
+                if (!kept.values().isEmpty()) {
+                    return prepare(state, cause, digest, earlier, change.with(kept));
+                }
                 Overrides next = RoleValues.yieldedToNewRules(carried, state.current(), manifest, change)
                         .and(cause == Cause.ROLLBACK ? RoleValues.countsOfLostRules(state.current(), manifest) : Overrides.NONE);
                 // Checked first, so that no more secrets are looked up than a deployment may have.

@@ -10,6 +10,7 @@ import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.UpdateService.DatabaseUse;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
+import io.lazuli.fabric.deployment.Version;
 import io.lazuli.host.DatabaseRef;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.ServiceRefusal;
@@ -50,10 +51,20 @@ record DatabaseBinder(FabricActors actors, Optional<DatabaseBindings> bindings) 
                 DatabasePins.requireAll(named, own, project, operatesProject && (cause == Cause.DEPLOY || cause == Cause.STAGE));
                 return new Bound(checked.withDatabases(DatabasePins.newest(named, own)), Stream.of(
                         wanted.stream().map(name -> "the database '" + name + "' did not exist, so it was created empty"),
-                        DatabasePins.surprises(state, cause, named).stream(),
+                        DatabasePins.surprises(state, cause, checked).stream(),
                         DatabasePins.hiddenAddresses(checked.roles()).stream()).flatMap(sentences -> sentences).toList());
             });
         });
+    }
+
+    /** Returns the warnings. The staged instances have their logins already, so a swap can only be refused. */
+    List<String> checkSwap(DeploymentState state) {
+        List<DatabaseRef> staged = state.versions().staged().map(Version::databases).orElse(List.of());
+        String project = actors.projectOf(state);
+        if (!actors.requester().caller().mayInProject(Permission.OPERATE, project)) {
+            DatabasePins.requireInUse(state, staged, project);
+        }
+        return DatabasePins.loginsLostBySwap(state.current().databases(), staged);
     }
 
     /** For a restore, which may bring the databases later. */

@@ -3,6 +3,7 @@ package io.lazuli.fabric;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.HistoryEntry;
+import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.UpdateService.Roll;
 import io.lazuli.fabric.api.UpdateStage;
 import io.lazuli.fabric.deployment.DeploymentState;
@@ -14,10 +15,13 @@ import io.lazuli.host.DatabaseVariables;
 import io.lazuli.kernel.config.Spelling;
 import io.lazuli.service.databases.DatabaseBindings.Database;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Which databases a deployment has, and when it takes their new passwords. Pure. In all methods {@code own} has the databases of
@@ -39,7 +43,7 @@ final class DatabasePins {
                 .distinct().toList();
     }
 
-    /** The missing ones that may be created. A binding leads to data that exist, so its name is mistyped if they do not. */
+    /** The missing ones that may be created. A binding or a login leads to what exists, so it is mistyped if that does not. */
     static List<String> toCreate(List<DatabaseRef> named, List<Database> own, String project) {
         List<String> wanted = missing(named.stream().filter(ref -> !ref.isBound()).toList(), own);
         requireAll(named.stream().filter(ref -> !wanted.contains(ref.name())).toList(), own, project, false);
@@ -57,22 +61,75 @@ final class DatabasePins {
      * @param deploying whether the command knows {@code --create-databases}
      */
     static void requireAll(List<DatabaseRef> named, List<Database> own, String project, boolean deploying) {
-        missing(named, own).stream().findFirst().ifPresent(name -> {
+        List<String> databases = own.stream().map(found -> DatabaseRef.unpinned(found.name()).database()).distinct().toList();
+        missing(named, own).stream().findFirst().map(DatabaseRef::unpinned).ifPresent(lacking -> {
+            String name = lacking.database();
+            String addLogin = "'lazuli database login add " + name + " " + lacking.login() + " --access read|write|granted'";
+            if (databases.contains(name)) {
+                throw new FabricException(FabricErrorCode.DATABASE_NOT_FOUND, "database '" + name + "' has no login '"
+                        + lacking.login() + "'; make it with " + addLogin + Spelling.hint(Spelling.nearest(lacking.name(),
+                                own.stream().map(Database::name).filter(other -> other.startsWith(name + ".")).toList())));
+            }
             boolean creatable = deploying && named.stream().anyMatch(ref -> ref.name().equals(name) && !ref.isBound());
             throw new FabricException(FabricErrorCode.DATABASE_NOT_FOUND, "project '" + project + "' has no database '" + name
                     + "'; make it with 'lazuli database create " + name + " --project " + project + "'"
-                    + (creatable ? ", or add --create-databases" : "")
-                    + Spelling.hint(Spelling.nearest(name, own.stream().map(Database::name).toList())));
+                    + (lacking.hasLogin() ? " and " + addLogin : creatable ? ", or add --create-databases" : "")
+                    + Spelling.hint(Spelling.nearest(name, databases)));
         });
     }
 
-    /** For a caller who operates only the deployment. Its package could otherwise name any database of the project. */
+    /**
+     * For a caller who operates only the deployment. Its package could otherwise name any database or login of the project. What
+     * a swap has left staged does not give back a login that the live version has lost.
+     */
     static void requireInUse(DeploymentState state, List<DatabaseRef> next, String project) {
-        List<String> inUse = named(state).stream().map(DatabaseRef::name).toList();
-        next.stream().map(DatabaseRef::name).filter(name -> !inUse.contains(name)).findFirst().ifPresent(name -> {
-            throw new FabricException(FabricErrorCode.FORBIDDEN, "'" + state.name() + "' does not use the database '" + name
-                    + "' now; giving it that needs the role operator on project/" + project);
+        List<DatabaseRef> live = state.current().databases();
+        List<String> restricted = live.stream().filter(DatabaseRef::hasLogin).map(DatabaseRef::database).toList();
+        List<String> inUse = Stream.concat(live.stream(), named(state).stream().filter(ref -> !restricted.contains(ref.name())))
+                .map(DatabaseRef::name).toList();
+        next.stream().filter(ref -> !inUse.contains(ref.name())).findFirst().ifPresent(ref -> {
+            throw new FabricException(FabricErrorCode.FORBIDDEN, "'" + state.name() + "' does not use "
+                    + described(ref, restricted.contains(ref.name()))
+                    + " now; giving it that needs the role operator on project/" + project);
         });
+    }
+
+    /**
+     * The bindings by which each name keeps its login where the next version would get the owner's, as after a rollback or with
+     * another database. Only {@code --database NAME=NAME} gives up a login.
+     *
+     * @param asked what the request itself sets
+     */
+    static Overrides keepingLogins(List<DatabaseRef> live, List<DatabaseRef> next, Overrides asked) {
+        Map<String, String> keys = asked.keys().getOrDefault(Overrides.ALL_ROLES, Map.of());
+        Map<String, String> bindings = new HashMap<>();
+        for (DatabaseRef ref : next) {
+            String key = DatabaseRef.BINDING + ref.knownAs();
+            if (!ref.knownAs().equals(keys.get(key))) {
+                live.stream().filter(before -> yieldsToOwner(before, ref))
+                        .forEach(before -> bindings.put(key, before.boundTo(ref.name()).name()));
+            }
+        }
+        return Overrides.ofKeys(Map.of(Overrides.ALL_ROLES, bindings));
+    }
+
+    /** A sentence for each name that a swap takes from its login to the owner's. */
+    static List<String> loginsLostBySwap(List<DatabaseRef> live, List<DatabaseRef> staged) {
+        return staged.stream().flatMap(ref -> live.stream().filter(before -> yieldsToOwner(before, ref))
+                .map(before -> leadsTo(ref, true) + " now, and no longer to '" + before.name() + "'")).toList();
+    }
+
+    private static boolean yieldsToOwner(DatabaseRef before, DatabaseRef next) {
+        return before.knownAs().equals(next.knownAs()) && before.hasLogin() && !next.hasLogin();
+    }
+
+    private static String leadsTo(DatabaseRef ref, boolean stressOwner) {
+        return "the name '" + ref.knownAs() + "' leads to " + described(ref, stressOwner);
+    }
+
+    private static String described(DatabaseRef ref, boolean stressOwner) {
+        return (ref.hasLogin() ? "the login '" + ref.login() + "' of " : stressOwner ? "the owner's login of " : "")
+                + "the database '" + ref.database() + "'";
     }
 
     /** Empty if an update is due. As with secrets, the history is the only memory, and a failure makes no loop. */
@@ -115,20 +172,21 @@ final class DatabasePins {
      * Sentences on the names that do not lead where a person may think: a binding that is carried over or that a swap would make
      * live, and one that the next version loses.
      */
-    static List<String> surprises(DeploymentState state, HistoryEntry.Cause cause, List<DatabaseRef> next) {
+    static List<String> surprises(DeploymentState state, HistoryEntry.Cause cause, DeployablePackage next) {
+        Map<String, String> byHand = next.overrides().keys().getOrDefault(Overrides.ALL_ROLES, Map.of());
         List<String> sentences = new ArrayList<>();
-        for (DatabaseRef ref : next) {
-            String lead = "the name '" + ref.knownAs() + "' leads to the database '" + ref.name() + "'";
+        for (DatabaseRef ref : next.databases()) {
             Predicate<DatabaseRef> elsewhere = other -> other.knownAs().equals(ref.knownAs()) && !other.name().equals(ref.name());
             Optional<DatabaseRef> live = state.current().databases().stream().filter(elsewhere).findAny();
             Optional<DatabaseRef> staged = named(state).stream().filter(elsewhere).findAny();
+            String lead = leadsTo(ref, staged.filter(DatabaseRef::hasLogin).isPresent());
             if (cause == HistoryEntry.Cause.STAGE && live.isPresent()) {
                 sentences.add(lead + " in the staged version; a swap takes production from '" + live.get().name() + "' to that");
             } else if (cause == HistoryEntry.Cause.STAGE && staged.isPresent()) {
                 sentences.add(lead + " as in production, and no longer to '" + staged.get().name() + "'");
             } else if (live.isPresent()) {
                 sentences.add(lead + " now, and no longer to '" + live.get().name() + "'");
-            } else if (ref.isBound() && state.phase() == DeploymentState.Phase.ACTIVE) {
+            } else if (byHand.containsKey(DatabaseRef.BINDING + ref.knownAs()) && state.phase() == DeploymentState.Phase.ACTIVE) {
                 sentences.add(lead + "; --database " + ref.alias() + "=" + ref.alias() + " takes that back");
             }
         }
@@ -140,6 +198,6 @@ final class DatabasePins {
         return roles.stream().filter(role -> !role.options().databases().isEmpty()).flatMap(role -> role.settingNames().stream())
                 .filter(name -> DatabaseVariables.ADDRESSES.contains(DatabaseVariables.replacedBy(name))).distinct().sorted()
                 .map(name -> "the setting " + name + " takes the place of the one that leads to the database '"
-                        + RoleSpec.databasesOf(roles).getFirst().name() + "'").toList();
+                        + RoleSpec.databasesOf(roles).getFirst().database() + "'").toList();
     }
 }

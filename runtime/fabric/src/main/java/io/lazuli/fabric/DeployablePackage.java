@@ -114,6 +114,9 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     /** The lowest at which every node can run it. */
     int formatLevel() {
+        if (databases().stream().anyMatch(DatabaseRef::hasLogin)) {
+            return FormatLevel.DATABASE_OPTIONS;
+        }
         if (roles.stream().anyMatch(role -> !role.options().identity().signIn().origins().isEmpty())
                 || overrides.keys().values().stream().anyMatch(keys -> keys.containsKey(IdentityConf.ORIGINS))) {
             return FormatLevel.ISOLATION;
@@ -158,6 +161,9 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     /** What needs that level, for people. */
     String feature() {
+        if (formatLevel() == FormatLevel.DATABASE_OPTIONS) {
+            return "a login in the name of a database, which needs format level " + FormatLevel.DATABASE_OPTIONS;
+        }
         if (formatLevel() == FormatLevel.ISOLATION) {
             return "the key sign-in-origins, which needs format level " + FormatLevel.ISOLATION;
         }

@@ -110,7 +110,7 @@ class DatabasePinsTest {
         DeployablePackage migrating = DeployablePackage.of("app", "ab", new PackageManifest(List.of(new RoleManifest(
                 "migrate", RoleKind.JOB, "", 0, Isolation.PROCESS, 128, 0, Map.of(), Set.of(), options)), ""),
                 Overrides.NONE, LIMITS);
-        for (String name : List.of("shop", "other")) {
+        for (String name : List.of("shop", "shop.app", "other")) {
             ask(new DeploymentRequest.StartUpdate(name, state.revision(), HistoryEntry.Cause.SET,
                     migrating.withDatabases(List.of(new DatabaseRef(name, "id", 2, ""))).spec(), Overrides.NONE,
                     UpdatePolicy.DEFAULT));
@@ -154,6 +154,64 @@ class DatabasePinsTest {
         List<Database> rolled = List.of(new Database("copy", "default", "other", 2));
         assertEquals("due", standing(rolled));
         assertEquals("shop", DatabasePins.newest(state.current().databases(), rolled).getFirst().knownAs());
+    }
+
+    private static List<Database> shopWithLogin(int ownerVersion, int loginVersion) {
+        return List.of(shop(ownerVersion).getFirst(), new Database("shop.app", "default", "other", loginVersion));
+    }
+
+    private void update(HistoryEntry.Cause cause, DeployablePackage target) {
+        ask(new DeploymentRequest.StartUpdate("to-" + state.revision(), state.revision(), cause, target.spec(), Overrides.NONE,
+                UpdatePolicy.DEFAULT));
+        finish();
+    }
+
+    @Test
+    void aLoginWaitsForItsFormatLevelIsStoredAndFollowsOnlyItsOwnPasswords() {
+        assertEquals(FormatLevel.DATABASE_OPTIONS, boundTo("shop.app").formatLevel());
+        update(HistoryEntry.Cause.SET, boundTo("shop.app"));
+        assertEquals(boundTo("shop.app").databases(), state.current().databases());
+        assertEquals("CURRENT", standing(shopWithLogin(2, 1)));
+        assertEquals("due", standing(shopWithLogin(1, 2)));
+        assertEquals(List.of("shop"), SavedDeployments.of(state).orElseThrow().databases());
+    }
+
+    @Test
+    void aLoginIsNeverCreated() {
+        List<DatabaseRef> named = List.of(DatabaseRef.unpinned("shop.ap"));
+        Map.of(shopWithLogin(1, 1), "database 'shop' has no login 'ap'.*login add shop ap .*shop\\.app.*",
+                List.<Database>of(), ".*has no database 'shop'.*create shop .*login add shop ap .*").forEach((own, expected) -> {
+                    String refusal =
+                            assertThrows(FabricException.class, () -> DatabasePins.toCreate(named, own, "default")).getMessage();
+                    assertTrue(refusal.matches(expected), refusal);
+                });
+    }
+
+    @Test
+    void aNameKeepsItsLoginUntilItsBindingIsTakenBack() {
+        List<DatabaseRef> live = boundTo("shop.app").databases();
+        assertEquals(binding("shop.app"), DatabasePins.keepingLogins(live, NAMED, Overrides.NONE));
+        assertEquals(binding("copy.app"), DatabasePins.keepingLogins(live, boundTo("copy").databases(), binding("copy")));
+        assertEquals(Overrides.NONE, DatabasePins.keepingLogins(live, boundTo("shop.other").databases(), Overrides.NONE));
+        assertEquals(Overrides.NONE, DatabasePins.keepingLogins(live, NAMED, binding("shop")));
+    }
+
+    private static Overrides binding(String target) {
+        return Overrides.ofKeys(Map.of(Overrides.ALL_ROLES, Map.of("database.shop", target)));
+    }
+
+    @Test
+    void aStagedVersionDoesNotGiveTheOperatorOfADeploymentTheOwnersLoginBack() {
+        update(HistoryEntry.Cause.SET, boundTo("shop.app"));
+        update(HistoryEntry.Cause.STAGE, pinned(1));
+        assertTrue(DatabasePins.named(state).containsAll(pinned(1).databases()));
+        DatabasePins.requireInUse(state, boundTo("shop.app").databases(), "default");
+        for (String other : List.of("shop", "shop.admin")) {
+            assertThrows(FabricException.class, () -> DatabasePins.requireInUse(state, boundTo(other).databases(), "default"));
+        }
+        assertEquals(
+                List.of("the name 'shop' leads to the owner's login of the database 'shop' now, and no longer to 'shop.app'"),
+                DatabasePins.loginsLostBySwap(state.current().databases(), NAMED));
     }
 
     @Test

@@ -31,8 +31,8 @@ public interface Supplies {
         throw new StartFailure(StartFailure.Kind.LASTING, "this node knows no identities");
     }
 
-    /** With the current login. It is empty if the project has no such database. */
-    default CompletionStage<Optional<DatabaseAccess>> database(String project, String name) {
+    /** With the current password. It is empty if the project has no such database, or that has no such login. */
+    default CompletionStage<Optional<DatabaseAccess>> database(String project, DatabaseRef named) {
         return CompletableFuture.completedStage(Optional.empty());
     }
 }

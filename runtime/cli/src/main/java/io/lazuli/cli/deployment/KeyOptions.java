@@ -17,7 +17,8 @@ public final class KeyOptions {
 
     private static final String DEFAULT_ROLE = "web";
     private static final Pattern WITH_ROLE = Pattern.compile("(?:" + Name.ROLE.pattern() + ")=.*", Pattern.DOTALL);
-    private static final Pattern BINDING = Pattern.compile(Name.DATABASE.pattern() + "=" + Name.DATABASE.pattern());
+    private static final Pattern BINDING =
+            Pattern.compile(Name.DATABASE.pattern() + "=" + Name.DATABASE.pattern() + "(\\." + Name.LOGIN.pattern() + ")?");
     private static final String OF_DATABASE = Overrides.ALL_ROLES + ".database.";
     /** Not {@code scale.queue} and {@code scale.time-zone}: these are also keys of a role whose name is {@code scale}. */
     private static final Pattern OF_BLOCK =
@@ -45,7 +46,8 @@ public final class KeyOptions {
     private List<String> signIn = List.of();
 
     @Option(names = "--database", paramLabel = "NAME=DATABASE",
-            description = "Lead a name of the key databases to another database, such as shop=shop-before; may be repeated.")
+            description = "Lead a name of the key databases to another database, such as shop=shop-before, or to a login, "
+                    + "such as shop=shop.app; may be repeated.")
     private List<String> databases = List.of();
 
     @Option(names = "--key", paramLabel = "[ROLE.]KEY=VALUE",
@@ -98,7 +100,8 @@ public final class KeyOptions {
         for (String binding : databases) {
             if (!BINDING.matcher(binding).matches()) {
                 throw new CliException("write --database NAME=DATABASE with two names of databases, such as shop=shop-before, "
-                        + "not '" + binding + "'; --key databases=NAME gives the roles a database");
+                        + "or with a login, such as shop=shop.app, not '" + binding
+                        + "'; --key databases=NAME gives the roles a database");
             }
             all.add(OF_DATABASE + binding);
         }

@@ -157,6 +157,11 @@ public interface UpdateService {
             return new Change(requestId, overrides, unset, reset, policy, wanted, weakenSignIn);
         }
 
+        /** With these values in the place of its own. */
+        public Change with(Overrides newer) {
+            return new Change(requestId, overrides.and(newer), unset, reset, policy, createDatabases, weakenSignIn);
+        }
+
         public Change weakeningSignIn(boolean wanted) {
             return new Change(requestId, overrides, unset, reset, policy, createDatabases, wanted);
         }

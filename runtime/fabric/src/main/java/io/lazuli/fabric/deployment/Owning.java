@@ -115,8 +115,8 @@ public final class Owning {
         }
         Optional<DatabaseRef> database = state.allVersions().flatMap(version -> version.databases().stream()).findFirst();
         if (database.isPresent()) {
-            return Optional.of("'" + name + "' names the database '" + database.get().name() + "', which stays in its project; "
-                    + "take that back with 'lazuli set " + name + " --key databases=' first");
+            return Optional.of("'" + name + "' names the database '" + database.get().database()
+                    + "', which stays in its project; take that back with 'lazuli set " + name + " --key databases=' first");
         }
         return state.allVersions().anyMatch(version -> !version.overrides().secretRefs().isEmpty())
                 ? Optional.of("'" + name + "' uses secrets of its project; take those settings back with 'lazuli set " + name

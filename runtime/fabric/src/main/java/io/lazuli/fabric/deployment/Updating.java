@@ -174,7 +174,7 @@ final class Updating {
     }
 
     private static List<String> databaseNames(List<DatabaseRef> databases) {
-        return databases.stream().map(DatabaseRef::name).toList();
+        return databases.stream().map(DatabaseRef::database).toList();
     }
 
     private Decision swap(DeploymentRequest.Swap swap, long nowMillis) {

@@ -5,6 +5,7 @@ import io.lazuli.fabric.account.AccountService;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.host.DatabaseAccess;
+import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.Identities;
 import io.lazuli.host.SecretRef;
 import io.lazuli.host.StartFailure;
@@ -56,9 +57,10 @@ final class CloudSupplies implements Supplies {
     }
 
     @Override
-    public CompletionStage<Optional<DatabaseAccess>> database(String project, String name) {
-        return node.require(DatabaseBindings.class).login(project, name).thenApply(found -> found.map(login ->
-                new DatabaseAccess(name, login.host(), login.port(), login.user(), login.password(), login.parameters())));
+    public CompletionStage<Optional<DatabaseAccess>> database(String project, DatabaseRef named) {
+        return node.require(DatabaseBindings.class).login(project, named.database(), named.login())
+                .thenApply(found -> found.map(login -> new DatabaseAccess(
+                        named.database(), login.host(), login.port(), login.user(), login.password(), login.parameters())));
     }
 
     @Override

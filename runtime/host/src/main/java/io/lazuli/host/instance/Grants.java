@@ -117,9 +117,11 @@ public record Grants(Supplies supplies, Sandboxes sandboxes, NameFiles files, To
     private CompletionStage<List<DatabaseAccess>> databasesOf(InstanceSpec spec, Optional<List<DatabaseAccess>> earlier) {
         String project = spec.tenancy().project();
         List<CompletableFuture<DatabaseAccess>> reads = spec.options().databases().stream()
-                .map(ref -> inTime(supplies.database(project, ref.name())).thenApply(found -> found.orElseThrow(
+                .map(ref -> inTime(supplies.database(project, ref)).thenApply(found -> found.orElseThrow(
                         () -> new StartFailure(StartFailure.Kind.LASTING, "project '" + project + "' has no database '"
-                                + ref.name() + "'; restore it, or make it with 'lazuli database create'")).as(ref.knownAs())))
+                                + ref.database() + (ref.hasLogin() ? "' with the login '" + ref.login() : "")
+                                + "'; restore it, or make it with 'lazuli database "
+                                + (ref.hasLogin() ? "login add'" : "create'"))).as(ref.knownAs())))
                 .toList();
         return CompletableFuture.allOf(reads.toArray(CompletableFuture<?>[]::new)).handle((all, failure) -> {
             if (failure == null) {

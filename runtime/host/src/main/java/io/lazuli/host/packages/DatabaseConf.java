@@ -17,7 +17,7 @@ final class DatabaseConf {
     static final String KEY = "databases";
 
     private static final int MAX_DATABASES = 8;
-    private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_-]{0,39}");
+    private static final Pattern NAME = Pattern.compile("[a-z][a-z0-9_-]{0,39}(\\.[a-z][a-z0-9_-]{0,19})?");
 
     private DatabaseConf() {}
 
@@ -29,21 +29,23 @@ final class DatabaseConf {
             throw top.wrong(KEY, "can have at most " + MAX_DATABASES + " names, not " + names.size());
         }
         Map<String, String> byVariable = new HashMap<>();
-        for (String name : names) {
-            if (!NAME.matcher(name).matches()) {
-                throw top.wrong(KEY, misnamed(name));
+        for (String written : names) {
+            if (!NAME.matcher(written).matches()) {
+                throw top.wrong(KEY, misnamed(written));
             }
+            String name = DatabaseRef.unpinned(written).knownAs();
             String earlier = byVariable.put(DatabaseVariables.spelled(name), name);
             if (earlier != null) {
                 throw top.wrong(KEY, earlier.equals(name) ? "names '" + name + "' twice"
                         : "'" + earlier + "' and '" + name + "' would get the same variables");
             }
         }
+        List<DatabaseRef> named = names.stream().map(DatabaseRef::unpinned).toList();
         for (Map.Entry<String, String> binding : bindings.entrySet()) {
-            check(binding.getKey(), binding.getValue(), names);
+            check(binding.getKey(), binding.getValue(), named.stream().map(DatabaseRef::knownAs).toList());
         }
         List<DatabaseRef> databases =
-                names.stream().map(name -> new DatabaseRef(bindings.getOrDefault(name, name), "", 0, name)).toList();
+                named.stream().map(ref -> ref.boundTo(bindings.getOrDefault(ref.knownAs(), ref.name()))).toList();
         return roles.stream().map(role -> role.withOptions(role.options().withDatabases(databases))).toList();
     }
 
@@ -71,7 +73,8 @@ final class DatabaseConf {
     }
 
     private static String misnamed(String name) {
-        return "a name has 1 to 40 characters: a-z first, then also 0-9, '_' and '-'; not '" + name + "'";
+        return "a name has 1 to 40 characters: a-z first, then also 0-9, '_' and '-'; not '" + name
+                + "'. A dot and a login may follow it";
     }
 
     /** Of a key that is set by hand: {@code shop,audit}, or a list as in the file. */

@@ -51,9 +51,20 @@ class DatabaseConfTest {
     }
 
     @Test
+    void aLoginFollowsTheNameOfItsDatabaseAndOutlivesABinding() throws InvalidPackageException {
+        assertEquals(List.of("a.app", "b"), names("databases = [a.app, b]", Map.of()));
+        assertEquals(List.of("a.app"), names("databases = [a]", Map.of("*", Map.of("database.a", "a.app"))));
+        assertEquals(List.of("b.app"), names("databases = [a.app]", Map.of("*", Map.of("database.a", "b"))));
+        assertEquals(List.of("b.other"), names("databases = [a.app]", Map.of("*", Map.of("database.a", "b.other"))));
+        assertEquals(DatabaseVariables.names(List.of(DatabaseRef.unpinned("a")), Set.of()),
+                DatabaseVariables.names(List.of(DatabaseRef.unpinned("a.app")), Set.of()));
+    }
+
+    @Test
     void aRefusalNamesItsCause() {
         Map.of("databases = [Shop]", "not 'Shop'", "databases = [a, a]", "twice", "databases = [a-b, a_b]", "same variables",
                 "databases = [a, b, c, d, e, f, g, h, i]", "at most 8", "roles.web.databases = [a]", "at the top",
+                "databases = [a, a.app]", "'a' twice", "databases = [a.]", "not 'a.'", "databases = [a.b.c]", "not 'a.b.c'",
                 "databases { a = b }", "databases").forEach((top, cause) -> {
                     String message = assertThrows(InvalidPackageException.class, () -> names(top, Map.of())).getMessage();
                     assertTrue(message.contains(cause), message);

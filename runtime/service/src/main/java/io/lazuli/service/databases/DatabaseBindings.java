@@ -11,7 +11,12 @@ import java.util.concurrent.CompletionStage;
  */
 public interface DatabaseBindings {
 
-    /** @param id changes when the database is made again under its name, restored or recovered */
+    /**
+     * A database with one of its logins.
+     *
+     * @param name that of the database for the owner's login, and {@code DATABASE.LOGIN} for another
+     * @param id changes when the database or the login is made again under its name, restored or recovered
+     */
     record Database(String name, String project, String id, int passwordVersion) {}
 
     /** @param parameters those that libpq and the JDBC driver share, such as {@code sslmode} */
@@ -24,12 +29,17 @@ public interface DatabaseBindings {
         }
     }
 
-    /** Of all projects, sorted by name. */
+    /** Of all projects, with one entry for each login. */
     CompletionStage<List<Database>> list();
 
     /** Completes when the database serves. The caller has checked the right to this. */
     CompletionStage<Void> create(String project, String name);
 
-    /** The current one, for code on this node. It is empty if the project has no such database. */
-    CompletionStage<Optional<Login>> login(String project, String name);
+    /**
+     * The current user and password, for code on this node. It is empty if the project has no such database, or that has no such
+     * login.
+     *
+     * @param login empty for the owner's
+     */
+    CompletionStage<Optional<Login>> login(String project, String database, String login);
 }

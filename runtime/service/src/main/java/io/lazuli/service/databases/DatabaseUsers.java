@@ -3,7 +3,10 @@ package io.lazuli.service.databases;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** The deployments that name SQL databases. The fabric provides it. Methods return at once. */
+/**
+ * The deployments that name SQL databases. The fabric provides it. Methods return at once. They take a name as
+ * {@link DatabaseBindings.Database} has it, so each is about one login.
+ */
 public interface DatabaseUsers {
 
     /** The password version of a deployment that runs no code with the database, such as a stopped one. */

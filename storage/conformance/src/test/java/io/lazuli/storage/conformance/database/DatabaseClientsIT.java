@@ -69,7 +69,9 @@ class DatabaseClientsIT {
         public void run(RoleContext context) throws SQLException {
             RoleDatabase shop = context.database("shop");
             try (Connection connection = shop.connect(); Statement statement = connection.createStatement()) {
-                statement.execute("create table if not exists visits (role text)");
+                if (context.isJob()) {
+                    statement.execute("create table if not exists visits (role text)");
+                }
                 statement.execute("insert into visits values ('" + context.role() + "')");
             }
             context.logger().log(System.Logger.Level.INFO, "uses " + shop.password() + " in " + context.setting("DATABASE_URL"));
@@ -208,6 +210,39 @@ class DatabaseClientsIT {
         assertWarned("'spare' now, and no longer to 'shop'", "rollback", "bound", "--min-ready=0");
         cloud.command("rm", "bound", "--purge");
         cloud.command("database", "delete", "spare", "--yes");
+    }
+
+    @Test
+    void aDeploymentKeepsTheLoginThatItWasGivenAndFollowsOnlyItsPassword() {
+        cloud.command("database", "create", "ledger");
+        assertRefused("login add ledger app",
+                "deploy", tools, "--name=clerk", "--database=shop=ledger.app", "--create-databases");
+        cloud.command("deploy", tools, "--name=clerk", "--database=shop=ledger");
+        cloud.command("database", "login", "add", "ledger", "app", "--access=write");
+        cloud.command("database", "query", "ledger",
+                "alter table visits enable row level security; create policy own on visits using (role = 'inside')");
+        cloud.command("set", "clerk", "--database=shop=ledger.app", "--min-ready=0");
+        awaitVisitAs("ledger.app.a");
+        assertEquals("ledger.app.a|inside", cloud.command("run", "clerk/shell", "--",
+                "psql -XAt $SHOP_DATABASE_URL -c 'select distinct session_user, role from visits'").text().strip());
+
+        assertFalse(cloud.command("database", "password", "ledger", "--roll").text().contains("clerk"));
+        assertWarned("leads to the login 'app' of the database 'ledger'", "rollback", "clerk", "--min-ready=0");
+        String token = cloud.command("token", "create", "clerk", "--role=operator", "--scope=deployment/clerk").text().strip();
+        assertRefused("does not use the database 'shop'", "set", "clerk", "--database=shop=shop", "--token", token);
+        assertRefused("does not use the owner's login", "set", "clerk", "--key=databases=ledger", "--database=shop=shop",
+                "--token", token);
+        assertRefused("deployments: clerk;", "database", "login", "remove", "ledger", "app");
+        assertRefused("deployments: clerk;", "database", "delete", "ledger", "--yes");
+        assertTrue(cloud.command("database", "password", "ledger", "--login=app", "--roll").text().contains("clerk takes"));
+        awaitVisitAs("ledger.app.b");
+        cloud.command("rm", "clerk", "--purge");
+        cloud.command("database", "delete", "ledger", "--yes");
+    }
+
+    private static void awaitVisitAs(String user) {
+        Await.until("the worker has connected as " + user, () -> cloud.admin().get("/deployments/clerk/logs?instance=inside/0")
+                .toString().contains("postgresql://" + user + ":[hidden]@"));
     }
 
     @Test
