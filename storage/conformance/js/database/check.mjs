@@ -17,6 +17,8 @@ await client.query('commit');
 assert.deepEqual((await pool.query('select * from notes')).rows, [row]);
 await assert.rejects(client.query(insert), { code: '23505' });
 
+assert.equal((await pool.query('select from notes where title ilike $1', ['%GRÜßE%'])).rowCount, 1);
+
 await client.query('listen news');
 const heard = new Promise(resolve => client.once('notification', resolve));
 await pool.query("notify news, 'hello'");

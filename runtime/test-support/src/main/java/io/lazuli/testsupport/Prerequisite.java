@@ -18,6 +18,7 @@ public enum Prerequisite {
     CHROMIUM("Install the package chromium.", "command -v chromium || command -v chromium-browser"),
     CURL("Install the package curl.", "command -v curl"),
     DEBOOTSTRAP("Install the packages debootstrap and dpkg.", "command -v debootstrap && command -v dpkg-deb"),
+    DJANGO("Install the packages python3-django and python3-psycopg2.", "/usr/bin/python3 -c 'import django, psycopg2'"),
     DNSMASQ("Install the package dnsmasq-base.", "command -v dnsmasq"),
     FAKETIME("Install the package faketime.", "ls /usr/lib/*/faketime/libfaketimeMT.so.1"),
     GIT("Install the package git.", "command -v git"),

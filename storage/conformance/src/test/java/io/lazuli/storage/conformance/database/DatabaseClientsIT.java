@@ -246,6 +246,35 @@ class DatabaseClientsIT {
     }
 
     @Test
+    @Needs(Prerequisite.DJANGO)
+    void djangoMigratesRunsItsTestsInAScratchDatabaseAndIsBoundByAPolicy() {
+        String folder = Path.of("src/test/resources/django").toAbsolutePath().toString();
+        cloud.command("database", "create", "people");
+        cloud.command("database", "login", "add", "people", "app", "--access=write");
+        cloud.command("database", "extension", "add", "earthdistance");
+        cloud.command("deploy", folder, "--name=django");
+
+        Output forbidden = cloud.run("run", "django/manage", "--", "test", "--noinput");
+        assertTrue(forbidden.status() != 0 && (forbidden.text() + forbidden.error()).contains("test database"),
+                forbidden.text() + forbidden.error());
+        cloud.command("database", "scratch", "people");
+        Output tests = cloud.command("run", "django/manage", "--", "test", "--noinput");
+        assertTrue((tests.text() + tests.error()).contains("Ran 4 tests"), tests.text() + tests.error());
+        assertEquals("count\n0\n", cloud.command("database", "query", "people",
+                "select count(*) from pg_database where datname = 'test_people'", "--csv").text());
+
+        cloud.command("database", "query", "people",
+                "insert into people_person (name, tenant) values ('MÜLLER', 'north'), ('Müller', 'south')");
+        cloud.command("set", "django", "--database=people=people.app", "--min-ready=0");
+        assertEquals("north", cloud.command("run", "django/manage", "--", "shell", "--command", """
+                from django.db import connection; from people.models import Person; \
+                connection.cursor().execute("set app.tenant = 'north'"); \
+                print(*Person.objects.values_list('tenant', flat=True))""").text().strip());
+        cloud.command("rm", "django", "--purge");
+        cloud.command("database", "delete", "people", "--yes");
+    }
+
+    @Test
     void aStagedVersionSaysWhichDatabaseItWorksOn() throws IOException {
         String site = Files.writeString(Files.createDirectory(files.resolve("site")).resolve("index.html"), "").getParent() + "";
         cloud.command("deploy", site, "--key=databases=shop");
