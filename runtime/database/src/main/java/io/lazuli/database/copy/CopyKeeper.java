@@ -33,6 +33,8 @@ public final class CopyKeeper {
     private static final long KILL_AFTER_MILLIS = 60_000;
     /** A standby that receives nothing for so long compares its log again. The WAL that it needs may be gone. */
     private static final long STALLED_AFTER_MILLIS = 10_000;
+    /** A server that somebody else promotes commits nothing. Ended at once, it would make {@code pg_ctl} report a failure. */
+    private static final long FOREIGN_GRACE_MILLIS = 1_000;
     private static final long FLOOR_INTERVAL_MILLIS = 5_000;
     /** After so many starts or rewinds in a row that fail, the data are copied afresh. */
     private static final int MAX_REPAIRS = 3;
@@ -53,6 +55,8 @@ public final class CopyKeeper {
     private boolean cold = true;
     private boolean corrupt;
     private boolean foreign;
+    /** Present while a server runs that somebody else has promoted. */
+    private OptionalLong promotedAtMillis = OptionalLong.empty();
     private boolean primaryIsUnfit;
     /** A bad page that comes back with new data is on the other copies too. Copying again would never end. */
     private boolean recopiedForCorruption;
@@ -162,6 +166,13 @@ public final class CopyKeeper {
         if (newEpoch) {
             publish();
         }
+        if (promotedAtMillis.isPresent()) {
+            if (server.pid() != 0 && site.nowMillis() - promotedAtMillis.getAsLong() < FOREIGN_GRACE_MILLIS) {
+                return;
+            }
+            server.kill();
+            promotedAtMillis = OptionalLong.empty();
+        }
         if (self.isEmpty() || term.phase() == Phase.FENCING) {
             if (term.timeline() == 0 && self.filter(Member::votes).isPresent() && !server.hasData()) {
                 found(state.definition());
@@ -175,12 +186,12 @@ public final class CopyKeeper {
     }
 
     /** A copy that somebody else has promoted gives up its vote. The only voter has all that there is, and keeps it. */
-    private void renounceIfForeign(DatabaseState state) throws IOException, InterruptedException {
+    private void renounceIfForeign(DatabaseState state) throws IOException {
         boolean before = foreign;
         foreign = server.isForeign();
         if (foreign && !before) {
             standDown();
-            server.kill();
+            promotedAtMillis = OptionalLong.of(site.nowMillis());
         }
         Optional<Member> known = state.member(promises.record().token());
         if (foreign && known.filter(member -> member.standing() != Member.Standing.LEARNER).isPresent()
