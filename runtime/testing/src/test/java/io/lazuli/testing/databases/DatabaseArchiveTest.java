@@ -163,7 +163,14 @@ class DatabaseArchiveTest {
 
     @Test
     @Order(5)
-    void afterAWeekOldBlobsAreGoneAndTheNewestStateIsTested() {
+    void afterAWeekOldBlobsAreGoneAndTheNewestStateIsTested() throws SQLException {
+        // The index is sound, though its function needs the search_path.
+        sql("shop", """
+                create extension unaccent;
+                create function plain(text) returns text immutable language sql as 'select unaccent($1)';
+                create index on numbers (plain(number::text))""");
+        long millis = moment();
+        Await.until("that is archived", () -> archive("shop").ranges().getLast().toMillis() >= millis);
         assertEquals(0, archive("shop").testedAtMillis());
         List<String> bases = blobs("base/", "/");
         assertEquals(2, bases.size());
