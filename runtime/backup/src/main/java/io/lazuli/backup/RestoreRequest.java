@@ -16,12 +16,13 @@ import java.util.Optional;
  * @param as a new name for the only account or database. It gets new keys or passwords
  * @param items only these. A queue, table or container is looked for in {@code accounts}; its name must be of one account
  * @param except what is left out, each as {@code KIND:NAME} with its name in the backup, such as {@code table:shop/orders}
+ * @param partial keeps what can be loaded of the only database, which must get a new name
  * @param withoutSecrets leaves encrypted keys and secrets out, so that no passphrase is needed
  * @param rateBytesPerSecond bounds what is sent to the cloud; 0 for no bound
  */
 public record RestoreRequest(Optional<String> generation, Optional<String> cloud, Optional<Instant> at, List<String> accounts,
-        Optional<String> as, List<ItemName> items, List<String> except, boolean replace, Optional<String> passphrase,
-        boolean withoutSecrets, long rateBytesPerSecond) {
+        Optional<String> as, List<ItemName> items, List<String> except, boolean replace, boolean partial,
+        Optional<String> passphrase, boolean withoutSecrets, long rateBytesPerSecond) {
 
     /** A project stands for all that it owns. Archives go by the name of their database. */
     public record ItemName(ItemKind kind, String name) {}

@@ -16,10 +16,12 @@ import java.util.Map;
  * @param archives likewise the names of the databases of which an archive was restored
  * @param keptArchives likewise those of which an archive was left out, because the cloud has all its times
  * @param leftOutArchives likewise why archives that only came along could not be restored, by their {@code DATABASE/ID}
+ * @param missing likewise what the database of a partial restore lacks
  */
 public record RestoreResult(Generation generation, Map<ItemKind, Totals> restored, long skippedItems, List<String> keptAccounts,
         List<String> withoutSecrets, List<String> deployments,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> pausedHubs,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> archives,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> keptArchives,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> leftOutArchives) {}
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> leftOutArchives,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> missing) {}

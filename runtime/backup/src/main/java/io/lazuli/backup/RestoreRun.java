@@ -78,6 +78,7 @@ final class RestoreRun {
     private final Set<String> archives = new TreeSet<>();
     private final Set<String> keptArchives = new TreeSet<>();
     private final Map<String, String> leftOutArchives = new ConcurrentSkipListMap<>();
+    private volatile List<String> missing = List.of();
     private int surveyedItems;
     private int passedItems;
     private long skippedItems;
@@ -99,7 +100,8 @@ final class RestoreRun {
         this.exclusions = new Exclusions(request.except());
         this.check = new ItemCheck(context, catalog, target);
         // Exclusions are no part of the id, so a restore that has failed at an item goes on without it.
-        String identity = selection.identity() + " " + newName.map(name -> "as " + name).orElse("secrets " + box.isPresent());
+        String identity = selection.identity() + " " + newName.map(name -> "as " + name).orElse("secrets " + box.isPresent())
+                + (request.partial() ? " partial" : "");
         this.id = generation.id() + "-" + Sha256.of(identity).substring(0, 16);
     }
 
@@ -110,6 +112,11 @@ final class RestoreRun {
         if (request.as().isPresent() && request.onlyDatabase().isEmpty()
                 && request.items().stream().anyMatch(item -> item.kind().isOfDatabase())) {
             throw new BackupException(Reason.FAILED, "a new name is either for the account or for the database: name only one");
+        }
+        if (request.partial() && (request.replace() || request.onlyDatabase().isEmpty() || request.as().isEmpty()
+                || request.as().equals(request.onlyDatabase()))) {
+            throw new BackupException(Reason.FAILED, "a partial restore is for one database under a new name, and replaces"
+                    + " nothing: give --database NAME --as NEW, without --replace");
         }
         Manifests.requireAny(context.destination());
         RunLock lock = new RunLock(context, RunLock.Purpose.RESTORE);
@@ -150,7 +157,7 @@ final class RestoreRun {
         }
         return new RestoreResult(generation.generation(), restored, skippedItems, keptAccounts.stream().sorted().toList(),
                 withoutSecrets.stream().sorted().toList(), deployments.stream().sorted().toList(),
-                hubs.stream().sorted().toList(), List.copyOf(archives), List.copyOf(keptArchives), leftOutArchives);
+                hubs.stream().sorted().toList(), List.copyOf(archives), List.copyOf(keptArchives), leftOutArchives, missing);
     }
 
     private void forEachWanted(ItemKind kind, Consumer<StoredItem> consumer) {
@@ -268,6 +275,9 @@ final class RestoreRun {
         if (answer.state() == State.RESTORED) {
             skippedItems++;
             changes.foundRestored(item);
+            if (optionsOf(item).partial()) {
+                missing = List.of("An interrupted run has restored it. To learn what it lacks, delete it and restore it again");
+            }
             noteRestored(answer.stored(), item);
         } else if (isToRestore(item, answer.state())) {
             toRestore.set(place);
@@ -335,6 +345,9 @@ final class RestoreRun {
         String handle = retry.get(() -> target.begin(item, options));
         try (ItemImport entries = new ItemImport(context, catalog, target, handle, StoredItem.describe(item), uploadPlaces)) {
             entries.run(stored);
+            if (options.partial()) {
+                missing = retry.get(() -> target.missing(handle));
+            }
             retry.run(() -> changes.finishing(item, () -> target.finish(handle, item, options)));
         } catch (RuntimeException e) {
             Interrupts.cleanUp(() -> target.abort(handle));
@@ -348,7 +361,8 @@ final class RestoreRun {
 
     /** What only comes along with a single item, such as its account, is never replaced. */
     private RestoreOptions optionsOf(Item item) {
-        return new RestoreOptions(id, generation.manifest().end(), request.replace() && !selection.comesAlong(item));
+        return new RestoreOptions(id, generation.manifest().end(), request.replace() && !selection.comesAlong(item),
+                request.partial() && item.kind().equals(ItemKind.DATABASE));
     }
 
     /** As the cloud gets it. */

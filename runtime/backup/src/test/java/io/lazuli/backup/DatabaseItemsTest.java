@@ -60,6 +60,21 @@ class DatabaseItemsTest extends RepositoryFixture {
     }
 
     @Test
+    void aPartialRestoreIsForOneDatabaseUnderANewNameAndReplacesNothing() {
+        backup();
+        wish.partial = true;
+        assertRefused("a partial restore", wish::data);
+        wish.items = List.of(BOOKS);
+        assertRefused("a partial restore", wish::data);
+        wish.as = "books";
+        assertRefused("a partial restore", wish::data);
+        wish.as = "old-books";
+        assertEquals(List.of(), wish.into(empty()).missing());
+        wish.replace = true;
+        assertRefused("a partial restore", wish::data);
+    }
+
+    @Test
     void aDumpThatBreaksOffIsBegunAgain() {
         AtomicInteger pages = new AtomicInteger();
         failPagesOfBooks(() -> pages.incrementAndGet() == 3);

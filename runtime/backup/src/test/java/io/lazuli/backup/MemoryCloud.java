@@ -219,6 +219,11 @@ final class MemoryCloud implements BackupSource, RestoreTarget {
     }
 
     @Override
+    public List<String> missing(String handle) {
+        return List.of();
+    }
+
+    @Override
     public void finish(String handle, Item item, RestoreOptions options) {
         before.accept("finish " + item.name());
         items.put(handle, new Held(item, begun.remove(handle)));

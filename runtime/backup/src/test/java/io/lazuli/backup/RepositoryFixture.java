@@ -51,6 +51,7 @@ abstract class RepositoryFixture {
         List<ItemName> items = List.of();
         List<String> except = List.of();
         boolean replace;
+        boolean partial;
         String passphrase = PASSPHRASE;
         boolean withoutSecrets;
         long rateBytesPerSecond;
@@ -58,7 +59,7 @@ abstract class RepositoryFixture {
 
         RestoreResult into(RestoreTarget target) {
             return on(from).restore(target, new RestoreRequest(Optional.ofNullable(generation), Optional.ofNullable(cloudName),
-                    Optional.ofNullable(at), accounts, Optional.ofNullable(as), items, except, replace,
+                    Optional.ofNullable(at), accounts, Optional.ofNullable(as), items, except, replace, partial,
                     Optional.ofNullable(passphrase), withoutSecrets, rateBytesPerSecond), QUIET);
         }
 

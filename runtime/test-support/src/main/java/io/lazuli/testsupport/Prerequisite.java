@@ -34,6 +34,7 @@ public enum Prerequisite {
             "unshare --net ip link && ! ip -oneline address | grep -v '^[0-9]*: lo '"),
     PEBBLE("Install the package pebble.", "command -v pebble"),
     PERL("Install the package perl.", "command -v perl"),
+    POSTGIS("Install the package postgresql-15-postgis-3.", "ls /usr/share/postgresql/*/extension/postgis.control"),
     POSTGRESQL("Install the package postgresql, of version 15 or newer.", postgres("(1[5-9]|[2-9][0-9])")),
     POSTGRESQL_15("Install the package postgresql-15.", postgres("15")),
     PYTHON("Install the package python3.", "command -v python3"),

@@ -36,6 +36,9 @@ public interface RestoreTarget {
     /** The next entries in the order of the backup, with the contents that {@link #upload} gave. One call at a time. */
     void write(String handle, List<Entry> entries);
 
+    /** What the item of a partial restore lacks, in a limited number of lines. For after its last entry, before it appears. */
+    List<String> missing(String handle);
+
     /** Makes the item appear. */
     void finish(String handle, Item item, RestoreOptions options);
 

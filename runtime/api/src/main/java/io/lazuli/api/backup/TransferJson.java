@@ -148,15 +148,17 @@ public final class TransferJson {
     }
 
     public static ObjectNode toJson(RestoreOptions options) {
-        return object().put("id", options.id()).put("backupTime", options.backupTime().toString())
+        ObjectNode json = object().put("id", options.id()).put("backupTime", options.backupTime().toString())
                 .put("replace", options.replace());
+        return options.partial() ? json.put("partial", true) : json;
     }
 
     public static RestoreOptions options(JsonNode json) {
         if (!json.path("replace").isBoolean()) {
             throw malformed("replace", "true or false");
         }
-        return new RestoreOptions(id(json), time(json, "backupTime"), json.get("replace").booleanValue());
+        return new RestoreOptions(id(json), time(json, "backupTime"), json.get("replace").booleanValue(),
+                json.path("partial").booleanValue());
     }
 
     public static ItemKind kind(String name) {

@@ -26,6 +26,11 @@ public final class ArchiveApi {
             "Makes this database as another one of its project was at a time; repeat the request while it answers 202")
             .answering(201, 202).on(Target.DATABASE.creating());
 
+    public static final Endpoint<Convert, Progress> CONVERT = Endpoint.put(
+            "/databases/{database}/conversion", Permission.OPERATE, Convert.class, Progress.class,
+            "Makes this database as a copy of another one of its project, with another locale; repeat the request while it"
+                    + " answers 202").answering(201, 202).on(Target.DATABASE.creating());
+
     public static final Endpoint<DatabaseApi.OfDatabase, Empty> PURGE = Endpoint.delete(
             "/database-archives/{database}", Permission.OWN, DatabaseApi.OfDatabase.class, Empty.class,
             "Erases the archives of the deleted databases that had this name in the request's project")
@@ -41,8 +46,14 @@ public final class ArchiveApi {
             @InQuery("Milliseconds since 1970; without it the result is a copy of now") @Range Long toMillis,
             @InQuery("1 to 64 characters that name this restore in each repetition") String requestId) {}
 
+    public record Convert(
+            @InPath @Named(Name.DATABASE) String database,
+            @InQuery("The name of the original") @Named(Name.DATABASE) String from,
+            @InQuery("C.UTF-8, C, or a language such as de-DE") String locale,
+            @InQuery("1 to 64 characters that name this copy in each repetition") String requestId) {}
+
     /**
-     * @param step {@code waiting, fetching, replaying, starting} or {@code done}. A failure is an error of the request
+     * @param step {@code waiting, fetching, replaying, loading, starting} or {@code done}. A failure is an error of the request
      * @param doneBytes of the {@code totalBytes} that are fetched from the archive
      * @param toMillis the time that the new database shows; 0 while that is not known
      */

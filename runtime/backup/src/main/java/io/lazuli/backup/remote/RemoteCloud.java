@@ -74,6 +74,13 @@ public final class RemoteCloud implements BackupSource, RestoreTarget {
                 TransferJson.object().put("handle", handle).set("entries", TransferJson.toJson(entries, TransferJson::toJson)));
     }
 
+    /** A node of an earlier version refuses this. It has not loaded partially either. */
+    @Override
+    public List<String> missing(String handle) {
+        return TransferJson.list(
+                ask(Operation.MISSING, TransferJson.object().put("handle", handle)).path("missing"), JsonNode::asText);
+    }
+
     @Override
     public void finish(String handle, Item item, RestoreOptions options) {
         ask(Operation.FINISH, about(item, options).put("handle", handle));

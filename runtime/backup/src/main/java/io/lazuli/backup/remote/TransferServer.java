@@ -74,6 +74,7 @@ public final class TransferServer {
                     target.upload(text(json, "handle"), json.path("lengthBytes").asLong(), request.rest())));
             case WRITE -> batch(() -> done(() ->
                     target.write(text(json, "handle"), TransferJson.list(json.path("entries"), TransferJson::entry))));
+            case MISSING -> TransferJson.bytes(Map.of("missing", target.missing(text(json, "handle"))));
             case FINISH -> done(() -> target.finish(text(json, "handle"), item(json), options(json)));
             case ABORT -> done(() -> target.abort(text(json, "handle")));
             case END -> done(() -> target.end(options(json)));

@@ -93,6 +93,11 @@ public final class CloudRestoreTarget implements RestoreTarget {
     }
 
     @Override
+    public List<String> missing(String handle) {
+        return calls.get(() -> transferOf(handle).missing(inner(handle)));
+    }
+
+    @Override
     public void finish(String handle, Item item, RestoreOptions options) {
         calls.run(() -> {
             progress.write(item, options, new Mark(handle, false));

@@ -7,6 +7,7 @@ import io.lazuli.backup.RestoreRequest;
 import io.lazuli.backup.RestoreRequest.ItemName;
 import io.lazuli.backup.RestoreResult;
 import io.lazuli.cli.command.Destroys;
+import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.TimeText;
 import java.time.ZoneId;
@@ -88,6 +89,10 @@ public final class RestoreCommand extends RepositoryCommand {
     @Option(names = "--replace", description = "Replaces what exists under the same names. Its present data are lost.")
     private boolean replace;
 
+    @Option(names = "--partial",
+            description = "Keeps what can be loaded of one database, under the name of --as, and lists what is missing.")
+    private boolean partial;
+
     @Option(names = "--without-secrets",
             description = "Needs no passphrase. Accounts get new keys, secret settings are left out.")
     private boolean withoutSecrets;
@@ -118,11 +123,14 @@ public final class RestoreCommand extends RepositoryCommand {
                 .ifPresent(name -> items.add(new ItemName(ItemKind.PROJECT, name)));
         RestoreRequest request = new RestoreRequest(Optional.ofNullable(generation), Optional.ofNullable(cloud),
                 Optional.ofNullable(at).map(text -> TimeText.latestOf("--at", text, ZoneId.systemDefault())), accounts,
-                Optional.ofNullable(as), items, except, replace, passphrase.read(options().environment()), withoutSecrets,
-                rate.bytesPerSecond());
+                Optional.ofNullable(as), items, except, replace, partial, passphrase.read(options().environment()),
+                withoutSecrets, rate.bytesPerSecond());
         RestoreResult result =
                 inRepository(place, repository -> repository.restore(adminOfCloud().transfers(), request, this::show));
         print(result, Console.plain(text(result)));
+        if (!result.missing().isEmpty()) {
+            throw new CliException("the database " + as + " was restored only in part");
+        }
         return 0;
     }
 
@@ -161,6 +169,10 @@ public final class RestoreCommand extends RepositoryCommand {
                     + String.join(", ", result.keptArchives()) + ".");
         }
         result.leftOutArchives().forEach((name, why) -> text.add("The archive " + name + " was left out: " + why + "."));
+        if (!result.missing().isEmpty()) {
+            text.add("The database lacks what these statements would have made:");
+            result.missing().forEach(line -> text.add("  " + line));
+        }
         if (!result.deployments().isEmpty()) {
             text.add("Deployments and their schedules are stopped. This starts them: lazuli start "
                     + String.join(" ", result.deployments()));

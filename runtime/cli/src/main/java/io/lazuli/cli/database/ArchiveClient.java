@@ -16,6 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
 /**
  * Asks for the archives of databases, and waits for restores.
@@ -90,21 +91,36 @@ record ArchiveClient(AdminClient admin, Console console) {
         }
     }
 
-    /** Repeats the request at whichever node answers, until the new database serves. */
     ArchiveApi.Progress restore(String project, ArchiveApi.Restore request, int timeoutSeconds) {
         AdminClient slow = slowIn(project);
+        return follow(request.database(), () -> slow.call(ArchiveApi.RESTORE, request), "keeps no archives of databases",
+                timeoutSeconds);
+    }
+
+    void convert(String project, ArchiveApi.Convert request, int timeoutSeconds) {
+        AdminClient slow = slowIn(project);
+        follow(request.database(), () -> slow.call(ArchiveApi.CONVERT, request), "has no locales of databases", timeoutSeconds);
+    }
+
+    /**
+     * Repeats the request at whichever node answers, until the new database serves.
+     *
+     * @param ifUnknown what is to say of a version that lacks the request
+     */
+    private ArchiveApi.Progress follow(String database, Supplier<ArchiveApi.Progress> request, String ifUnknown,
+            int timeoutSeconds) {
         long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
         do {
             try {
-                ArchiveApi.Progress progress = Patience.patiently(() -> slow.call(ArchiveApi.RESTORE, request));
+                ArchiveApi.Progress progress = Patience.patiently(request);
                 if (progress.hasEnded()) {
                     return progress;
                 }
-                console.progress(request.database() + ": " + progress.step() + (progress.totalBytes() == 0 ? "" : ", "
+                console.progress(database + ": " + progress.step() + (progress.totalBytes() == 0 ? "" : ", "
                         + ByteCount.of((double) progress.doneBytes()) + " of " + ByteCount.of((double) progress.totalBytes())));
             } catch (AdminException e) {
                 if (e.code().equals(DatabaseClient.NO_ROUTE)) {
-                    throw new CliException("the cloud's version of Lazuli keeps no archives of databases; upgrade it first");
+                    throw new CliException("the cloud's version of Lazuli " + ifUnknown + "; upgrade it first");
                 }
                 if (!e.code().equals(TIMED_OUT)) {
                     throw e;
@@ -113,7 +129,7 @@ record ArchiveClient(AdminClient admin, Console console) {
             }
             Processes.pause();
         } while (System.nanoTime() - deadlineNanos < 0);
-        throw new CliException(request.database() + " does not serve after " + timeoutSeconds + " s; --timeout waits longer");
+        throw new CliException(database + " does not serve after " + timeoutSeconds + " s; --timeout waits longer");
     }
 
     private AdminClient slowIn(String project) {

@@ -33,10 +33,28 @@ abstract class FromArchive extends NewDatabase {
     final Integer make(String project, String newName, Long toMillis) {
         ArchiveApi.Progress done = archives().restore(
                 project, new ArchiveApi.Restore(newName, name(), toMillis, UUID.randomUUID().toString()), timeoutSeconds);
+        Reply<Database> made = made(newName);
+        ((ObjectNode) made.json()).put("toMillis", done.toMillis());
+        return announce(made, project, "as " + name() + " was at " + ArchiveText.time(done.toMillis()));
+    }
+
+    /** The cloud dumps and loads the database, so it needs no archive. */
+    final Integer convert(String newName, String locale) {
+        String project = projectOf(List.of());
+        archives().convert(
+                project, new ArchiveApi.Convert(newName, name(), locale, UUID.randomUUID().toString()), timeoutSeconds);
+        return announce(made(newName), project, "as a copy of " + name() + " with the locale " + locale);
+    }
+
+    private Reply<Database> made(String newName) {
         Reply<Database> made = Patience.patiently(() -> new DatabaseClient(this).show(newName));
-        ((ObjectNode) made.json()).put("from", name()).put("toMillis", done.toMillis());
-        report(made, "Created " + newName + " in project " + project + ", as " + name() + " was at "
-                + ArchiveText.time(done.toMillis()) + ".");
+        ((ObjectNode) made.json()).put("from", name());
+        return made;
+    }
+
+    private Integer announce(Reply<Database> made, String project, String origin) {
+        String newName = made.value().name();
+        report(made, "Created " + newName + " in project " + project + ", " + origin + ".");
         if (!json() && !newName.equals(name())) {
             console().print("'--database " + name() + "=" + newName + "' of 'lazuli deploy' or 'lazuli set' gives it to "
                     + "code that knows " + name() + ".");
@@ -88,9 +106,16 @@ abstract class FromArchive extends NewDatabase {
         @Option(names = "--as", paramLabel = "NAME", required = true, description = "The new database.")
         private String as;
 
+        @Option(names = "--locale", paramLabel = "LOCALE",
+                description = "Converts the copy to C.UTF-8, C, or a language such as de-DE. It names keys that would collide.")
+        private String locale;
+
         @Override
         public Integer call() {
             String newName = DatabaseClient.checked(as);
+            if (locale != null) {
+                return convert(newName, locale);
+            }
             List<Archive> ofName = Reply.values(archives().list(name()));
             if (ArchiveClient.ofDeleted(ofName).isPresent()) {
                 throw new CliException(name() + " is deleted; 'lazuli database restore " + name() + "' brings it back");

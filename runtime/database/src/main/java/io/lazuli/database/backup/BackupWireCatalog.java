@@ -16,6 +16,7 @@ public final class BackupWireCatalog implements WireCatalog {
                 .message(2375, JobKeeper.End.class)
                 .message(2376, JobKeeper.Answer.class)
                 .message(2377, Piece.class)
-                .message(2378, Reason.class);
+                .message(2378, Reason.class)
+                .message(2379, JobKeeper.Follow.class);
     }
 }

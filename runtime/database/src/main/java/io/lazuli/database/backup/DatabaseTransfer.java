@@ -1,6 +1,5 @@
 package io.lazuli.database.backup;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.api.Resource;
 import io.lazuli.api.backup.BackupException;
@@ -16,10 +15,13 @@ import io.lazuli.database.model.DatabaseOptions;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.Databases;
 import io.lazuli.database.model.Definition;
+import io.lazuli.database.model.ExtraLogin;
 import io.lazuli.database.model.Room;
+import io.lazuli.database.model.ServerSetting;
 import io.lazuli.database.model.Supervisors;
 import io.lazuli.database.model.Upstream;
 import io.lazuli.kernel.Blocking;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.backup.FrozenRows;
 import io.lazuli.service.backup.ItemTransfer;
@@ -29,9 +31,11 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,8 +48,6 @@ final class DatabaseTransfer implements ItemTransfer {
     private static final Logger LOG = LoggerFactory.getLogger(DatabaseTransfer.class);
     private static final String DUMPED_NAME = "database";
     private static final String MAJOR_VERSION = "majorVersion";
-    private static final String PASSWORD_VERSION = "passwordVersion";
-    private static final String PASSWORDS = "passwords";
     /** A hidden database has no job until it serves. */
     private static final Duration MAX_CREATION_TIME = Duration.ofMinutes(10);
 
@@ -76,23 +78,25 @@ final class DatabaseTransfer implements ItemTransfer {
     private Item item(Definition definition) {
         ObjectNode properties = TransferJson.object().put(Item.PROJECT, definition.project()).put(DUMPED_NAME, definition.name())
                 .put(MAJOR_VERSION, definition.majorVersion());
-        ObjectNode secrets = TransferJson.object();
-        readableLogins(definition).ifPresent(logins ->
-                logins.passwords().forEach(secrets.put(PASSWORD_VERSION, logins.passwordVersion()).putArray(PASSWORDS)::add));
-        return new Item(ItemKind.DATABASE, "", definition.name(), properties, secrets, definition.id());
+        ItemOptions.write(definition.options().forLoad(), properties);
+        return new Item(ItemKind.DATABASE, "", definition.name(), properties, ItemOptions.secrets(readableLogins(definition)),
+                definition.id());
     }
 
     /** Passwords that were lost with the master key or the catalog must not cost the data their backup. */
-    private Optional<Databases.Logins> readableLogins(Definition definition) {
-        try {
-            return Optional.of(databases.logins(definition.id(), ""));
-        } catch (DatabaseException e) {
-            if (e.isTemporary()) {
-                throw e;
+    private Map<String, Databases.Logins> readableLogins(Definition definition) {
+        Map<String, Databases.Logins> logins = new TreeMap<>();
+        Stream.concat(Stream.of(""), definition.options().logins().stream().map(ExtraLogin::name)).forEach(login -> {
+            try {
+                logins.put(login, databases.logins(definition.id(), login));
+            } catch (DatabaseException e) {
+                if (e.isTemporary()) {
+                    throw e;
+                }
+                LOG.warn("passwords of the database {} are left out: {}", definition.name(), e.getMessage());
             }
-            LOG.warn("the passwords of the database {} are left out: {}", definition.name(), e.getMessage());
-            return Optional.empty();
-        }
+        });
+        return logins;
     }
 
     /** A cursor is the next offset, a space and the handle. */
@@ -117,12 +121,12 @@ final class DatabaseTransfer implements ItemTransfer {
         requireServing(status, status.health() == DatabaseStatus.Health.WAITING ? Reason.FAILED : Reason.BUSY);
         String job = UUID.randomUUID().toString();
         dumps.put(job, rows);
-        return beginJob(job, definition, Optional.empty());
+        return beginJob(job, definition, Optional.empty(), false);
     }
 
     private Page<Entry> read(Jobs.Handle handle, long offset) {
         try {
-            Piece piece = jobs.call(handle, new JobKeeper.Read(offset)).orElseThrow();
+            Piece piece = jobs.call(handle, new JobKeeper.Read(offset)).piece().orElseThrow();
             if (piece.isLast()) {
                 endDump(handle.job());
             }
@@ -158,7 +162,12 @@ final class DatabaseTransfer implements ItemTransfer {
     @Override
     public void check(Item item, RestoreOptions options) {
         requireOwnName(item);
-        databases.checkHidden(item.name(), item.properties().required(MAJOR_VERSION).asInt());
+        databases.checkHidden(item.name(), item.properties().required(MAJOR_VERSION).asInt(), optionsOf(item));
+        ItemOptions.passwords(item.secrets());
+        if (options.partial() && (options.replace() || !node.formatLevel().hasReached(FormatLevel.DATABASE_OPTIONS))) {
+            throw new BackupException(Reason.FAILED, options.replace() ? "a partial restore replaces nothing"
+                    : "a partial restore needs format level " + FormatLevel.DATABASE_OPTIONS + "; finish the upgrade first");
+        }
     }
 
     private void requireOwnName(Item item) {
@@ -171,12 +180,14 @@ final class DatabaseTransfer implements ItemTransfer {
     @Override
     public String begin(Item item, RestoreOptions options) {
         requireFreeName(item, options);
+        check(item, options);
         discardHidden(earlier -> earlier.definition().name().equals(item.name()));
-        Optional<Databases.Logins> logins = live(item).flatMap(this::readableLogins).or(() -> loginsOf(item));
+        Map<String, Databases.Logins> logins = ItemOptions.passwords(item.secrets());
+        live(item).map(this::readableLogins).ifPresent(logins::putAll);
         Definition hidden = databases.createHidden(item.name(), existingProjectOf(item),
-                item.properties().required(MAJOR_VERSION).asInt(), DatabaseOptions.NONE,
-                logins.map(owners -> Map.of("", owners)).orElse(Map.of())).definition();
-        return beginJob(hidden.id(), hidden, Optional.of(item.properties().required(DUMPED_NAME).asText())).text();
+                item.properties().required(MAJOR_VERSION).asInt(), optionsOf(item), logins).definition();
+        Optional<String> dumpedName = Optional.of(item.properties().required(DUMPED_NAME).asText());
+        return beginJob(hidden.id(), hidden, dumpedName, options.partial()).text();
     }
 
     @Override
@@ -193,14 +204,20 @@ final class DatabaseTransfer implements ItemTransfer {
     }
 
     @Override
+    public List<String> missing(String handle) {
+        try {
+            return jobs.call(Jobs.Handle.parse(handle), new JobKeeper.Check()).missing();
+        } catch (BackupException e) {
+            throw e.reason() == Reason.WORKING ? new BackupException(Reason.FAILED, "the end of its dump is missing", e) : e;
+        }
+    }
+
+    @Override
     public void finish(String handle, Item item, RestoreOptions options) {
         Jobs.Handle load = Jobs.Handle.parse(handle);
         if (!isMadeBy(handle, item)) {
-            try {
-                jobs.call(load, new JobKeeper.Check());
-            } catch (BackupException e) {
-                throw e.reason() == Reason.WORKING ? new BackupException(Reason.FAILED, "the end of its dump is missing", e) : e;
-            }
+            // It fails unless the load has ended.
+            missing(handle);
             requireFreeName(item, options);
             databases.publish(load.job(), options.replace());
         }
@@ -227,10 +244,11 @@ final class DatabaseTransfer implements ItemTransfer {
         databases.discard(id);
     }
 
-    private Jobs.Handle beginJob(String job, Definition definition, Optional<String> dumpedName) {
+    private Jobs.Handle beginJob(String job, Definition definition, Optional<String> dumpedName, boolean partial) {
         Upstream primary = Blocking.await(supervisors.primary(definition.id()));
         Jobs.Handle handle = new Jobs.Handle(job, primary.address().node());
-        jobs.call(handle, new JobKeeper.Begin(definition.name(), definition.majorVersion(), primary, dumpedName));
+        jobs.call(handle, new JobKeeper.Begin(
+                definition.name(), definition.majorVersion(), primary, dumpedName, partial, Optional.empty()));
         return handle;
     }
 
@@ -252,9 +270,9 @@ final class DatabaseTransfer implements ItemTransfer {
         return databases.find(item.name()).map(Databases.Entry::definition);
     }
 
-    private static Optional<Databases.Logins> loginsOf(Item item) {
-        return Optional.ofNullable(item.secrets().get(PASSWORDS)).map(passwords -> new Databases.Logins(
-                item.secrets().required(PASSWORD_VERSION).asInt(), TransferJson.list(passwords, JsonNode::asText)));
+    /** Only the cloud's owner can restore, and may allow any extension. So an item is trusted with its own. */
+    private DatabaseOptions optionsOf(Item item) {
+        return ItemOptions.read(item.properties(), node.require(ServerSetting.Limits.class));
     }
 
     /** A recovered database can have outlived its project. */

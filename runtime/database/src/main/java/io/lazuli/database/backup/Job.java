@@ -42,6 +42,7 @@ final class Job {
     private long movedNanos = System.nanoTime();
     private Piece waiting;
     private long acceptedBytes;
+    private volatile List<String> missing = List.of();
 
     /** The thread is a platform thread, because it blocks on the pipes of a process. */
     static Job start(String name, Work work) {
@@ -77,6 +78,16 @@ final class Job {
         return when(() -> waiting != null, MAX_STANDSTILL, () -> waiting.isLast() ? waiting : exchange(null));
     }
 
+    /** For the work of a partial load. */
+    void lacks(List<String> what) {
+        missing = List.copyOf(what);
+    }
+
+    /** What a load that has succeeded lacks. */
+    List<String> missing() {
+        return missing;
+    }
+
     /** A piece of a dump stays until the next one is asked for. */
     Piece read(long offset) {
         calledNanos = System.nanoTime();
@@ -101,6 +112,12 @@ final class Job {
         if (piece.isLast()) {
             awaitSuccess(MAX_CALL_WAIT);
         }
+    }
+
+    /** For a job that needs no pieces. It keeps the job alive. */
+    void follow() {
+        calledNanos = System.nanoTime();
+        awaitSuccess(MAX_CALL_WAIT);
     }
 
     void awaitSuccess(Duration limit) {

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -37,8 +38,13 @@ public final class JobKeeper {
 
     public sealed interface Step {}
 
-    /** @param dumpedName of the database that a load's archive was made of. It is empty for a dump */
-    public record Begin(String database, int majorVersion, Upstream primary, Optional<String> dumpedName) implements Step {}
+    /**
+     * @param dumpedName of the database that a load's archive was made of. It is empty for a dump
+     * @param partial whether a load goes on after a statement has failed
+     * @param original the primary of the dumped database, if the load makes the dump itself. That is a {@link Conversion}
+     */
+    public record Begin(String database, int majorVersion, Upstream primary, Optional<String> dumpedName, boolean partial,
+            Optional<Upstream> original) implements Step {}
 
     public record Read(long offset) implements Step {}
 
@@ -47,28 +53,36 @@ public final class JobKeeper {
     /** Is refused unless the job has succeeded. It does not keep the job alive. */
     public record Check() implements Step {}
 
+    /** As {@link Check}, but it waits a little, and keeps the job alive. */
+    public record Follow() implements Step {}
+
     public record End() implements Step {}
 
-    /** @param cause of the refusal, for people */
-    public record Answer(Optional<Piece> piece, Optional<Reason> refusal, String cause) implements WireMessage {
+    /**
+     * @param cause of the refusal, for people
+     * @param missing what a partial load lacks, in the answer to {@link Check}
+     */
+    public record Answer(Optional<Piece> piece, Optional<Reason> refusal, String cause, List<String> missing)
+            implements WireMessage {
 
-        static final Answer DONE = new Answer(Optional.empty(), Optional.empty(), "");
+        static final Answer DONE = new Answer(Optional.empty(), Optional.empty(), "", List.of());
 
         static Answer refusing(Reason reason, String cause) {
-            return new Answer(Optional.empty(), Optional.of(reason), cause);
+            return new Answer(Optional.empty(), Optional.of(reason), cause, List.of());
         }
     }
 
     private final Map<String, Job> jobs = new HashMap<>();
     private final TimerScheduler<Command> timers;
-    private final Function<Begin, Job.Work> works;
+    private final BiFunction<String, Begin, Job.Work> works;
 
-    private JobKeeper(TimerScheduler<Command> timers, Function<Begin, Job.Work> works) {
+    private JobKeeper(TimerScheduler<Command> timers, BiFunction<String, Begin, Job.Work> works) {
         this.timers = timers;
         this.works = works;
     }
 
-    static Behavior<Command> create(Function<Begin, Job.Work> works) {
+    /** @param works by the id of the job and its beginning */
+    static Behavior<Command> create(BiFunction<String, Begin, Job.Work> works) {
         return Behaviors.withTimers(timers -> {
             JobKeeper keeper = new JobKeeper(timers, works);
             return Behaviors.receive(Command.class)
@@ -83,13 +97,18 @@ public final class JobKeeper {
     private Behavior<Command> onCall(Call call) {
         switch (call.step()) {
             case Begin begin -> call.replyTo().tell(begin(call.job(), begin));
-            case Read read -> answerLater(call, job -> new Answer(Optional.of(job.read(read.offset())), Optional.empty(), ""));
+            case Read read -> answerLater(
+                    call, job -> new Answer(Optional.of(job.read(read.offset())), Optional.empty(), "", List.of()));
             case Write write -> answerLater(call, job -> {
                 job.write(write.piece());
                 return Answer.DONE;
             });
             case Check check -> answerLater(call, job -> {
                 job.awaitSuccess(Duration.ZERO);
+                return new Answer(Optional.empty(), Optional.empty(), "", job.missing());
+            });
+            case Follow follow -> answerLater(call, job -> {
+                job.follow();
                 return Answer.DONE;
             });
             case End end -> {
@@ -105,7 +124,7 @@ public final class JobKeeper {
             return Answer.refusing(Reason.BUSY, "its node already dumps or restores " + MAX_JOBS + " databases");
         }
         String name = (begin.dumpedName().isPresent() ? "the restore" : "the dump") + " of the database " + begin.database();
-        jobs.computeIfAbsent(id, absent -> Job.start(name, works.apply(begin)));
+        jobs.computeIfAbsent(id, absent -> Job.start(name, works.apply(id, begin)));
         if (!timers.isTimerActive(Sweep.DUE)) {
             timers.startTimerWithFixedDelay(Sweep.DUE, SWEEP_INTERVAL);
         }

@@ -37,14 +37,14 @@ record Jobs(ActorSystem<?> system) {
     }
 
     /** Blocks, and throws the refusal. */
-    Optional<Piece> call(Handle handle, JobKeeper.Step step) {
+    JobKeeper.Answer call(Handle handle, JobKeeper.Step step) {
         Member member = storageNodes().filter(any -> nodeOf(any).equals(handle.node())).findAny()
                 .orElseThrow(() -> new BackupException(Reason.GONE, handle.node() + " has left during the transfer"));
         JobKeeper.Answer answer = ask(member, handle.job(), step);
         if (answer.refusal().isPresent()) {
             throw new BackupException(answer.refusal().get(), answer.cause());
         }
-        return answer.piece();
+        return answer;
     }
 
     /** Whether all nodes say that they have no such job. Blocks. */

@@ -1,39 +1,67 @@
 package io.lazuli.database.backup;
 
+import static io.lazuli.database.backup.LoadRoles.LOADER;
+import static io.lazuli.database.backup.Sql.execute;
+
 import io.lazuli.api.backup.BackupException;
 import io.lazuli.api.backup.BackupException.Reason;
 import io.lazuli.database.model.Definition;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
-import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
-import java.util.stream.Stream;
 import org.postgresql.PGConnection;
 
 /**
  * Fills a hidden database from an archive. That runs code of the database's users, so a temporary login does it which has only
- * their rights. Meanwhile the roles have the names that the archive knows, so owners, grants and policies survive a new name.
+ * their rights.
  *
  * @param dumpedName of the database that the archive was made of
+ * @param partial whether it goes on after a statement has failed
  */
-record Load(Path pgRestore, Login admin, String dumpedName) implements Job.Work {
+record Load(Job job, Path pgRestore, Login admin, String dumpedName, boolean partial) {
 
-    private static final String LOADER = "lazuli_restore";
     private static final int PROBE_TIMEOUT_SECONDS = 10;
+    /** What pg_restore has left out, and as many settings. */
+    private static final int MAX_MISSING = 2 * Omissions.MAX_LISTED;
     /** They name roles, and would let the superuser's session take back its rights. */
     private static final Set<String> OMITTED_SETTINGS = Set.of("role", "session_authorization");
+    /**
+     * An archive fills the configuration tables of extensions, such as {@code spatial_ref_sys}, which belong to the superuser.
+     * {@code pg_write_all_data} would give too much: it writes {@code pg_authid} through the view {@code pg_group}.
+     */
+    private static final String OPEN_CONFIGURATION = """
+            create function pg_catalog.%1$s() returns event_trigger language plpgsql security definer
+            set search_path = pg_catalog, pg_temp as $$
+            declare
+                item record;
+            begin
+                for item in select c.oid::regclass as name, relkind from pg_extension join pg_class c on c.oid = any (extconfig)
+                loop
+                    execute 'grant ' || case item.relkind when 'S' then 'update' else 'insert' end || ' on ' || item.name
+                        || ' to %1$s';
+                end loop;
+            end $$;
+            create event trigger %1$s on ddl_command_end when tag in ('CREATE EXTENSION') execute function %1$s()
+            """.formatted(LOADER);
 
-    @Override
-    public void run(Job job) throws IOException, SQLException, InterruptedException {
+    /** Looks at a load that lacks something, before it is completed. It may throw. */
+    interface Review {
+        Review NONE = (unprivileged, missing) -> {};
+
+        void of(Connection unprivileged, List<String> missing) throws IOException, SQLException;
+    }
+
+    /** Returns what is missing, as {@link Omissions} names it. That is nothing unless the load is partial. */
+    List<String> run(Piece.Source pieces, Review review) throws IOException, SQLException, InterruptedException {
         try (Connection connection = admin.connect(job)) {
             try {
-                load(job, connection);
+                return load(connection, pieces, review);
             } catch (IOException | SQLException e) {
                 if (connection.isValid(PROBE_TIMEOUT_SECONDS)) {
                     throw e;
@@ -43,40 +71,53 @@ record Load(Path pgRestore, Login admin, String dumpedName) implements Job.Work 
         }
     }
 
-    private void load(Job job, Connection connection) throws IOException, SQLException, InterruptedException {
+    private List<String> load(Connection connection, Piece.Source pieces, Review review)
+            throws IOException, SQLException, InterruptedException {
+        Piece first = pieces.next();
+        LoadRoles roles = new LoadRoles(admin.database(), dumpedName, first.logins());
         Login loader = new Login(admin.server(), admin.database(), LOADER, UUID.randomUUID().toString());
-        execute(connection, "create role " + LOADER + " login in role " + String.join(", ", roles(admin.database())) + ";"
-                + renaming(admin.database(), dumpedName));
+        execute(connection, roles.making() + "; " + OPEN_CONFIGURATION + "; alter role " + LOADER + " set search_path = "
+                + Sql.identifiers(SearchPath.of(first.bytes(), Definition.owner(dumpedName))));
         connection.unwrap(PGConnection.class).alterUserPassword(LOADER, loader.password().toCharArray(), "scram-sha-256");
-        List<String> settings = restore(job, loader);
+        List<String> missing = new ArrayList<>();
+        List<String> settings = restore(loader, first, pieces, missing);
         try (Connection unprivileged = loader.connect(job)) {
-            execute(unprivileged, "analyze");
+            if (!missing.isEmpty()) {
+                review.of(unprivileged, missing);
+            }
+            try {
+                execute(unprivileged, "analyze");
+            } catch (SQLException e) {
+                omit("ANALYZE", e, missing);
+            }
         }
-        apply(connection, settings);
-        // An archive does not name the owners of extensions. The commit waits until a standby has all of the load.
-        execute(connection, "reassign owned by " + LOADER + " to " + roles(dumpedName).getFirst() + "; drop owned by " + LOADER
-                + "; drop role " + LOADER + ";" + renaming(dumpedName, admin.database()));
+        apply(connection, settings, missing);
+        // The commit waits until a standby has all of the load.
+        execute(connection, "drop function pg_catalog." + LOADER + "() cascade; " + roles.handingOver());
+        return missing;
     }
 
     /** Returns the settings. Materialized views are filled as their owner sees the rows. */
-    private List<String> restore(Job job, Login loader) throws IOException, InterruptedException {
-        ClientProgram program = ClientProgram.start(job, pgRestore, loader,
-                "--format=custom", "--exit-on-error", "--enable-row-security");
-        Piece piece = job.take();
-        try (OutputStream archive = program.process().getOutputStream()) {
-            while (!piece.isLast()) {
-                archive.write(piece.bytes());
-                piece = job.take();
-            }
-        } catch (IOException brokenPipe) {
-            program.awaitSuccess();
-            throw brokenPipe;
+    private List<String> restore(Login loader, Piece first, Piece.Source pieces, List<String> missing)
+            throws IOException, SQLException, InterruptedException {
+        List<String> arguments = new ArrayList<>(List.of("--format=custom", "--enable-row-security"));
+        if (!partial) {
+            arguments.add("--exit-on-error");
         }
-        program.awaitSuccess();
+        ClientProgram program = ClientProgram.start(job, pgRestore, loader, arguments.toArray(String[]::new));
+        Piece piece = first;
+        // The program may end early: by an error, or because the last rows are of a table that a partial load lacks.
+        for (boolean reads = true; !piece.isLast(); piece = pieces.next()) {
+            if (reads && !program.feed(piece == first ? SearchPath.kept(piece.bytes()) : piece.bytes())) {
+                reads = false;
+                program.awaitOmissions(partial);
+            }
+        }
+        missing.addAll(program.awaitOmissions(partial));
         return piece.settings();
     }
 
-    private static void apply(Connection connection, List<String> settings) throws SQLException {
+    private void apply(Connection connection, List<String> settings, List<String> missing) throws SQLException {
         // The validator loads the libraries of extensions, which define settings. FROM CURRENT keeps the quotes in lists.
         execute(connection, """
                 select fmgr_c_validator(min(oid)) from pg_proc
@@ -95,33 +136,21 @@ record Load(Path pgRestore, Login admin, String dumpedName) implements Job.Work 
                 if (OMITTED_SETTINGS.stream().noneMatch(parts[0]::equalsIgnoreCase)) {
                     keep.setString(1, parts[0]);
                     keep.setString(2, parts[1]);
-                    keep.execute();
+                    try {
+                        keep.execute();
+                    } catch (SQLException e) {
+                        omit("ALTER DATABASE SET " + parts[0], e, missing);
+                    }
                 }
             }
         }
         execute(connection, "reset role");
     }
 
-    /** The server's agent makes the roles that it misses. Those give way. */
-    private static String renaming(String from, String to) {
-        StringBuilder sql = new StringBuilder();
-        for (int i = 0; !from.equals(to) && i < roles(from).size(); i++) {
-            sql.append("drop role if exists %2$s; alter role %1$s rename to %2$s;"
-                    .formatted(roles(from).get(i), roles(to).get(i)));
+    private void omit(String statement, SQLException failure, List<String> missing) throws SQLException {
+        if (!partial || missing.size() >= MAX_MISSING) {
+            throw failure;
         }
-        return sql.toString();
-    }
-
-    /** Quoted, with the owner first. */
-    private static List<String> roles(String database) {
-        return Stream.of(Definition.owner(database), Definition.login(database, 0), Definition.login(database, 1))
-                .map(role -> "\"" + role.replace("\"", "\"\"") + "\"").toList();
-    }
-
-    /** The statements are one transaction. */
-    private static void execute(Connection connection, String sql) throws SQLException {
-        try (Statement statement = connection.createStatement()) {
-            statement.execute(sql);
-        }
+        missing.add(Omissions.line(statement, failure.getMessage().lines().findFirst().orElse("")));
     }
 }

@@ -12,6 +12,7 @@ import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.Definition.Life;
 import io.lazuli.database.model.Definition.NodeOrders;
 import io.lazuli.database.model.ExtraLogin;
+import io.lazuli.database.model.SeededDatabases.Wish;
 import io.lazuli.database.model.Topology;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.FormatLevel;
@@ -109,14 +110,19 @@ record CloudDatabases(ServiceContext node, StoredCatalog catalog, NodeOrderBook 
     }
 
     @Override
-    public void checkHidden(String name, int majorVersion) {
+    public void checkHidden(String name, int majorVersion, DatabaseOptions options) {
         Catalog.checkName(name);
         catalog.requireLevel();
+        if (needsLevel(options) && !hasOptions()) {
+            throw new DatabaseException(Reason.CONFLICT, "its locale, logins or settings need format level "
+                    + FormatLevel.DATABASE_OPTIONS + "; finish the upgrade of all nodes first");
+        }
         nodes.engines().nearest(majorVersion);
     }
 
     @Override
-    public Entry createHidden(String name, String project, int majorVersion, DatabaseOptions options, Map<String, Logins> logins) {
+    public Entry createHidden(String name, String project, int majorVersion, DatabaseOptions options,
+            Map<String, Logins> logins) {
         CatalogEntry draft = draft(name, project, Life.HIDDEN, engines -> engines.nearest(majorVersion), options, logins, "");
         CatalogEntry entry = catalog.change(stored -> stored.added(draft)).get(draft.id());
         try {
@@ -125,6 +131,30 @@ record CloudDatabases(ServiceContext node, StoredCatalog catalog, NodeOrderBook 
             discard(entry.id());
             throw e;
         }
+    }
+
+    @Override
+    public Optional<Entry> madeFor(Wish wish) {
+        return madeFor(wish, catalog.read());
+    }
+
+    private static Optional<Entry> madeFor(Wish wish, Catalog stored) {
+        return stored.entries().stream().filter(entry -> entry.life() != Life.DELETED
+                && new Wish(entry.name(), entry.project(), entry.requestId()).equals(wish)).findAny().map(CatalogEntry::summary);
+    }
+
+    @Override
+    public Entry addHidden(Wish wish, int majorVersion, DatabaseOptions options) {
+        CatalogEntry draft = draft(wish.name(), wish.project(), Life.HIDDEN, engines -> engines.nearest(majorVersion), options,
+                Map.of(), wish.requestId());
+        return madeFor(wish, catalog.change(stored -> madeFor(wish, stored).isPresent() ? stored : stored.added(draft)))
+                .orElseThrow();
+    }
+
+    @Override
+    public boolean awaitServing(String id, Duration limit) {
+        CatalogEntry entry = catalog.read().get(id);
+        return catalog.await(entry, limit, status -> admits(entry, status));
     }
 
     @Override
@@ -196,7 +226,7 @@ record CloudDatabases(ServiceContext node, StoredCatalog catalog, NodeOrderBook 
             DatabaseOptions options, Map<String, Logins> logins, String requestId) {
         Catalog.checkName(name);
         catalog.requireLevel();
-        if (!options.withExtensions(List.of()).equals(DatabaseOptions.NONE)) {
+        if (needsLevel(options)) {
             requireOptions("locales, more logins and settings of databases");
         }
         if (!isOpen(project)) {
@@ -211,6 +241,10 @@ record CloudDatabases(ServiceContext node, StoredCatalog catalog, NodeOrderBook 
             entry = passwords.give(entry, login, Optional.ofNullable(logins.get(login)));
         }
         return entry;
+    }
+
+    private static boolean needsLevel(DatabaseOptions options) {
+        return !options.withExtensions(List.of()).equals(DatabaseOptions.NONE);
     }
 
     /** Grants and budgets go before the name is free, so that no crash leaves them to the next database. */

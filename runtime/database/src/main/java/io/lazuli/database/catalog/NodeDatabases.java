@@ -53,6 +53,7 @@ public final class NodeDatabases implements Service {
         NodeOrderBook nodes = new NodeOrderBook(node, catalog);
         CloudDatabases databases = new CloudDatabases(node, catalog, nodes, passwords);
         node.provide(Databases.class, databases);
+        node.provide(ServerSetting.Limits.class, limits(node.config()));
         node.provide(SeededDatabases.class, new CatalogSeeds(databases));
         node.provide(DatabaseOwners.class, () -> catalog.reading().thenApply(
                 read -> read.all(Life.LIVE).stream().collect(Collectors.toMap(CatalogEntry::name, CatalogEntry::project))));

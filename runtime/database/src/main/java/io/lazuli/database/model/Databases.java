@@ -1,5 +1,6 @@
 package io.lazuli.database.model;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,8 +49,8 @@ public interface Databases {
     /** Makes a database of the newest major version that enough nodes have, unless the project has it. Waits until it serves. */
     Entry create(String name, String project);
 
-    /** Fails as {@link #createHidden} would for that name and version. It changes nothing. */
-    void checkHidden(String name, int majorVersion);
+    /** Fails as {@link #createHidden} would for that name, version and options. It changes nothing. */
+    void checkHidden(String name, int majorVersion, DatabaseOptions options);
 
     /**
      * Makes a hidden database of that major version, else of a newer one, and waits until it serves. Its name may be taken.
@@ -58,6 +59,15 @@ public interface Databases {
      * @param logins by the names that {@link #logins} takes. The others get new passwords
      */
     Entry createHidden(String name, String project, int majorVersion, DatabaseOptions options, Map<String, Logins> logins);
+
+    /** The live or hidden database that {@link #addHidden} has made for the wish. */
+    Optional<Entry> madeFor(SeededDatabases.Wish wish);
+
+    /** Stores a hidden database with new passwords, unless the wish has one. It does not wait. */
+    Entry addHidden(SeededDatabases.Wish wish, int majorVersion, DatabaseOptions options);
+
+    /** Whether a hidden database serves within the limit, or the address leads to a live one. */
+    boolean awaitServing(String id, Duration limit);
 
     /** Makes a hidden database live. With {@code replace}, the same write deletes the one of its name and project. */
     void publish(String id, boolean replace);

@@ -63,6 +63,10 @@ public interface ItemTransfer {
 
     void write(String handle, List<Entry> entries);
 
+    default List<String> missing(String handle) {
+        return List.of();
+    }
+
     void finish(String handle, Item item, RestoreOptions options);
 
     void abort(String handle);

@@ -118,6 +118,7 @@ final class ScriptedCloud implements AutoCloseable {
         new JobRoutes(deployments).addTo(routes);
         ScriptedDatabases.routes(script).addTo(routes);
         ScriptedDatabases.archives(script).addTo(routes);
+        ScriptedDatabases.conversions().addTo(routes);
         ScriptedQueries.routes(script).addTo(routes);
         ScriptedReports.routes(clock).addTo(routes);
         ScriptedSessions.routes(script).addTo(routes);

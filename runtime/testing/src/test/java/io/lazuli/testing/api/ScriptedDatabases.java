@@ -5,6 +5,7 @@ import io.lazuli.api.database.DatabaseApi;
 import io.lazuli.api.database.ServerApi;
 import io.lazuli.database.archive.ArchiveOperations;
 import io.lazuli.database.archive.ArchiveRoutes;
+import io.lazuli.database.backup.ConversionRoutes;
 import io.lazuli.database.model.DatabaseException;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.Databases;
@@ -56,6 +57,11 @@ final class ScriptedDatabases {
                 "restore", (Script.Reply) given -> new ArchiveApi.Progress(
                         "before", given[1].equals("orders") ? ArchiveApi.Progress.DONE : "fetching", 10, 20, 500))),
                         Runnable::run);
+    }
+
+    static ConversionRoutes conversions() {
+        return new ConversionRoutes((wish, from, locale) -> from.equals("orders") ? ArchiveApi.Progress.DONE : "loading",
+                Runnable::run);
     }
 
     private static DatabaseOperations.Seen seen(String name, String project) {
