@@ -12,6 +12,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** Runs PostgreSQL's programs of one major version in a copy's directory. */
@@ -22,6 +24,7 @@ final class Programs {
     /** {@code pg_amcheck} says nothing while all is sound. */
     private static final Duration MAX_CHECK_SILENCE = Duration.ofHours(12);
     private static final int QUOTED_LINES = 4;
+    private static final Pattern UNKNOWN_NAME = Pattern.compile("ERROR: .* does not exist");
 
     /** Finding it starts processes, so it waits until a server is needed. */
     interface SandboxSource {
@@ -109,8 +112,8 @@ final class Programs {
     }
 
     /**
-     * Fails unless {@code pg_amcheck} finds the database sound. Of an index on a function of the owner's it checks only the
-     * structure: that function may need a {@code search_path} which the program does not allow.
+     * Fails unless {@code pg_amcheck} finds the database sound. A function of the owner's may need a {@code search_path}
+     * which the program does not allow. Of an index on such a function it checks only the structure.
      */
     void check(HostPort server, String database) throws IOException, InterruptedException {
         List<String> onFunctions;
@@ -125,18 +128,30 @@ final class Programs {
                     row -> AdminSession.identifier(row.getString(1)) + "." + AdminSession.identifier(row.getString(2)));
         }
         check(server, database,
-                Stream.concat(Stream.of("--heapallindexed"), onFunctions.stream().map("--exclude-index="::concat)));
-        if (!onFunctions.isEmpty()) {
-            check(server, database, onFunctions.stream().map("--index="::concat));
+                Stream.concat(Stream.of("--heapallindexed"), onFunctions.stream().map("--exclude-index="::concat)), log::append);
+        for (String index : onFunctions) {
+            AtomicBoolean lacksName = new AtomicBoolean();
+            try {
+                check(server, database, Stream.of("--heapallindexed", "--index=" + index), line -> {
+                    lacksName.compareAndSet(false, UNKNOWN_NAME.matcher(line).find());
+                    log.append(line);
+                });
+            } catch (IOException e) {
+                if (!lacksName.get()) {
+                    throw e;
+                }
+                check(server, database, Stream.of("--index=" + index), log::append);
+            }
         }
     }
 
-    private void check(HostPort server, String database, Stream<String> choice) throws IOException, InterruptedException {
+    private void check(HostPort server, String database, Stream<String> choice, Child.Output lines)
+            throws IOException, InterruptedException {
         ProcessBuilder builder = builder("pg_amcheck", Stream.concat(choice, Stream.of("--host=" + server.host(),
                 "--port=" + server.port(), "--username=" + Definition.ADMIN, "--no-password", "--install-missing", database))
                 .toList(), "KILL");
         builder.environment().put("PGOPTIONS", AdminSession.overrides(majorVersion) + " -c lock_timeout=0");
-        run("pg_amcheck", builder, "", log::append, MAX_CHECK_SILENCE);
+        run("pg_amcheck", builder, "", lines, MAX_CHECK_SILENCE);
     }
 
     void syncData() throws IOException, InterruptedException {
