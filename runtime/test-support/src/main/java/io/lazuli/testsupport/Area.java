@@ -1,7 +1,5 @@
 package io.lazuli.testsupport;
 
-import org.junit.jupiter.api.Tag;
-
 /**
  * The tags of system tests, as in {@code @Tag(Area.STORE)}. {@code mvn verify} leaves out every test that has a tag.
  * {@code .ci/run} reads the values from this file, and {@code contributing.md} says what each area holds. A tag must stand in

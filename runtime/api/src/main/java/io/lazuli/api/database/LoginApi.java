@@ -60,8 +60,9 @@ public final class LoginApi {
                     fallback = "0") @Range Integer from) {}
 
     /**
+     * @param access {@code read}, {@code write} or {@code granted}
      * @param role the one that grants and policies name. SQL needs it in double quotes
      * @param user the one that logs in now
      */
-    public record Login(String name, Access access, String role, String user, int passwordVersion) {}
+    public record Login(String name, String access, String role, String user, int passwordVersion) {}
 }

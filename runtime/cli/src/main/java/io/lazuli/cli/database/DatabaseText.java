@@ -1,6 +1,5 @@
 package io.lazuli.cli.database;
 
-import io.lazuli.api.ApiJson;
 import io.lazuli.api.database.ArchiveApi;
 import io.lazuli.api.database.DatabaseApi;
 import io.lazuli.api.database.DatabaseApi.Database;
@@ -45,7 +44,7 @@ final class DatabaseText {
         addOptions(facts, database);
         archive.ifPresent(found -> ArchiveText.addTo(facts, found));
         Table logins = new Table("LOGIN", "ACCESS", "ROLE", "USER");
-        database.logins().forEach(login -> logins.row(login.name(), ApiJson.word(login.access()), login.role(), login.user()));
+        database.logins().forEach(login -> logins.row(login.name(), login.access(), login.role(), login.user()));
         List<String> sentences = Stream.concat(database.problems().stream(), database.notes().stream()).toList();
         Table copies = new Table("NODE", "ROLE", "VOTES", "LAG", "SIZE", "CONNECTIONS", "PID", "PORT");
         database.copies().forEach(copy -> copies.row(copy.node(), copy.role(), copy.votes() ? "yes" : "no",

@@ -96,7 +96,7 @@ final class DumpRoles {
         logins.forEach((role, login) -> {
             if (mappedOwners.contains(role)) {
                 notes.add(Names.quoted(role) + " owns objects in the dump. The login " + login.name() + " does not own them"
-                        + (login.access() == LoginApi.Access.GRANTED ? ", and may lack rights to them. Grant those." : "."));
+                        + (login.access().equals("granted") ? ", and may lack rights to them. Grant those." : "."));
             } else if (!mapped.contains(role)) {
                 notes.add("No grant or policy of the dump names " + Names.quoted(role) + ", so the login " + login.name()
                         + " got nothing of it. --role takes the name in its letter case, without the quotes of SQL.");

@@ -42,7 +42,7 @@ class DumpTextTest {
             "create rule r as on insert to t do (select 1; select 2)", "select 1 /* ; /* ' */ */ - -- ;\n 2", "select $$$$",
             "create function f() returns int begin atomic select 1; select case when true then 2 end; end");
     private static final List<LoginApi.Login> LOGINS = Stream.of("app", "bi")
-            .map(name -> new LoginApi.Login(name, LoginApi.Access.GRANTED, "shop." + name, "", 1)).toList();
+            .map(name -> new LoginApi.Login(name, "granted", "shop." + name, "", 1)).toList();
 
     private final Random random = Samples.seeded();
 

@@ -7,6 +7,7 @@ import io.lazuli.api.backup.BackupException;
 import io.lazuli.api.backup.BackupException.Reason;
 import io.lazuli.api.backup.TransferJson;
 import io.lazuli.api.database.LoginApi;
+import io.lazuli.database.model.DatabaseException;
 import io.lazuli.database.model.DatabaseLocale;
 import io.lazuli.database.model.DatabaseOptions;
 import io.lazuli.database.model.Databases;
@@ -34,6 +35,7 @@ final class ItemOptions {
     private static final String PASSWORD_VERSION = "passwordVersion";
     private static final String PASSWORDS = "passwords";
     private static final int MAX_EXTENSIONS = 512;
+    private static final int MAX_SETTINGS = 64;
 
     private ItemOptions() {}
 
@@ -45,20 +47,30 @@ final class ItemOptions {
         options.logins().forEach(login -> logins.putObject(login.name()).put(ACCESS, word(login.access())).put(ID, login.id()));
     }
 
-    /** It fails by a {@link BackupException}, or as {@link ServerSetting} and {@link DatabaseLocale} do. */
+    /**
+     * A setting that this cloud does not allow is taken back, so that it costs nobody the data. Anything else fails by a
+     * {@link BackupException}, or as {@link DatabaseLocale} does.
+     */
     static DatabaseOptions read(JsonNode properties, ServerSetting.Limits limits) {
         require(properties.path(LOGINS).size() <= LoginApi.MAX_LOGINS, "too many logins");
         require(properties.path(EXTENSIONS).size() <= MAX_EXTENSIONS, "too many extensions");
         Map<String, String> settings = new TreeMap<>();
-        properties.path(SETTINGS).properties().forEach(given -> {
-            ServerSetting setting = ServerSetting.of(given.getKey());
-            settings.put(setting.key(), setting.normalized(given.getValue().asText(), limits));
-        });
+        StringBuilder takenBack = new StringBuilder();
+        require(properties.path(SETTINGS).size() <= MAX_SETTINGS, "too many settings");
+        for (Map.Entry<String, JsonNode> given : properties.path(SETTINGS).properties()) {
+            try {
+                ServerSetting setting = ServerSetting.of(given.getKey());
+                settings.put(setting.key(), setting.normalized(given.getValue().asText(), limits));
+            } catch (DatabaseException refused) {
+                takenBack.append("The restore has left out a setting: ").append(refused.getMessage()).append(". ");
+            }
+        }
         List<String> extensions = !properties.has(EXTENSIONS) ? List.of()
                 : TransferJson.list(properties.get(EXTENSIONS), name -> checked(Name.EXTENSION, name.asText()));
         return DatabaseOptions.NONE.withLocale(DatabaseLocale.parse(properties.path(LOCALE).asText(DatabaseLocale.C)))
                 .withLogins(properties.path(LOGINS).properties().stream().map(ItemOptions::login).toList())
-                .withScratch(properties.path(SCRATCH).booleanValue()).withSettings(settings, "").withExtensions(extensions);
+                .withScratch(properties.path(SCRATCH).booleanValue()).withExtensions(extensions)
+                .withSettings(settings, takenBack.toString().strip());
     }
 
     /** @param logins by the names that {@link Databases#logins} takes */

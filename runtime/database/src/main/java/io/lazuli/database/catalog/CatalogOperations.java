@@ -71,8 +71,8 @@ record CatalogOperations(ServiceContext node, StoredCatalog catalog, CloudDataba
             throw new DatabaseException(Reason.CONFLICT,
                     "the password of database '" + seen.name() + "' has only reached version " + seenVersion);
         }
-        CatalogEntry entry =
-                fromVersion != 0 && fromVersion < seenVersion ? seen : rolls.roll(seen, login, databases.users(seen, login), limit);
+        CatalogEntry entry = fromVersion != 0 && fromVersion < seenVersion ? seen
+                : rolls.roll(seen, login, databases.users(seen, login), limit);
         LoginPasswords rolled = entry.passwordsOf(login);
         return new DatabaseApi.Rolled(entry.name(), Definition.login(entry.name(), login, rolled.activeIndex()),
                 Definition.login(entry.name(), login, rolled.idleIndex()), rolled.version(), follow(entry, login));

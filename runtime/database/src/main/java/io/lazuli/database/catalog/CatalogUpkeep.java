@@ -73,7 +73,8 @@ record CatalogUpkeep(StoredCatalog catalog, NodeOrderBook nodes, Passwords passw
                         .filter(setting -> !settings.entrySet().contains(setting)).map(Object::toString)
                         .collect(Collectors.joining(" and "));
                 return next.withSettings(settings, (refused.isEmpty() ? "A reset" : refused) + " was taken back, because the"
-                        + " server on " + copy.node() + " has not started with it. " + copy.checkup().refusal().orElseThrow().reason());
+                        + " server on " + copy.node() + " has not started with it. "
+                        + copy.checkup().refusal().orElseThrow().reason());
             }
         }
         return next;

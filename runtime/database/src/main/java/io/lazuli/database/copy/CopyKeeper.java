@@ -232,8 +232,8 @@ public final class CopyKeeper {
     }
 
     /**
-     * The promotion may have come while this server was fenced, or under a release that left no mark. The timeline tells that only
-     * after a start of the node: a running standby can follow its primary to a timeline of which it has had no order yet.
+     * The promotion may have come while this server was fenced, or under a release that left no mark. The timeline tells that
+     * only after a start of the node: a running standby can follow its primary to a timeline of which it has had no order yet.
      */
     private boolean isForeignAt(WalPosition end, DatabaseState state) throws IOException {
         Term term = state.term();

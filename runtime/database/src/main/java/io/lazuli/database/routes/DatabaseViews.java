@@ -57,7 +57,7 @@ final class DatabaseViews {
         String database = entry.definition().name();
         return entry.definition().options().logins().stream().map(login -> {
             int version = entry.extraPasswordVersions().get(login.name());
-            return new LoginApi.Login(login.name(), login.access(), ExtraLogin.role(database, login.name()),
+            return new LoginApi.Login(login.name(), ApiJson.word(login.access()), ExtraLogin.role(database, login.name()),
                     Definition.login(database, login.name(), Definition.loginIndex(version)), version);
         }).toList();
     }

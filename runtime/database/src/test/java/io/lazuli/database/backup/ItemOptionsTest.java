@@ -2,6 +2,7 @@ package io.lazuli.database.backup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -45,10 +46,16 @@ class ItemOptionsTest {
     }
 
     @Test
+    void settingThatThisCloudDoesNotAllowIsLeftOutAndNamed() {
+        DatabaseOptions read =
+                ItemOptions.read(json("{'settings':{'fsync':'off','work_mem':'2GB','log_lock_waits':'on'}}"), LIMITS);
+        assertEquals(Map.of("log_lock_waits", "on"), read.settings());
+        assertTrue(read.takenBack().contains("'fsync'") && read.takenBack().contains("work_mem must be"), read.takenBack());
+    }
+
+    @Test
     void whatNoCommandWouldTakeIsRefused() {
-        for (String text : List.of("{'locale':'xx yy'}", "{'settings':{'fsync':'off'}}", "{'settings':{'work_mem':'2GB'}}")) {
-            assertThrows(DatabaseException.class, () -> ItemOptions.read(json(text), LIMITS), text);
-        }
+        assertThrows(DatabaseException.class, () -> ItemOptions.read(json("{'locale':'xx yy'}"), LIMITS));
         for (String text : List.of("{'extensions':['../x']}", "{'logins':{'a.b':{'access':'read','id':'ab'}}}",
                 "{'logins':{'a':{'access':'all','id':'ab'}}}", "{'logins':{'a':{'access':'read','id':'x y'}}}")) {
             assertThrows(BackupException.class, () -> ItemOptions.read(json(text), LIMITS), text);

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A cloud without a CA, whose only certificate is its owner's and names no loopback address. */
 @Needs(Prerequisite.POSTGRESQL)
-@Tag(Area.DATABASES)
+@Tag(Area.POSTGRES)
 class RoleDatabaseTlsTest {
 
     private static final String CONF = """

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Frameworks, drivers and tools use a database with nothing but what their deployment gives them. */
 @Needs(Prerequisite.POSTGRESQL)
-@Tag(Area.DATABASES)
+@Tag(Area.POSTGRES)
 class DatabaseClientsIT {
 
     /** The job {@code shell} runs its argument. */
