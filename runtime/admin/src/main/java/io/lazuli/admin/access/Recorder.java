@@ -6,9 +6,9 @@ import io.lazuli.api.Endpoint;
 import io.lazuli.api.Resource;
 import io.lazuli.api.access.AccessApi;
 import io.lazuli.api.backup.TransferApi;
+import io.lazuli.api.database.OptionApi;
 import io.lazuli.api.database.QueryApi;
 import io.lazuli.api.database.ReportApi;
-import io.lazuli.api.database.ServerApi;
 import io.lazuli.api.database.SessionApi;
 import io.lazuli.api.entity.EntityApi;
 import io.lazuli.api.storage.QueueApi;
@@ -31,7 +31,7 @@ public final class Recorder {
     /** These reads of data are recorded in the same way. */
     private static final Set<Endpoint<?, ?>> OF_DATABASES = Set.of(
             QueryApi.TABLES, QueryApi.COLUMNS, QueryApi.ROWS, QueryApi.STATEMENTS, QueryApi.RUN, QueryApi.DOWNLOAD,
-            ReportApi.RUN, ReportApi.DOWNLOAD, SessionApi.LIST, ServerApi.LOG);
+            ReportApi.RUN, ReportApi.DOWNLOAD, SessionApi.LIST, OptionApi.LOG);
     /** A query that a client has escaped into the path by mistake. */
     private static final Pattern ESCAPED_QUERY = Pattern.compile("(?i)(%3F|[&;]sig(=|%3D)).*");
 

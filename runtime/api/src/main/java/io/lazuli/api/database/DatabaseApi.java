@@ -116,7 +116,7 @@ public final class DatabaseApi {
             String name, String project, String id, int majorVersion, long createdAtMillis, String state, String primary,
             long epoch, long failovers, int wantedCopies, String room, long sizeBytes, int connections, String user,
             int passwordVersion, Address address, List<Copy> copies, List<String> problems, String locale,
-            List<LoginApi.Login> logins, boolean scratch, Map<String, String> settings, boolean restarting,
+            List<LoginApi.ExtraLogin> logins, boolean scratch, Map<String, String> settings, boolean restarting,
             List<String> extensions, List<String> notes) {
 
         public static final String UNKNOWN = "unknown";

@@ -64,5 +64,5 @@ public final class LoginApi {
      * @param role the one that grants and policies name. SQL needs it in double quotes
      * @param user the one that logs in now
      */
-    public record Login(String name, String access, String role, String user, int passwordVersion) {}
+    public record ExtraLogin(String name, String access, String role, String user, int passwordVersion) {}
 }

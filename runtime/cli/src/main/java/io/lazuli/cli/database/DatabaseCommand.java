@@ -101,7 +101,7 @@ public final class DatabaseCommand {
                 return client.repeat(DatabaseApi.ROLL, new DatabaseApi.Roll(name(), database.passwordVersion()));
             }
             int version = database.logins().stream().filter(each -> each.name().equals(login))
-                    .mapToInt(LoginApi.Login::passwordVersion).findAny().orElse(0);
+                    .mapToInt(LoginApi.ExtraLogin::passwordVersion).findAny().orElse(0);
             return client.repeat(LoginApi.ROLL, new LoginApi.Roll(name(), DatabaseClient.checked(Name.LOGIN, login), version));
         }
     }

@@ -2,7 +2,7 @@ package io.lazuli.cli.database;
 
 import io.lazuli.api.Empty;
 import io.lazuli.api.Name;
-import io.lazuli.api.database.ServerApi;
+import io.lazuli.api.database.OptionApi;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.terminal.Table;
@@ -25,7 +25,7 @@ final class ExtensionCommand {
         @Option(names = "--json", description = "Print JSON.")
         private boolean json;
 
-        final Integer report(Reply<ServerApi.Extensions> list) {
+        final Integer report(Reply<OptionApi.Extensions> list) {
             print(list, json, all -> {
                 Table table = new Table("EXTENSION", "NOT INSTALLED ON");
                 all.extensions().forEach(
@@ -41,8 +41,8 @@ final class ExtensionCommand {
         @Parameters(paramLabel = "EXTENSION", description = "As CREATE EXTENSION names it, such as postgis.")
         private String extension;
 
-        final ServerApi.OfExtension request() {
-            return new ServerApi.OfExtension(DatabaseClient.checked(Name.EXTENSION, extension.toLowerCase(Locale.ROOT)));
+        final OptionApi.OfExtension request() {
+            return new OptionApi.OfExtension(DatabaseClient.checked(Name.EXTENSION, extension.toLowerCase(Locale.ROOT)));
         }
     }
 
@@ -51,7 +51,7 @@ final class ExtensionCommand {
 
         @Override
         public Integer call() {
-            return report(new DatabaseClient(this).repeat(ServerApi.EXTENSIONS, Empty.INSTANCE));
+            return report(new DatabaseClient(this).repeat(OptionApi.EXTENSIONS, Empty.INSTANCE));
         }
     }
 
@@ -60,7 +60,7 @@ final class ExtensionCommand {
 
         @Override
         public Integer call() {
-            Reply<ServerApi.Extensions> list = new DatabaseClient(this).repeat(ServerApi.ALLOW_EXTENSION, request());
+            Reply<OptionApi.Extensions> list = new DatabaseClient(this).repeat(OptionApi.ALLOW_EXTENSION, request());
             String name = request().extension();
             console().note("lazuli: warning: the script of " + name + " runs as superuser among the objects of a database's"
                     + " owner. Unless it is written for that, an owner can become superuser, and run programs in the server's"
@@ -75,7 +75,7 @@ final class ExtensionCommand {
 
         @Override
         public Integer call() {
-            return report(new DatabaseClient(this).repeat(ServerApi.FORBID_EXTENSION, request()));
+            return report(new DatabaseClient(this).repeat(OptionApi.FORBID_EXTENSION, request()));
         }
     }
 }

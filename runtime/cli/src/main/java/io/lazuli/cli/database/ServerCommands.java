@@ -2,7 +2,7 @@ package io.lazuli.cli.database;
 
 import io.lazuli.api.database.DatabaseApi;
 import io.lazuli.api.database.DatabaseApi.Database;
-import io.lazuli.api.database.ServerApi;
+import io.lazuli.api.database.OptionApi;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.terminal.CliException;
@@ -50,7 +50,7 @@ final class ServerCommands {
                 values.put(parts[0], parts[1]);
             }
             DatabaseClient client = new DatabaseClient(this);
-            Reply<Database> stored = client.repeat(ServerApi.SET, new ServerApi.Change(name(), new ServerApi.Settings(values)));
+            Reply<Database> stored = client.repeat(OptionApi.SET, new OptionApi.Change(name(), new OptionApi.Settings(values)));
             Reply<Database> after = stored.value().restarting() ? awaitRestarted(client) : stored;
             if (!after.value().settings().equals(stored.value().settings())) {
                 throw new CliException(name() + " has " + DatabaseText.settings(after.value()) + " now. "
@@ -69,7 +69,7 @@ final class ServerCommands {
         @Override
         public Integer call() {
             DatabaseClient client = new DatabaseClient(this);
-            client.repeat(ServerApi.RESTART, new DatabaseApi.OfDatabase(name()));
+            client.repeat(OptionApi.RESTART, new DatabaseApi.OfDatabase(name()));
             print(awaitRestarted(client), json(),
                     database -> "Restarted " + name() + ". Its primary is on " + database.primary() + ".");
             return 0;
@@ -86,7 +86,7 @@ final class ServerCommands {
 
         @Override
         public Integer call() {
-            print(new DatabaseClient(this).repeat(ServerApi.SCRATCH, new ServerApi.Scratch(name(), !off)), json(),
+            print(new DatabaseClient(this).repeat(OptionApi.SCRATCH, new OptionApi.Scratch(name(), !off)), json(),
                     database -> off ? name() + " allows no scratch databases, and drops those that it has."
                             : "The owner of " + name() + " can create scratch databases.");
             return 0;
@@ -104,7 +104,7 @@ final class ServerCommands {
 
         @Override
         public Integer call() {
-            print(new DatabaseClient(this).ask(ServerApi.LOG, new ServerApi.Tail(name(), node, entries)), json(),
+            print(new DatabaseClient(this).ask(OptionApi.LOG, new OptionApi.Tail(name(), node, entries)), json(),
                     log -> log.entries().isEmpty() ? "The log on " + log.node() + " is empty."
                             : Console.plain(String.join("\n", log.entries()).replace("\n\t", "\n    ")));
             return 0;

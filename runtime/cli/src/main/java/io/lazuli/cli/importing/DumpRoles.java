@@ -20,7 +20,7 @@ final class DumpRoles {
     private record RoleList(int first, int last, List<String> names) {}
 
     private final Set<String> present;
-    private final Map<String, LoginApi.Login> logins;
+    private final Map<String, LoginApi.ExtraLogin> logins;
     private final Set<String> formerOwners = new HashSet<>();
     private final Set<String> mappedOwners = new HashSet<>();
     private final Set<String> mapped = new HashSet<>();

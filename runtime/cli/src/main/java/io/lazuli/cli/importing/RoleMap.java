@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Map;
 
 /** @param logins the extra login that takes the place of a dump's role, by the name of that role */
-public record RoleMap(Map<String, LoginApi.Login> logins) {
+public record RoleMap(Map<String, LoginApi.ExtraLogin> logins) {
 
     public static final RoleMap NONE = new RoleMap(Map.of());
 
@@ -15,8 +15,8 @@ public record RoleMap(Map<String, LoginApi.Login> logins) {
      * @param pairs each is {@code DUMPED=LOGIN}. The name of a role may have any sign, and that of a login has no {@code =}
      * @param present the logins of the database
      */
-    public static RoleMap parse(List<String> pairs, String database, List<LoginApi.Login> present) {
-        Map<String, LoginApi.Login> logins = new LinkedHashMap<>();
+    public static RoleMap parse(List<String> pairs, String database, List<LoginApi.ExtraLogin> present) {
+        Map<String, LoginApi.ExtraLogin> logins = new LinkedHashMap<>();
         for (String pair : pairs) {
             int sign = pair.lastIndexOf('=');
             String name = pair.substring(sign + 1);
@@ -27,7 +27,8 @@ public record RoleMap(Map<String, LoginApi.Login> logins) {
             if (role.equals("public")) {
                 throw new CliException("--role cannot map public, whose grants and policies hold for each login");
             }
-            LoginApi.Login login = present.stream().filter(each -> each.name().equals(name) || each.role().equals(name)).findAny()
+            LoginApi.ExtraLogin login = present.stream().filter(each -> each.name().equals(name) || each.role().equals(name))
+                    .findAny()
                     .orElseThrow(() -> new CliException(database + " has no login " + name + "; add it with "
                             + addCommand(database, name)));
             if (!logins.computeIfAbsent(role, first -> login).equals(login)) {

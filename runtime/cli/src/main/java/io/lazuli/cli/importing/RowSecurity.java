@@ -22,7 +22,8 @@ final class RowSecurity {
     private RowSecurity() {}
 
     static List<String> notes(Target target, String database, RoleMap map) throws SQLException {
-        String logins = map.logins().values().stream().map(LoginApi.Login::name).distinct().collect(Collectors.joining(" or "));
+        String logins = map.logins().values().stream().map(LoginApi.ExtraLogin::name).distinct()
+                .collect(Collectors.joining(" or "));
         String remedy = logins.isEmpty() ? "Give the application a login that owns nothing: run "
                 + RoleMap.addCommand(database, "LOGIN") + " and import with --role DUMPED=LOGIN, or add one with --access write."
                 : "The application must use the login " + logins + ", which the policies bind.";

@@ -41,8 +41,8 @@ class DumpTextTest {
             "do $x$ begin; $$; \n" + END + "\n$y$ end $x$", "select $$$a$$, $1, a$b$", "select e'a''\\';', 1 as e", "vacuum",
             "create rule r as on insert to t do (select 1; select 2)", "select 1 /* ; /* ' */ */ - -- ;\n 2", "select $$$$",
             "create function f() returns int begin atomic select 1; select case when true then 2 end; end");
-    private static final List<LoginApi.Login> LOGINS = Stream.of("app", "bi")
-            .map(name -> new LoginApi.Login(name, "granted", "shop." + name, "", 1)).toList();
+    private static final List<LoginApi.ExtraLogin> LOGINS = Stream.of("app", "bi")
+            .map(name -> new LoginApi.ExtraLogin(name, "granted", "shop." + name, "", 1)).toList();
 
     private final Random random = Samples.seeded();
 

@@ -1,7 +1,7 @@
 package io.lazuli.database.catalog;
 
 import io.lazuli.api.database.LoginApi;
-import io.lazuli.api.database.ServerApi;
+import io.lazuli.api.database.OptionApi;
 import io.lazuli.database.model.DatabaseException;
 import io.lazuli.database.model.DatabaseException.Reason;
 import io.lazuli.database.model.DatabaseOptions;
@@ -109,7 +109,7 @@ record CatalogOptions(StoredCatalog catalog, CloudDatabases databases, ServerSet
     }
 
     @Override
-    public ServerApi.Log log(Named database, String node, int maxEntries) {
+    public OptionApi.Log log(Named database, String node, int maxEntries) {
         databases.requireOptions("logs of databases");
         CatalogEntry entry = catalog.find(database);
         DatabaseStatus status = catalog.status(entry)
@@ -118,21 +118,21 @@ record CatalogOptions(StoredCatalog catalog, CloudDatabases databases, ServerSet
         String chosen = Stream.concat(Stream.of(node, status.primary()), nodes.stream()).filter(each -> !each.isEmpty())
                 .findFirst().filter(nodes::contains).orElseThrow(() -> new DatabaseException(Reason.INVALID,
                         "database '" + entry.name() + "' has its copies on " + String.join(", ", nodes)));
-        return new ServerApi.Log(chosen, Blocking.await(catalog.supervisors().get().log(entry.id(), chosen, maxEntries)));
+        return new OptionApi.Log(chosen, Blocking.await(catalog.supervisors().get().log(entry.id(), chosen, maxEntries)));
     }
 
     @Override
-    public ServerApi.Extensions extensions() {
+    public OptionApi.Extensions extensions() {
         databases.requireOptions("lists of extensions");
         List<EngineOffer> offers = databases.nodes().offers();
-        return new ServerApi.Extensions(catalog.read().allowedExtensions().stream().map(name -> new ServerApi.Extension(name,
+        return new OptionApi.Extensions(catalog.read().allowedExtensions().stream().map(name -> new OptionApi.Extension(name,
                 offers.stream().filter(offer -> offer.extensions().values().stream().anyMatch(names -> !names.contains(name)))
                         .map(EngineOffer::node).toList())).toList());
     }
 
     /** A database that does not serve gets the list before it serves again. */
     @Override
-    public ServerApi.Extensions allowExtension(String extension, boolean allowed, Duration limit) {
+    public OptionApi.Extensions allowExtension(String extension, boolean allowed, Duration limit) {
         databases.requireOptions("lists of extensions");
         long deadlineNanos = System.nanoTime() + limit.toNanos();
         for (CatalogEntry entry : catalog.change(stored -> stored.allowing(extension, allowed)).all(Life.LIVE)) {

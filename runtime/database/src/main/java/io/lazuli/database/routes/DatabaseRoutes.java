@@ -11,7 +11,7 @@ import io.lazuli.api.Resource;
 import io.lazuli.api.Routes;
 import io.lazuli.api.database.DatabaseApi;
 import io.lazuli.api.database.LoginApi;
-import io.lazuli.api.database.ServerApi;
+import io.lazuli.api.database.OptionApi;
 import io.lazuli.database.model.DatabaseException;
 import io.lazuli.database.model.Databases;
 import io.lazuli.database.model.Definition;
@@ -78,25 +78,25 @@ public record DatabaseRoutes(DatabaseOperations databases, OptionOperations opti
     }
 
     private void addServersTo(Routes routes) {
-        routes.serve(ServerApi.SET, (request, call) -> run(call, address -> {
+        routes.serve(OptionApi.SET, (request, call) -> run(call, address -> {
             Seen changed = options.set(named(request.database(), call), request.settings().values(), limit(call));
             call.note("settings " + changed.entry().definition().options().settings());
             return shown(changed, address);
         }));
-        routes.serve(ServerApi.SCRATCH, (request, call) -> run(call, address -> {
+        routes.serve(OptionApi.SCRATCH, (request, call) -> run(call, address -> {
             call.note(request.allowed() ? "allowed" : "forbidden");
             return shown(options.allowScratch(named(request.database(), call), request.allowed(), limit(call)), address);
         }));
-        routes.serve(ServerApi.RESTART, (request, call) ->
+        routes.serve(OptionApi.RESTART, (request, call) ->
                 run(call, address -> shown(options.restart(named(request.database(), call)), address)));
-        routes.serve(ServerApi.LOG, (request, call) ->
+        routes.serve(OptionApi.LOG, (request, call) ->
                 run(call, address -> options.log(named(request.database(), call), request.node(), request.entries())));
-        routes.serve(ServerApi.EXTENSIONS, (request, call) -> run(call, address -> options.extensions()));
-        routes.serve(ServerApi.ALLOW_EXTENSION, (request, call) -> allowExtension(request.extension(), true, call));
-        routes.serve(ServerApi.FORBID_EXTENSION, (request, call) -> allowExtension(request.extension(), false, call));
+        routes.serve(OptionApi.EXTENSIONS, (request, call) -> run(call, address -> options.extensions()));
+        routes.serve(OptionApi.ALLOW_EXTENSION, (request, call) -> allowExtension(request.extension(), true, call));
+        routes.serve(OptionApi.FORBID_EXTENSION, (request, call) -> allowExtension(request.extension(), false, call));
     }
 
-    private CompletionStage<ServerApi.Extensions> allowExtension(String extension, boolean allowed, Call call) {
+    private CompletionStage<OptionApi.Extensions> allowExtension(String extension, boolean allowed, Call call) {
         call.note("extension " + extension);
         return run(call, address -> options.allowExtension(extension, allowed, limit(call)));
     }

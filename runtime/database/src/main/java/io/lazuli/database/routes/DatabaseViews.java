@@ -53,11 +53,11 @@ final class DatabaseViews {
                 && !(copy.checkup().refuses(wanted) && status.primaryRunsWith(wanted)));
     }
 
-    private static List<LoginApi.Login> logins(Databases.Entry entry) {
+    private static List<LoginApi.ExtraLogin> logins(Databases.Entry entry) {
         String database = entry.definition().name();
         return entry.definition().options().logins().stream().map(login -> {
             int version = entry.extraPasswordVersions().get(login.name());
-            return new LoginApi.Login(login.name(), ApiJson.word(login.access()), ExtraLogin.role(database, login.name()),
+            return new LoginApi.ExtraLogin(login.name(), ApiJson.word(login.access()), ExtraLogin.role(database, login.name()),
                     Definition.login(database, login.name(), Definition.loginIndex(version)), version);
         }).toList();
     }

@@ -1,7 +1,7 @@
 package io.lazuli.database.routes;
 
 import io.lazuli.api.database.LoginApi;
-import io.lazuli.api.database.ServerApi;
+import io.lazuli.api.database.OptionApi;
 import io.lazuli.database.model.DatabaseException;
 import io.lazuli.database.routes.DatabaseOperations.Named;
 import io.lazuli.database.routes.DatabaseOperations.Seen;
@@ -27,9 +27,9 @@ public interface OptionOperations {
     Seen restart(Named database);
 
     /** @param node empty for that of the primary */
-    ServerApi.Log log(Named database, String node, int maxEntries);
+    OptionApi.Log log(Named database, String node, int maxEntries);
 
-    ServerApi.Extensions extensions();
+    OptionApi.Extensions extensions();
 
-    ServerApi.Extensions allowExtension(String extension, boolean allowed, Duration limit);
+    OptionApi.Extensions allowExtension(String extension, boolean allowed, Duration limit);
 }

@@ -2,7 +2,7 @@ package io.lazuli.testing.api;
 
 import io.lazuli.api.database.ArchiveApi;
 import io.lazuli.api.database.DatabaseApi;
-import io.lazuli.api.database.ServerApi;
+import io.lazuli.api.database.OptionApi;
 import io.lazuli.database.archive.ArchiveOperations;
 import io.lazuli.database.archive.ArchiveRoutes;
 import io.lazuli.database.backup.ConversionRoutes;
@@ -33,7 +33,7 @@ final class ScriptedDatabases {
 
     static DatabaseRoutes routes(Script script) {
         Script.Reply named = given -> seen(((DatabaseOperations.Named) given[0]).name(), "shop");
-        ServerApi.Extensions extensions = new ServerApi.Extensions(List.of(new ServerApi.Extension("vector", List.of("node-3"))));
+        OptionApi.Extensions extensions = new OptionApi.Extensions(List.of(new OptionApi.Extension("vector", List.of("node-3"))));
         return new DatabaseRoutes(script.fake(DatabaseOperations.class, Map.<String, Object>of(
                 "list", List.of(seen("orders", "shop"), seen("silent", "default")),
                 "show", named, "switchOver", named, "acceptLoss", named,
@@ -42,7 +42,7 @@ final class ScriptedDatabases {
                 "roll", new DatabaseApi.Rolled("orders", "orders_a", "orders_b", 3, List.of("Updating cart.")))),
                 script.fake(OptionOperations.class, Map.<String, Object>of(
                         "addLogin", named, "set", named, "allowScratch", named, "restart", named,
-                        "log", new ServerApi.Log("node-2", List.of("ERROR:  division by zero")),
+                        "log", new OptionApi.Log("node-2", List.of("ERROR:  division by zero")),
                         "extensions", extensions, "allowExtension", extensions)),
                 host -> new DatabaseApi.Address(host, 10_032, 10_033, "required"), Runnable::run);
     }

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /** The settings, restarts and logs of the servers of databases, and the cloud's list of extensions. */
-public final class ServerApi {
+public final class OptionApi {
 
     public static final Endpoint<Change, DatabaseApi.Database> SET = Endpoint.put(
             "/databases/{database}/settings", Permission.OWN, Change.class, DatabaseApi.Database.class,
@@ -47,7 +47,7 @@ public final class ServerApi {
             "/database-extensions/{extension}", Permission.OWN, OfExtension.class, Extensions.class,
             "Takes an extension off the list; databases that have it keep it");
 
-    private ServerApi() {}
+    private OptionApi() {}
 
     public record Change(@InPath @Named(Name.DATABASE) String database, @InBody Settings settings) {}
 
