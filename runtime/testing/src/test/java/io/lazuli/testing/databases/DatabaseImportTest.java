@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.database.engine.Installations;
@@ -263,7 +262,8 @@ class DatabaseImportTest {
 
     @Test
     void aFunctionThatNamesUnaccentWithoutItsSchemaIsImported() throws Exception {
-        assumeTrue(shop.getMetaData().getDatabaseMajorVersion() < 17, "later versions build indexes with a fixed path");
+        // Later versions build indexes with a fixed path.
+        String index = shop.getMetaData().getDatabaseMajorVersion() < 17 ? "CREATE INDEX ON public.t (public.bare(name));" : "";
         Output output = lazuli("import", "shop", script("""
                 SELECT pg_catalog.set_config('search_path', '', false);
                 SET check_function_bodies = false;
@@ -274,9 +274,9 @@ class DatabaseImportTest {
                 é
                 \\.
                 INSERT INTO public.t VALUES ('ü');
-                CREATE INDEX ON public.t (public.bare(name));
+                %s
                 CREATE TABLE public.path AS SELECT current_schemas(false);
-                """).toString());
+                """.formatted(index)).toString());
         assertFalse(output.error().contains("ANALYZE"), output::toString);
         assertEquals("eu{}", ask(shop, "select string_agg(bare, '' order by bare) || (table path)::text from t"));
     }
