@@ -83,7 +83,7 @@ final class CloudConversions implements ConversionRoutes.Conversions {
         if (databases.hidden().size() >= MAX_HIDDEN) {
             throw new DatabaseException(Reason.CONFLICT, MAX_HIDDEN + " databases are being copied or restored; try again later");
         }
-        return databases.addHidden(wish, original.majorVersion(), original.options().forLoad().withLocale(locale));
+        return databases.addHidden(wish, original.majorVersion(), original.options().inheritable().withLocale(locale));
     }
 
     private String load(Wish wish, Databases.Entry entry, String from) {

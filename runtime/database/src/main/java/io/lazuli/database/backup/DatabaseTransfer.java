@@ -78,7 +78,7 @@ final class DatabaseTransfer implements ItemTransfer {
     private Item item(Definition definition) {
         ObjectNode properties = TransferJson.object().put(Item.PROJECT, definition.project()).put(DUMPED_NAME, definition.name())
                 .put(MAJOR_VERSION, definition.majorVersion());
-        ItemOptions.write(definition.options().forLoad(), properties);
+        ItemOptions.write(definition.options().inheritable(), properties);
         return new Item(ItemKind.DATABASE, "", definition.name(), properties, ItemOptions.secrets(readableLogins(definition)),
                 definition.id());
     }
@@ -183,7 +183,12 @@ final class DatabaseTransfer implements ItemTransfer {
         check(item, options);
         discardHidden(earlier -> earlier.definition().name().equals(item.name()));
         Map<String, Databases.Logins> logins = ItemOptions.passwords(item.secrets());
-        live(item).map(this::readableLogins).ifPresent(logins::putAll);
+        // A login that was made again under its name may be somebody else's, with other rights.
+        live(item).ifPresent(present -> readableLogins(present).forEach((name, passwords) -> {
+            if (present.options().login(name).map(ExtraLogin::id).equals(optionsOf(item).login(name).map(ExtraLogin::id))) {
+                logins.put(name, passwords);
+            }
+        }));
         Definition hidden = databases.createHidden(item.name(), existingProjectOf(item),
                 item.properties().required(MAJOR_VERSION).asInt(), optionsOf(item), logins).definition();
         Optional<String> dumpedName = Optional.of(item.properties().required(DUMPED_NAME).asText());

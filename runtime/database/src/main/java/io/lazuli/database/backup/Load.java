@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
 import org.postgresql.PGConnection;
 
 /**
@@ -23,8 +24,9 @@ import org.postgresql.PGConnection;
  *
  * @param dumpedName of the database that the archive was made of
  * @param partial whether it goes on after a statement has failed
+ * @param allowExtensions returns when the database may create these
  */
-record Load(Job job, Path pgRestore, Login admin, String dumpedName, boolean partial) {
+record Load(Job job, Path pgRestore, Login admin, String dumpedName, boolean partial, Consumer<List<String>> allowExtensions) {
 
     private static final int PROBE_TIMEOUT_SECONDS = 10;
     /** What pg_restore has left out, and as many settings. */
@@ -32,23 +34,40 @@ record Load(Job job, Path pgRestore, Login admin, String dumpedName, boolean par
     /** They name roles, and would let the superuser's session take back its rights. */
     private static final Set<String> OMITTED_SETTINGS = Set.of("role", "session_authorization");
     /**
-     * An archive fills the configuration tables of extensions, such as {@code spatial_ref_sys}, which belong to the superuser.
-     * {@code pg_write_all_data} would give too much: it writes {@code pg_authid} through the view {@code pg_group}.
+     * An archive empties {@code search_path}, which fails each index and check whose function names something without its schema.
+     * So each function gets the path for the time of the load. For the archive's own statements it would change what they mean.
+     *
+     * <p>An archive also fills the configuration tables of extensions, such as {@code spatial_ref_sys}, which belong to the
+     * superuser. {@code pg_write_all_data} would give too much: it writes {@code pg_authid} through the view {@code pg_group}.
      */
-    private static final String OPEN_CONFIGURATION = """
+    private static final String TRIGGER = """
             create function pg_catalog.%1$s() returns event_trigger language plpgsql security definer
-            set search_path = pg_catalog, pg_temp as $$
+            set search_path = pg_catalog, pg_temp set lazuli.path = %2$s as $$
             declare
                 item record;
             begin
+                update pg_proc set proconfig = proconfig || current_setting('lazuli.path')
+                where oid in (select objid from pg_event_trigger_ddl_commands()
+                              where classid = 'pg_proc'::regclass and not in_extension
+                              union select d.objid from pg_event_trigger_ddl_commands() made join pg_depend d
+                              on d.refclassid = made.classid and d.refobjid = made.objid and d.classid = 'pg_proc'::regclass
+                              and deptype = 'e')
+                      and probin is null and prosqlbody is null and not (prosecdef and tg_tag = 'CREATE EXTENSION')
+                      and not exists (select from unnest(proconfig) setting where setting ~* '^search_path=');
                 for item in select c.oid::regclass as name, relkind from pg_extension join pg_class c on c.oid = any (extconfig)
+                            where tg_tag = 'CREATE EXTENSION'
                 loop
                     execute 'grant ' || case item.relkind when 'S' then 'update' else 'insert' end || ' on ' || item.name
                         || ' to %1$s';
                 end loop;
             end $$;
-            create event trigger %1$s on ddl_command_end when tag in ('CREATE EXTENSION') execute function %1$s()
-            """.formatted(LOADER);
+            create event trigger %1$s on ddl_command_end when tag in ('CREATE EXTENSION', 'CREATE FUNCTION')
+            execute function %1$s()
+            """;
+    private static final String END_OF_TRIGGER = """
+            drop function pg_catalog.%1$s() cascade;
+            update pg_proc set proconfig = nullif(array_remove(proconfig, %2$s), '{}') where %2$s = any (proconfig);
+            """;
 
     /** Looks at a load that lacks something, before it is completed. It may throw. */
     interface Review {
@@ -76,8 +95,11 @@ record Load(Job job, Path pgRestore, Login admin, String dumpedName, boolean par
         Piece first = pieces.next();
         LoadRoles roles = new LoadRoles(admin.database(), dumpedName, first.logins());
         Login loader = new Login(admin.server(), admin.database(), LOADER, UUID.randomUUID().toString());
-        execute(connection, roles.making() + "; " + OPEN_CONFIGURATION + "; alter role " + LOADER + " set search_path = "
-                + Sql.identifiers(SearchPath.of(first.bytes(), Definition.owner(dumpedName))));
+        // The last schema does not exist. It tells this setting from any that the archive has.
+        String path = Sql.literal(
+                "search_path=" + Sql.identifiers(SearchPath.of(first.bytes(), Definition.owner(dumpedName))) + ", " + LOADER);
+        execute(connection, roles.making() + "; " + TRIGGER.formatted(LOADER, path) + "; alter role " + LOADER
+                + " set search_path = pg_catalog");
         connection.unwrap(PGConnection.class).alterUserPassword(LOADER, loader.password().toCharArray(), "scram-sha-256");
         List<String> missing = new ArrayList<>();
         List<String> settings = restore(loader, first, pieces, missing);
@@ -93,7 +115,7 @@ record Load(Job job, Path pgRestore, Login admin, String dumpedName, boolean par
         }
         apply(connection, settings, missing);
         // The commit waits until a standby has all of the load.
-        execute(connection, "drop function pg_catalog." + LOADER + "() cascade; " + roles.handingOver());
+        execute(connection, END_OF_TRIGGER.formatted(LOADER, path) + roles.handingOver());
         return missing;
     }
 
@@ -105,14 +127,21 @@ record Load(Job job, Path pgRestore, Login admin, String dumpedName, boolean par
             arguments.add("--exit-on-error");
         }
         ClientProgram program = ClientProgram.start(job, pgRestore, loader, arguments.toArray(String[]::new));
+        TableOfContents contents = new TableOfContents();
         Piece piece = first;
         // The program may end early: by an error, or because the last rows are of a table that a partial load lacks.
         for (boolean reads = true; !piece.isLast(); piece = pieces.next()) {
-            if (reads && !program.feed(piece == first ? SearchPath.kept(piece.bytes()) : piece.bytes())) {
+            List<String> known = contents.extensions();
+            byte[] bytes = contents.rewrite(piece.bytes());
+            if (!contents.extensions().equals(known)) {
+                allowExtensions.accept(contents.extensions());
+            }
+            if (reads && !program.feed(bytes)) {
                 reads = false;
                 program.awaitOmissions(partial);
             }
         }
+        program.feed(contents.rest());
         missing.addAll(program.awaitOmissions(partial));
         return piece.settings();
     }

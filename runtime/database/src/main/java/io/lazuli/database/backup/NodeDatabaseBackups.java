@@ -45,7 +45,8 @@ public final class NodeDatabaseBackups implements Service {
             new Dump(job, program(node, begin, "pg_dump"), admin).giveAll();
             return;
         }
-        Load load = new Load(job, program(node, begin, "pg_restore"), admin, begin.dumpedName().get(), begin.partial());
+        Load load = new Load(job, program(node, begin, "pg_restore"), admin, begin.dumpedName().get(), begin.partial(),
+                extensions -> node.require(Databases.class).allowExtensions(id, extensions));
         if (begin.original().isEmpty()) {
             job.lacks(load.run(job::take, Load.Review.NONE));
         } else {

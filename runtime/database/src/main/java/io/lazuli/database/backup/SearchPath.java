@@ -8,14 +8,11 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The {@code search_path} of a load. An archive empties it, which fails each index and check whose function names something
- * without its schema. The table of contents at the archive's start is not compressed. A zero byte, which no SQL has, precedes
- * each of its statements as the last byte of their length. Pure.
+ * The {@code search_path} that the functions of a database need. The table of contents at the archive's start is not compressed.
+ * A zero byte, which no SQL has, precedes each of its statements as the last byte of their length. Pure.
  */
 final class SearchPath {
 
-    private static final String EMPTYING = "\0SELECT pg_catalog.set_config('search_path', '', false);";
-    private static final String RESETTING = "\0RESET search_path;";
     private static final String OWN_SCHEMA = "$user";
     private static final int MAX_SCHEMAS = 100;
     private static final String IDENTIFIER = "(?:\\w++|(?:\"[^\"\0]*+\")++)";
@@ -28,20 +25,8 @@ final class SearchPath {
 
     private SearchPath() {}
 
-    /** The archive's start, of the same length, with which a session keeps the path of its role. */
-    static byte[] kept(byte[] start) {
-        byte[] patched = start.clone();
-        int offset = new String(start, StandardCharsets.ISO_8859_1).indexOf(EMPTYING);
-        if (offset >= 0) {
-            byte[] padded = (RESETTING + " ".repeat(EMPTYING.length() - RESETTING.length())).getBytes(StandardCharsets.US_ASCII);
-            System.arraycopy(padded, 0, patched, offset, padded.length);
-        }
-        return patched;
-    }
-
     /**
-     * The database's own path, and then the schemas of its extensions. The catalog is first, because the archive names its
-     * objects without their schema.
+     * The database's own path, and then the schemas of its extensions. The catalog is first, as it is in any session.
      *
      * @param owner the role for which {@code $user} stands
      */

@@ -22,6 +22,10 @@ final class Sql {
         return "\"" + name.replace("\"", "\"\"") + "\"";
     }
 
+    static String literal(String text) {
+        return "'" + text.replace("'", "''") + "'";
+    }
+
     /** The statements are one transaction. */
     static void execute(Connection connection, String sql) throws SQLException {
         try (Statement statement = connection.createStatement()) {

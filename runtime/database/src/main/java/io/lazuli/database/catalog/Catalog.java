@@ -127,8 +127,7 @@ public record Catalog(long serial, NodeOrders nodes, List<CatalogEntry> entries,
         Catalog freed = named(entry.name()).filter(former -> replace && former.project().equals(entry.project()))
                 .map(former -> deleted(former.id())).orElse(this);
         freed.requireRoomFor(entry.name());
-        // Its list had all that the restore might need. The upkeep finds what it has.
-        return freed.redefined(entry.with(entry.options().withExtensions(List.of())), Life.LIVE);
+        return freed.redefined(entry, Life.LIVE);
     }
 
     Catalog deleted(String id) {

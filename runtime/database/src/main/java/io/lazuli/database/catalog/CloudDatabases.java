@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -155,6 +156,19 @@ record CloudDatabases(ServiceContext node, StoredCatalog catalog, NodeOrderBook 
     public boolean awaitServing(String id, Duration limit) {
         CatalogEntry entry = catalog.read().get(id);
         return catalog.await(entry, limit, status -> admits(entry, status));
+    }
+
+    @Override
+    public void allowExtensions(String id, List<String> extensions) {
+        if (!hasOptions()) {
+            return;
+        }
+        CatalogEntry entry = catalog.change(stored -> stored.changed(id, hidden -> hidden.with(hidden.options().withExtensions(
+                Stream.concat(hidden.options().extensions().stream(), extensions.stream()).distinct().sorted().toList()))))
+                .get(id);
+        if (!catalog.await(entry, SERVING_WAIT, status -> status.appliedSerial() >= entry.definition().serial())) {
+            throw new DatabaseException(Reason.BUSY, "the servers of the new database have not taken its extensions");
+        }
     }
 
     @Override

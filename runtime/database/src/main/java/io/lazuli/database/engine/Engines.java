@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,13 +30,16 @@ public final class Engines {
     private final NodePlace place;
     private final WalHolds holds = new WalHolds();
     private final ServerLinks links;
+    private final BooleanSupplier hasExtensionList;
     private final ServerSandbox.Settings sandboxSettings;
     /** By the server's program. A node tries each once. */
     private final Map<Path, Optional<ServerSandbox>> sandboxes = new ConcurrentHashMap<>();
     private volatile ServerUser user;
     private volatile Obstacle obstacle;
 
-    public Engines(Config config, NodePlace place, ServerLinks links) {
+    /** @param hasExtensionList false while the cloud may go back to a release that could not restore a listed extension */
+    public Engines(Config config, NodePlace place, ServerLinks links, BooleanSupplier hasExtensionList) {
+        this.hasExtensionList = hasExtensionList;
         this.settings = EngineSettings.read(config);
         this.installations = new Installations(config);
         this.sandboxSettings = ServerSandbox.Settings.read(config);
@@ -92,7 +96,8 @@ public final class Engines {
     private PostgresServer assemble(Path directory, String databaseName, int majorVersion, Runnable onExit) {
         CopyFiles files = new CopyFiles(directory.toAbsolutePath().normalize(), this::user);
         Programs programs = new Programs(installations, majorVersion, files, new CopyProcesses(place.id(), files), this::sandbox);
-        ServerConfig config = new ServerConfig(settings, databaseName, endLsn -> holds.keptBytes(files.directory, endLsn));
+        ServerConfig config =
+                new ServerConfig(settings, databaseName, endLsn -> holds.keptBytes(files.directory, endLsn), hasExtensionList);
         return new PostgresServer(databaseName, files, programs, links, new Postmaster(config, files, programs, links, onExit));
     }
 

@@ -34,7 +34,7 @@ final class LostFiles {
     }
 
     /** The loss can crash a server before a probe has seen it. */
-    void serverEnds() {
+    void serverHasEnded() {
         suspected = Stream.concat(suspected.stream(), listed.stream().filter(this::isMissing)).limit(MAX_NOTED).toList();
         listed = List.of();
     }

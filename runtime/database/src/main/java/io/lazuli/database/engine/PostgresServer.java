@@ -38,7 +38,7 @@ final class PostgresServer implements Server {
         rebuilder = new Rebuilder(files, programs, postmaster, standby);
         usage = new Usage(files);
         probe = new Probe(database, files, postmaster, programs);
-        postmaster.beforeEnd = probe::serverEnds;
+        postmaster.afterEnd = probe::serverHasEnded;
     }
 
     @Override

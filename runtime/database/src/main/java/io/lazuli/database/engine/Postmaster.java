@@ -37,8 +37,8 @@ final class Postmaster {
 
     final ServerConfig config;
     final LoggedWaits cancelledWaits = new LoggedWaits(this);
-    /** It runs when this class begins to end the server, or finds it ended. */
-    Runnable beforeEnd = () -> { };
+    /** It runs when no process of the server is left, also if none has run. */
+    Runnable afterEnd = () -> { };
     private final CopyFiles files;
     private final Programs programs;
     private final ServerLinks links;
@@ -360,7 +360,6 @@ final class Postmaster {
     /** False if it took SIGKILL. */
     private boolean end(String signal, Duration timeout) throws IOException, InterruptedException {
         watched = null;
-        beforeEnd.run();
         writtenHba = null;
         if (session != null) {
             session.close();
@@ -384,6 +383,7 @@ final class Postmaster {
             // No line may reach the log after this, because the caller may delete the directory.
             ending.tail();
         }
+        afterEnd.run();
         return obeyed;
     }
 }

@@ -103,8 +103,8 @@ final class Probe {
     }
 
     /** A fault stays until a probe of the next run is passed, unless the next start mends it. */
-    void serverEnds() {
-        data.lost().serverEnds();
+    void serverHasEnded() {
+        data.lost().serverHasEnded();
         forget(Cause.CONFIGURATION);
     }
 

@@ -8,6 +8,7 @@ import io.lazuli.kernel.HostPort;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -64,6 +65,7 @@ final class ServerConfig {
     final EngineSettings settings;
     private final String database;
     private final LongUnaryOperator heldWalBytes;
+    private final BooleanSupplier hasExtensionList;
     private long keptWalBytes;
 
     /** Any thread may read it. It is empty for a seed. */
@@ -82,7 +84,8 @@ final class ServerConfig {
     boolean loadsStatistics;
 
     /** @param heldWalBytes for the archive, by the end of the server's WAL. That end is 0 while it is unknown */
-    ServerConfig(EngineSettings settings, String database, LongUnaryOperator heldWalBytes) {
+    ServerConfig(EngineSettings settings, String database, LongUnaryOperator heldWalBytes, BooleanSupplier hasExtensionList) {
+        this.hasExtensionList = hasExtensionList;
         this.heldWalBytes = heldWalBytes;
         this.settings = settings;
         this.database = database;
@@ -107,6 +110,9 @@ final class ServerConfig {
 
     /** A restore needs all that its database had, whatever the cloud's list says by now. */
     List<String> allowedExtensions() {
+        if (!hasExtensionList.getAsBoolean()) {
+            return List.of();
+        }
         return definition.filter(known -> known.life() == Definition.Life.HIDDEN).map(Definition::options)
                 .map(hidden -> Stream.concat(hidden.allowedExtensions().stream(), hidden.extensions().stream()).toList())
                 .orElse(options().allowedExtensions());

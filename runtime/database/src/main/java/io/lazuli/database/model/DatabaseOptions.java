@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
  * What people have chosen for a database beyond its name. This is a stored form. Below its format level it is {@link #NONE}.
@@ -39,12 +38,6 @@ public record DatabaseOptions(String locale, List<ExtraLogin> logins, boolean sc
     public DatabaseOptions inheritable() {
         return new DatabaseOptions(locale, logins.stream().map(login -> login.withVerifiers(List.of())).toList(), scratch,
                 settings, 0, "", extensions, DEFAULT_EXTENSIONS);
-    }
-
-    /** What the load of a dump begins with. {@link #extensions} lags by some seconds, so the cloud's list joins it. */
-    public DatabaseOptions forLoad() {
-        return inheritable().withExtensions(
-                Stream.concat(extensions.stream(), allowedExtensions.stream()).distinct().sorted().toList());
     }
 
     public DatabaseOptions withLocale(String next) {

@@ -69,6 +69,9 @@ public interface Databases {
     /** Whether a hidden database serves within the limit, or the address leads to a live one. */
     boolean awaitServing(String id, Duration limit);
 
+    /** Returns when a hidden database may create these extensions too, whatever the cloud's list says. */
+    void allowExtensions(String id, List<String> extensions);
+
     /** Makes a hidden database live. With {@code replace}, the same write deletes the one of its name and project. */
     void publish(String id, boolean replace);
 

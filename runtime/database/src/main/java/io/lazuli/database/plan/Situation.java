@@ -110,7 +110,7 @@ record Situation(DatabaseState state, Map<String, Report> reports, StorageNodes 
         return primaryReport().filter(report -> report.checkup().isUnfit()).isPresent();
     }
 
-    /** It is empty while that is unknown, and for a hidden database, whose list may have more than it will need. */
+    /** It is empty while that is unknown, and for a hidden database, whose load a switchover would break off. */
     List<String> missingExtensions(String node) {
         Definition definition = state.definition();
         return nodes.sites().stream().filter(site -> site.host().node().equals(node) && definition.life() == Definition.Life.LIVE

@@ -12,6 +12,7 @@ import io.lazuli.database.model.Supervisors;
 import io.lazuli.database.model.Topology;
 import io.lazuli.database.plan.StorageNodes;
 import io.lazuli.kernel.Asking;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.SettingsReader;
 import io.lazuli.service.Descriptor;
@@ -47,7 +48,8 @@ public final class NodeDatabaseServers implements Service {
 
     @Override
     public void start(ServiceContext node) {
-        Engines engines = new Engines(node.config(), node.place(), node.require(ServerLinks.class));
+        Engines engines = new Engines(node.config(), node.place(), node.require(ServerLinks.class),
+                () -> node.formatLevel().hasReached(FormatLevel.DATABASE_OPTIONS));
         Board board = new Board(node);
         SupervisorRegion supervisors = new SupervisorRegion(node, board, new SettingsReader(node.config())
                 .millisIn("lazuli.database.rebuild-after", MIN_REBUILD_AFTER_MILLIS, MAX_REBUILD_AFTER_MILLIS));

@@ -34,11 +34,10 @@ class ItemOptionsTest {
     void whatIsWrittenIsRead() {
         DatabaseOptions options = DatabaseOptions.NONE.withLocale("de-DE").withScratch(true)
                 .withLogins(List.of(new ExtraLogin("app", LoginApi.Access.WRITE, "ab", List.of())))
-                .withSettings(Map.of("work_mem", "9MB"), "").withExtensions(List.of("uuid-ossp")).forLoad();
+                .withSettings(Map.of("work_mem", "9MB"), "").withExtensions(List.of("uuid-ossp"));
         ObjectNode properties = TransferJson.object();
         ItemOptions.write(options, properties);
         assertEquals(options, ItemOptions.read(properties, LIMITS));
-        assertEquals(List.of("pg_stat_statements", "uuid-ossp", "vector"), options.extensions());
 
         Map<String, Databases.Logins> logins =
                 Map.of("", new Databases.Logins(1, List.of("a", "")), "app", new Databases.Logins(4, List.of("c", "d")));

@@ -1,6 +1,5 @@
 package io.lazuli.database.backup;
 
-import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lazuli.testsupport.TestSeed;
@@ -17,13 +16,6 @@ class SearchPathTest {
     private static final long SEED = TestSeed.get();
     private static final String EMPTYING = "SELECT pg_catalog.set_config('search_path', '', false);\n";
     private static final String LETTERS = "aB\"'\\, ;\nü";
-
-    @Test
-    void onlyTheFirstStatementThatEmptiesThePathIsReplaced() {
-        assertArrayEquals(archive("RESET search_path;" + " ".repeat(37) + "\n", EMPTYING),
-                SearchPath.kept(archive(EMPTYING, EMPTYING)));
-        assertArrayEquals(archive("other"), SearchPath.kept(archive("other")));
-    }
 
     @Test
     void aDatabaseWithoutAPathHasTheDefault() {
@@ -44,7 +36,7 @@ class SearchPathTest {
             assertEquals(Stream.of(List.of("pg_catalog"), own, List.of(ofExtension)).flatMap(List::stream).distinct().toList(),
                     SearchPath.of(archive, "owner"), "-Dlazuli.seed=" + SEED);
             byte[] cut = Arrays.copyOf(archive, random.nextInt(archive.length));
-            assertEquals("pg_catalog", SearchPath.of(SearchPath.kept(cut), "owner").getFirst(), "-Dlazuli.seed=" + SEED);
+            assertEquals("pg_catalog", SearchPath.of(cut, "owner").getFirst(), "-Dlazuli.seed=" + SEED);
         }
     }
 

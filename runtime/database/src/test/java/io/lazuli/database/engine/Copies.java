@@ -186,7 +186,7 @@ final class Copies {
     static Engines engines(Path directory, boolean development, String settings) {
         MemberFacts facts = new MemberFacts(new NodeId("node"), Set.of(), Optional.empty(), Optional.empty(), "node");
         return new Engines(ConfigFactory.parseString("lazuli.database {" + settings + "}").withFallback(ConfigFactory.load()),
-                new NodePlace("test", development, facts, HOST, HOST, directory), DIRECT);
+                new NodePlace("test", development, facts, HOST, HOST, directory), DIRECT, () -> true);
     }
 
     Copy add(String name, String settings) {

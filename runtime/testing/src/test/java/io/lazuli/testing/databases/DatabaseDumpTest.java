@@ -70,6 +70,12 @@ class DatabaseDumpTest {
             create policy first on people to "shop.app" using (tenant = 1);
             create table secret (); revoke all on secret from "shop.app";
             grant create on schema public to "shop.app";
+            create schema arrays; create extension intarray schema arrays;
+            create table tagged (tags int[], hit boolean generated always as (tags && array[1]) stored);
+            insert into tagged values ('{1,NULL}');
+            create table places as select 52.5::float8 north, 13.4::float8 east;
+            create index on places using gist (ll_to_earth(north, east));
+            grant select on tagged to "shop.app" with grant option;
             """;
 
     @TempDir
@@ -88,7 +94,7 @@ class DatabaseDumpTest {
         cloud.command("database", "extension", "add", "earthdistance");
         sql(owner("shop"), "create database shadow");
         sql(owner("shop"), SCHEMA);
-        sql(app("shop"), "create table notes ()");
+        sql(app("shop"), "create table notes (); grant select on tagged to public");
         cloud.command(PASSPHRASE, "backup", backups);
         cloud.command("database", "extension", "remove", "earthdistance");
     }
@@ -105,7 +111,7 @@ class DatabaseDumpTest {
         assertIsLikeShop("twin");
         assertEquals("f", sql(owner("twin"), KNOWS_LETTERS));
         Await.until("the list binds it again", () -> fails(owner("twin"),
-                "begin; drop extension earthdistance; create extension earthdistance; rollback", "permission denied"));
+                "begin; drop extension earthdistance cascade; create extension earthdistance; rollback", "permission denied"));
         cloud.command("database", "delete", "twin", "--yes");
     }
 
@@ -207,7 +213,6 @@ class DatabaseDumpTest {
         sql(owner("maps"), "create extension postgis; create table places as select 'SRID=4326;POINT(1 2)'::geometry as place;"
                 + " create index on places using gist (place)");
         cloud.command("database", "extension", "remove", "postgis");
-        Await.until("the catalog knows of it", () -> show("maps").extensions().contains("postgis"));
         cloud.command(PASSPHRASE, "backup", backups);
         cloud.command("restore", backups, "--database", "maps", "--as", "atlas");
         String query = "select concat(st_astext(place), (select relacl from pg_class where relname = 'spatial_ref_sys'),"
@@ -220,6 +225,8 @@ class DatabaseDumpTest {
         assertEquals("9MB", sql(owner(name), "show work_mem"));
         assertEquals("1", sql(owner(name), "select count(*) from pg_indexes where indexname = 'by_plain_name'"));
         assertEquals(name + ".app", sql(owner(name), "select tableowner from pg_tables where tablename = 'notes'"));
+        assertEquals("t 0", sql(owner(name), "select concat_ws(' ', has_table_privilege('public', 'tagged', 'select'), count(*))"
+                + " from pg_proc where proconfig is not null"));
         sql(owner(name), "create database shadow");
         sql(owner(name), "create table later ()");
         assertEquals("Müller", sql(app(name), "table later; select string_agg(name, ' ') from people"));
