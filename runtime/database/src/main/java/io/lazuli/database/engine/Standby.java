@@ -32,6 +32,8 @@ final class Standby {
 
     private record Stall(long lsn, Deadline deadline) {}
 
+    private record Attempt(WalPosition from, int timeline) {}
+
     private final Postmaster postmaster;
     private final ServerConfig config;
     private final CopyFiles files;
@@ -43,6 +45,8 @@ final class Standby {
     private WalPosition fencedAt;
     private WalPosition lastKnown = WalPosition.NONE;
     private Stall stall;
+    /** Where the running server last began to follow. It is null until then. */
+    private Attempt attempt;
     private Deadline opening;
     private Deadline eager = new Deadline(EAGER_TIME);
 
@@ -57,6 +61,7 @@ final class Standby {
         starting = detached;
         fencedAt = null;
         stall = null;
+        attempt = null;
         opening = null;
         if (detached) {
             forgetPosition();
@@ -187,6 +192,14 @@ final class Standby {
                     return;
                 }
             }
+        }
+        Attempt previous = attempt;
+        attempt = new Attempt(end, timeline);
+        if (end != null && attempt.equals(previous)) {
+            // A server that has received damaged WAL ends each new WAL receiver at once. It forgets that WAL only at a restart.
+            LOG.warn("the standby in {} has received nothing after {}, so it restarts", files.directory, end);
+            start(feed);
+            return;
         }
         config.feed = feed;
         config.retriesEagerly = true;

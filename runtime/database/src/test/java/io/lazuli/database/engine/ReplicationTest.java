@@ -14,8 +14,11 @@ import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.Needs;
 import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -73,6 +76,29 @@ class ReplicationTest {
         timeline += 3;
         primary.promote(timeline, standby);
         assertEquals(timeline, primary.position().timeline());
+    }
+
+    @Test
+    void standbyThatHasReceivedDamagedWalCatchesUpWhenThePrimarysWalIsWhole() throws Exception {
+        long pageLsn = (standby.fence().lsn() / WalReader.PAGE_BYTES + 2) * WalReader.PAGE_BYTES;
+        primary.sql("set synchronous_commit = local; insert into t select generate_series(1, 2000)");
+        try (FileChannel segment = FileChannel.open(WalReader.file(primary.wal(), timeline, pageLsn), StandardOpenOption.READ,
+                StandardOpenOption.WRITE)) {
+            long offset = pageLsn % WalReader.SEGMENT_BYTES;
+            ByteBuffer page = ByteBuffer.allocate(WalReader.PAGE_BYTES);
+            segment.read(page, offset);
+            segment.write(ByteBuffer.allocate(WalReader.PAGE_BYTES), offset);
+            try {
+                standby.server().follow(primary.upstream(), standby.name(), standby.name());
+                Copies.await(() -> standby.position().lsn() > pageLsn - WalReader.PAGE_BYTES);
+                standby.fence();
+            } finally {
+                segment.write(page.flip(), offset);
+            }
+        }
+        standby.server().follow(primary.upstream(), standby.name(), standby.name());
+        standby.follow(primary);
+        assertEquals("2000", standby.sql("select count(*) from t"));
     }
 
     @Test
