@@ -92,6 +92,7 @@ class ContextTest {
                 "workflow start --replace", "workflow cancel", "workflow terminate", "workflow suspend", "workflow purge",
                 "workflow hub create --retention", "workflow hub delete",
                 "database import", "database end-session", "database password --roll", "database promote", "database delete",
+                "database login remove", "database scratch --off", "database restart",
                 "report rm", "report unschedule", "report page rm",
                 "project set --sandbox", "project set --no-sandbox", "project move", "project rm", "token revoke", "grant rm",
                 "user disable", "user reset", "user sign-out", "user rm", "device revoke", "group remove", "group rm",
