@@ -141,6 +141,6 @@ final class TableOfContents {
             throw new BufferUnderflowException();
         }
         bytes.position(bytes.position() + length);
-        return new String(bytes.array(), bytes.position() - length, length, StandardCharsets.ISO_8859_1);
+        return StandardCharsets.ISO_8859_1.decode(bytes.slice(bytes.position() - length, length)).toString();
     }
 }
