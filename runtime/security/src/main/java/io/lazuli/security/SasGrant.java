@@ -62,6 +62,12 @@ public final class SasGrant {
         return terms.sas() instanceof BlobSas blob ? blob.responseHeaders() : BlobSas.ResponseHeaders.NONE;
     }
 
+    /** Whether it is for the blob of that name in its container, as one of all or of a directory. */
+    public boolean reachesBlob(String name) {
+        return !(terms.sas() instanceof BlobSas blob) || blob.kind().equals("c")
+                || blob.kind().equals("d") && name.startsWith(blob.path() + "/");
+    }
+
     /** The entities that it is for. */
     public GrantedKeys grantedKeys() {
         return terms.sas() instanceof TableSas table ? table.keys() : GrantedKeys.ALL;

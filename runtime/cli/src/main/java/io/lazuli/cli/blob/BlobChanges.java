@@ -30,6 +30,9 @@ final class BlobChanges extends BlobCommand.InAccount {
     @Option(names = {"-f", "--follow"}, description = "Keep running and print new changes.")
     private boolean follow;
 
+    @Option(names = "--provenance", description = "Also print who has made each change, and where a blob was moved to.")
+    private boolean provenance;
+
     @Option(names = "--json", description = "Print one line of JSON for each batch of changes, with its cursor.")
     private boolean json;
 
@@ -38,7 +41,7 @@ final class BlobChanges extends BlobCommand.InAccount {
         BlobAddress prefix = BlobAddress.parse(address);
         boolean more = true;
         while (more && !console().hasLostOutput()) {
-            Page page = client.changes(prefix, cursor, Duration.ZERO);
+            Page page = client.changes(prefix, cursor, Duration.ZERO, provenance);
             print(page);
             more = page.more();
         }
@@ -55,7 +58,7 @@ final class BlobChanges extends BlobCommand.InAccount {
         boolean away = false;
         while (!console().hasLostOutput()) {
             try {
-                Page page = client.changes(prefix, cursor, BlobChangeCalls.MAX_WAIT);
+                Page page = client.changes(prefix, cursor, BlobChangeCalls.MAX_WAIT, provenance);
                 away = false;
                 if (page.changes().isEmpty()) {
                     cursor = page.cursor();
@@ -79,14 +82,28 @@ final class BlobChanges extends BlobCommand.InAccount {
         if (json) {
             ObjectNode batch = JsonNodeFactory.instance.objectNode();
             ArrayNode changes = batch.putArray("changes");
-            page.changes().forEach(change -> changes.addObject().put("name", change.name()).put("kind", kind(change))
-                    .put("etag", change.etag()).put("bytes", change.lengthBytes()).put("atMillis", change.date().toEpochMilli()));
+            page.changes().forEach(change -> put(change, changes.addObject()));
             printJsonLine(batch.put("cursor", cursor));
         } else {
             page.changes().forEach(change -> console().print(String.format(Locale.ROOT, "%s  %-10s %12d  %s",
                     change.date().truncatedTo(ChronoUnit.SECONDS), kind(change), change.lengthBytes(),
-                    Console.plain(change.name()).replace('\n', ' '))));
+                    Console.plain(change.name() + details(change)).replace('\n', ' '))));
         }
+    }
+
+    private static void put(Change change, ObjectNode json) {
+        json.put("name", change.name()).put("kind", kind(change)).put("etag", change.etag()).put("bytes", change.lengthBytes())
+                .put("atMillis", change.date().toEpochMilli());
+        if (!change.author().isEmpty()) {
+            json.put("author", change.author());
+        }
+        change.copiedFrom().ifPresent(source -> json.put("copiedFrom", source.name()));
+        change.movedTo().ifPresent(target -> json.put("movedTo", target.name()));
+    }
+
+    private static String details(Change change) {
+        return change.movedTo().map(target -> "  (moved to " + target.name() + ")").orElse("")
+                + (change.author().isEmpty() ? "" : "  by " + change.author());
     }
 
     private static String kind(Change change) {

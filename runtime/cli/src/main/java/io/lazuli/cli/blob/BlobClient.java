@@ -151,10 +151,10 @@ final class BlobClient {
     }
 
     /** The cursor is empty for the one of now. */
-    BlobChangeCalls.Page changes(BlobAddress prefix, String cursor, Duration maxWait) {
+    BlobChangeCalls.Page changes(BlobAddress prefix, String cursor, Duration maxWait, boolean provenance) {
         BlobAddress container = new BlobAddress(prefix.container(), "");
-        StorageAnswer answer = send(
-                container, BlobChangeCalls.Query.after(container.path(), prefix.name(), cursor, maxWait).request());
+        StorageAnswer answer = send(container, new BlobChangeCalls.Query(
+                container.path(), prefix.name(), cursor, maxWait, BlobChangeCalls.MAX_RESULTS, provenance).request());
         return parse(require(answer, prefix), BlobChangeCalls::page);
     }
 

@@ -65,16 +65,22 @@ class WebDavFaultsTest {
     WebDavFaultsTest(DriveCloud shared) {
         this.shared = shared;
         ServiceContext node = shared.node();
-        BlobService faulty = (BlobService) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {BlobService.class}, (proxy, method, arguments) -> {
-                    before.accept(method.getName(), arguments == null ? List.of() : Arrays.asList(arguments));
-                    return instead.containsKey(method.getName()) ? instead.get(method.getName()).get()
-                            : method.invoke(shared.blobs(), arguments);
-                });
-        server = new DavServer(faulty, node.rows(), node.require(AccountKeys.class), node.clock());
+        server = new DavServer(faulty(shared.blobs()), node.rows(), node.require(AccountKeys.class), node.clock());
         edge = await(server.listen(node.require(Vertx.class), HttpEdgeSettings.of(node.config()), "127.0.0.1", 0,
                 node.require(DevicePasswords.class), List.of()));
         account = shared.ann.at("http://127.0.0.1:" + edge.port() + "/" + DriveCloud.ACCOUNT + "/");
+    }
+
+    private BlobService faulty(BlobService blobs) {
+        return (BlobService) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {BlobService.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("attributed")) {
+                        return faulty((BlobService) method.invoke(blobs, arguments));
+                    }
+                    before.accept(method.getName(), arguments == null ? List.of() : Arrays.asList(arguments));
+                    return instead.containsKey(method.getName()) ? instead.get(method.getName()).get()
+                            : method.invoke(blobs, arguments);
+                });
     }
 
     @AfterEach

@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
 /**
- * The two requests that Lazuli adds to the blob service: the changes of a container, and that it keeps versions. Each can be
+ * Two requests that Lazuli adds to the blob service: the changes of a container, and that it keeps versions. Each can be
  * repeated. A {@code path} is what {@link BlobCalls#path} gives, or empty for the container that the endpoint names.
  */
 public final class BlobChangeCalls {
@@ -32,8 +32,17 @@ public final class BlobChangeCalls {
      * @param prefix of the names; empty for all
      * @param cursor of the last page; empty asks only for a cursor that stands behind all changes so far
      * @param maxWait for the first change; whole seconds up to {@link #MAX_WAIT}
+     * @param provenance whether the changes are to tell authors and moves. A cloud before format level 20 tells none
      */
-    public record Query(String path, String prefix, String cursor, Duration maxWait, int maxResults) {
+    public record Query(String path, String prefix, String cursor, Duration maxWait, int maxResults, boolean provenance) {
+
+        public Query(String path, String prefix, String cursor, Duration maxWait, int maxResults) {
+            this(path, prefix, cursor, maxWait, maxResults, false);
+        }
+
+        public Query withProvenance() {
+            return new Query(path, prefix, cursor, maxWait, maxResults, true);
+        }
 
         /** To be asked before the blobs are listed. A signature for a directory needs the prefix here too. */
         public static Query now(String path, String prefix) {
@@ -50,7 +59,8 @@ public final class BlobChangeCalls {
             return StorageRequest.of("GET", path + "?restype=container&comp=changes"
                     + (prefix.isEmpty() ? "" : "&prefix=" + PercentCoding.encode(prefix))
                     + (cursor.isEmpty() ? "" : "&cursor=" + PercentCoding.encode(cursor))
-                    + (seconds == 0 ? "" : "&wait=" + seconds) + (maxResults == MAX_RESULTS ? "" : "&maxresults=" + maxResults));
+                    + (seconds == 0 ? "" : "&wait=" + seconds) + (maxResults == MAX_RESULTS ? "" : "&maxresults=" + maxResults)
+                    + (provenance ? "&provenance=true" : ""));
         }
     }
 
@@ -69,8 +79,29 @@ public final class BlobChangeCalls {
      * One change of a blob.
      *
      * @param etag after the change, in quotation marks as in headers; empty if the blob was deleted
+     * @param author such as {@code user/alice}; empty if it is not told
+     * @param copiedFrom the source, if this is the copy of a move. That move may still end with both blobs
+     * @param movedTo the destination, if this is the deletion that completes a move
      */
-    public record Change(String name, Kind kind, String etag, long lengthBytes, Instant date) {}
+    public record Change(String name, Kind kind, String etag, long lengthBytes, Instant date, String author,
+            Optional<Peer> copiedFrom, Optional<Peer> movedTo) {
+
+        /** One without provenance. */
+        public Change(String name, Kind kind, String etag, long lengthBytes, Instant date) {
+            this(name, kind, etag, lengthBytes, date, "", Optional.empty(), Optional.empty());
+        }
+
+        private Change with(String by, Optional<Peer> from, Optional<Peer> to) {
+            return new Change(name, kind, etag, lengthBytes, date, by, from, to);
+        }
+    }
+
+    /**
+     * The other blob of a move.
+     *
+     * @param etag in quotation marks
+     */
+    public record Peer(String name, String etag) {}
 
     /** What the service has said to a query. */
     public sealed interface Outcome {}
@@ -146,8 +177,13 @@ public final class BlobChangeCalls {
             throw new IOException("the answer is no list of changes");
         }
         List<Change> changes = new ArrayList<>();
-        for (int i = 0; i < lines.length - 2; i++) {
-            changes.add(change(lines[i].split(" ", FIELDS)));
+        try {
+            for (int i = 0; i < lines.length - 2; i++) {
+                changes.add(lines[i].startsWith(" ") && i > 0 ? detailed(changes.removeLast(), lines[i])
+                        : change(lines[i].split(" ", FIELDS)));
+            }
+        } catch (IllegalArgumentException e) {
+            throw new IOException("a change cannot be read: " + e.getMessage(), e);
         }
         return new Page(List.copyOf(changes), last[1], last[0].equals("more"));
     }
@@ -163,11 +199,27 @@ public final class BlobChangeCalls {
             case "D" -> Kind.DELETED;
             default -> throw new IOException("a change is of an unknown kind");
         };
-        try {
-            return new Change(PercentCoding.decode(fields[4]), kind, kind == Kind.DELETED ? "" : '"' + fields[1] + '"',
-                    Long.parseLong(fields[2]), Instant.ofEpochMilli(Long.parseLong(fields[3])));
-        } catch (IllegalArgumentException e) {
-            throw new IOException("a change cannot be read: " + e.getMessage(), e);
+        return new Change(PercentCoding.decode(fields[4]), kind, kind == Kind.DELETED ? "" : '"' + fields[1] + '"',
+                Long.parseLong(fields[2]), Instant.ofEpochMilli(Long.parseLong(fields[3])));
+    }
+
+    /** A line with an unknown key is one of a later version, and is skipped. */
+    private static Change detailed(Change change, String line) throws IOException {
+        String[] parts = line.substring(1).split(" ", 2);
+        String value = parts.length == 2 ? parts[1] : "";
+        return switch (parts[0]) {
+            case "by" -> change.with(PercentCoding.decode(value), change.copiedFrom(), change.movedTo());
+            case "from" -> change.with(change.author(), Optional.of(peer(value)), change.movedTo());
+            case "to" -> change.with(change.author(), change.copiedFrom(), Optional.of(peer(value)));
+            default -> change;
+        };
+    }
+
+    private static Peer peer(String text) throws IOException {
+        String[] fields = text.split(" ", 2);
+        if (fields.length != 2 || fields[1].isEmpty()) {
+            throw new IOException("a move lacks a field");
         }
+        return new Peer(PercentCoding.decode(fields[1]), '"' + fields[0] + '"');
     }
 }

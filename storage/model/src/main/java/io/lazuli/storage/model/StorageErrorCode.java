@@ -186,6 +186,7 @@ public enum StorageErrorCode {
             "The cursor belongs to another history of the container, which was restored, recovered or created again."),
     INVALID_CURSOR("InvalidCursor", 400, "The cursor is not one that the service has given."),
     CHANGES_NOT_RECORDED("ChangesNotRecorded", 409, "The container records no changes. A request with credentials switches that on."),
+    MOVE_SOURCE_KEPT("MoveSourceKept", 409, "The blob is copied, but its source has changed or cannot be deleted. Both stay."),
     UPGRADE_NOT_FINISHED("UpgradeNotFinished", 409, "The request needs a newer version of Lazuli on every node of the cloud.");
 
     private final String code;

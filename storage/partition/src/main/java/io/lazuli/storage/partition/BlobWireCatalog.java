@@ -3,6 +3,7 @@ package io.lazuli.storage.partition;
 import io.lazuli.kernel.wire.WireCatalog;
 import io.lazuli.storage.model.ChunkRun;
 import io.lazuli.storage.partition.blob.AccountRules;
+import io.lazuli.storage.partition.blob.Attribution;
 import io.lazuli.storage.partition.blob.BlobCommand;
 import io.lazuli.storage.partition.blob.BlobConditions;
 import io.lazuli.storage.partition.blob.BlobContent;
@@ -20,7 +21,9 @@ import io.lazuli.storage.partition.blob.CopyOrigin;
 import io.lazuli.storage.partition.blob.ImmutabilityPolicy;
 import io.lazuli.storage.partition.blob.LeaseState;
 import io.lazuli.storage.partition.blob.LifecyclePause;
+import io.lazuli.storage.partition.blob.MovePeer;
 import io.lazuli.storage.partition.blob.NewContent;
+import io.lazuli.storage.partition.blob.Provenance;
 import io.lazuli.storage.partition.blob.service.BlobUpkeep;
 import io.lazuli.storage.partition.blob.service.UpkeepReport;
 import io.lazuli.storage.partition.directory.TableDirectoryReply;
@@ -112,6 +115,11 @@ public final class BlobWireCatalog implements WireCatalog {
                 .message(1690, BlobUpkeep.GetStatus.class)
                 .message(1691, BlobUpkeep.Status.class)
                 .message(1692, UpkeepReport.class)
+                .message(1693, BlobCommand.Attributed.class)
+                .message(1694, Attribution.class)
+                .message(1695, MovePeer.class)
+                .message(1696, Provenance.class)
+                .message(1697, Provenance.Deletion.class)
                 .message(1699, LifecyclePause.class)
                 .message(1670, ContainerCommand.Create.class)
                 .message(1671, ContainerCommand.Delete.class)

@@ -201,7 +201,7 @@ class ContainerImportTest {
     private static BlobState state(String blob, BlobContent content) {
         return new BlobState(blob, BlobKind.BLOCK, TICKS, 0, 0, false, TICKS, TICKS, "\"0x1\"", BlobHeaders.NONE, Map.of(),
                 Map.of(), LeaseState.NONE, 0, false, null, false, 0, null, null, null, false, null, 0, false, false,
-                content, null);
+                content, null, null);
     }
 
     private static ContainerState container(String name) {

@@ -16,10 +16,30 @@ import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** One request of a user who may send it. Its methods may block. */
-record DavCall(ServiceRequest head, DavPath path, Login login) {
+/**
+ * One request of a user who may send it. Its methods may block.
+ *
+ * @param asked the path as the client has spelled it
+ * @param path the same as it is stored, which may be in another Unicode form
+ */
+record DavCall(ServiceRequest head, DavPath asked, DavPath path, Login login) {
 
     private static final Pattern ADDRESS = Pattern.compile("(?i:https?://([^/?]*+))?(/[^?]*+)?(?:\\?.*)?");
+
+    DavCall resolvedIn(Drive drive) {
+        DavPath stored = UnicodeForms.stored(drive, asked);
+        if (stored.isInContainer()) {
+            requireName(stored);
+        }
+        return new DavCall(head, asked, stored, login);
+    }
+
+    /** Clients find the request's own file or folder in an answer by their spelling. */
+    String href(Resource resource) {
+        return path.equals(asked) ? resource.href()
+                : asked.withName(asked.name() + resource.path().name().substring(path.name().length()))
+                        .href(resource instanceof Resource.Folder);
+    }
 
     /** Null if it is absent. */
     String header(String name) {

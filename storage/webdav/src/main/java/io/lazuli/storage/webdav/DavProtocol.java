@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -131,7 +132,7 @@ final class DavProtocol implements StorageProtocol {
         if (path.isAboveContainers() && !reads) {
             throw new DavException(method == DavMethod.MKCOL ? 405 : 403, "Accounts cannot be changed over WebDAV.");
         }
-        DavCall call = new DavCall(request, path, login);
+        DavCall call = new DavCall(request, path, path, login);
         return path.equals(DavPath.ROOT) ? plan(method, call) : authorizer.plan(
                 request, login, method.action().on(path.isAboveContainers() ? null : path.container()), () -> plan(method, call));
     }
@@ -139,18 +140,22 @@ final class DavProtocol implements StorageProtocol {
     private PlannedRequest plan(DavMethod method, DavCall call) {
         return switch (method) {
             case OPTIONS -> answering(options());
-            case GET, HEAD -> new PlannedRequest(0, body -> run(call, () -> Downloads.get(parts, call)));
+            case GET, HEAD -> new PlannedRequest(0, body -> run(call, Downloads::get));
             case PUT -> PlannedRequest.streaming(
-                    BlobLimits.MAX_PUT_BLOB_BYTES, body -> run(call, () -> Uploads.put(parts, call, body)));
-            case MKCOL -> new PlannedRequest(0, body -> run(call, () -> Uploads.makeFolder(parts, call)));
-            case DELETE -> PlannedRequest.lasting(progress -> run(call, () -> Deletions.delete(parts, call, progress)));
+                    BlobLimits.MAX_PUT_BLOB_BYTES, body -> run(call, (own, found) -> Uploads.put(own, found, body)));
+            case MKCOL -> new PlannedRequest(0, body -> run(call, Uploads::makeFolder));
+            case DELETE -> PlannedRequest.lasting(
+                    progress -> run(call, (own, found) -> Deletions.delete(own, found, progress)));
             case COPY, MOVE -> PlannedRequest.lasting(
-                    progress -> run(call, () -> new Transfer(parts, call, progress, method == DavMethod.MOVE).run()));
-            case PROPFIND -> new PlannedRequest(MAX_XML_BYTES, body -> run(call, () -> PropertySearch.find(parts, call, body)));
-            case PROPPATCH ->
-                    new PlannedRequest(MAX_XML_BYTES, body -> run(call, () -> PropertyChanges.patch(parts, call, body)));
-            case LOCK -> new PlannedRequest(MAX_XML_BYTES, body -> run(call, () -> LockRequests.lock(parts, call, body)));
-            case UNLOCK -> new PlannedRequest(0, body -> run(call, () -> LockRequests.unlock(parts, call)));
+                    progress -> run(call, (own, found) ->
+                            new Transfer(own, found, progress, method == DavMethod.MOVE).run()));
+            case PROPFIND -> new PlannedRequest(
+                    MAX_XML_BYTES, body -> run(call, (own, found) -> PropertySearch.find(own, found, body)));
+            case PROPPATCH -> new PlannedRequest(
+                    MAX_XML_BYTES, body -> run(call, (own, found) -> PropertyChanges.patch(own, found, body)));
+            case LOCK -> new PlannedRequest(
+                    MAX_XML_BYTES, body -> run(call, (own, found) -> LockRequests.lock(own, found, body)));
+            case UNLOCK -> new PlannedRequest(0, body -> run(call, LockRequests::unlock));
         };
     }
 
@@ -162,7 +167,8 @@ final class DavProtocol implements StorageProtocol {
         }
     }
 
-    private CompletionStage<Reply> run(DavCall call, Supplier<Reply> work) {
+    private CompletionStage<Reply> run(DavCall call, BiFunction<DavParts, DavCall, Reply> method) {
+        Supplier<Reply> work = () -> method.apply(parts.by(call.user()), call.resolvedIn(parts.drive()));
         return CompletableFuture.supplyAsync(work, parts.threads()).handle((reply, failure) ->
                 failure == null ? harmless(reply) : refusal(DavException.of(failure, call.head().requestId())));
     }

@@ -26,7 +26,7 @@ final class Deletions {
             List<BlobState> blobs = drive.tree(target);
             Members.requireVisible(path, blobs);
             drive.keepVersions(path);
-            List<Members.Failure> failures = parts.members().delete(call, drive, guard, path, blobs, progress);
+            List<Members.Failure> failures = parts.members().delete(call, blob -> drive, guard, path, blobs, progress);
             guard.endLocks(locked -> path.contains(locked) && !drive.resolve(locked, false).exists());
             if (!failures.isEmpty()) {
                 return Members.report(failures, folder);

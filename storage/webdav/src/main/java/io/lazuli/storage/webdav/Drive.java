@@ -2,10 +2,12 @@ package io.lazuli.storage.webdav;
 
 import static io.lazuli.kernel.Blocking.await;
 
+import io.lazuli.security.identity.Principal;
 import io.lazuli.storage.client.FileBlobs;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.partition.blob.AccountRules;
+import io.lazuli.storage.partition.blob.Attribution;
 import io.lazuli.storage.partition.blob.BlobCommand;
 import io.lazuli.storage.partition.blob.BlobConditions;
 import io.lazuli.storage.partition.blob.BlobDraft;
@@ -39,10 +41,37 @@ final class Drive {
     private static final NewContent EMPTY = new NewContent.Inline(new byte[0]);
     private static final Logger LOG = LoggerFactory.getLogger(Drive.class);
 
+    private final BlobService service;
+    private final Attribution attribution;
     private final BlobService blobs;
 
-    Drive(BlobService blobs) {
+    Drive(BlobService service) {
+        this(service, Attribution.of(""), service);
+    }
+
+    private Drive(BlobService service, Attribution attribution, BlobService blobs) {
+        this.service = service;
+        this.attribution = attribution;
         this.blobs = blobs;
+    }
+
+    /** The drive for the changes of one user. */
+    Drive by(Principal user) {
+        return with(Attribution.of(user.text()));
+    }
+
+    /** The drive for the copy with which that blob moves. */
+    Drive copying(BlobState source) {
+        return with(attribution.copying(source));
+    }
+
+    /** The drive for the deletion that completes the move to that blob. */
+    Drive deletingFor(BlobState copy) {
+        return with(attribution.deletingFor(copy));
+    }
+
+    private Drive with(Attribution other) {
+        return new Drive(service, other, service.attributed(other));
     }
 
     BlobService blobs() {

@@ -32,14 +32,10 @@ record FileCopy(Drive drive, DavPath from, BlobState source, DavPath to, boolean
 
     /**
      * A copy by the storage service shares chunks where it can and keeps blocks, but it empties its destination first. So it is
-     * used only where there is nothing to lose.
+     * used only where there is nothing to lose. Returns the finished copy.
      */
-    void make(BlobConditions conditions) {
-        if (conditions.ifMatch() == null) {
-            toNewBlob(conditions);
-        } else {
-            overExistingBlob(conditions);
-        }
+    BlobState make(BlobConditions conditions) {
+        return conditions.ifMatch() == null ? toNewBlob(conditions) : overExistingBlob(conditions);
     }
 
     /** Only owners may read and write tags. So they stay with a file, and do not spread. */
@@ -48,9 +44,11 @@ record FileCopy(Drive drive, DavPath from, BlobState source, DavPath to, boolean
                 move && !source.tierInferred() ? source.tier() : null, null, false);
     }
 
-    private void toNewBlob(BlobConditions absent) {
+    private BlobState toNewBlob(BlobConditions absent) {
+        // Whoever may read the destination sees this address, so that of a move leaves out the former name.
+        String address = (move ? from.withName("") : from).href(false);
         BlobState state = await(drive.blobs().beginCopy(to.account(), to.container(), to.name(), draft(),
-                new BlobSource(from.account(), from.container(), new BlobTarget(from.name()), source.etag()), from.href(false),
+                new BlobSource(from.account(), from.container(), new BlobTarget(from.name()), source.etag()), address,
                 absent, drive.rules(to))).state();
         String id = state.copy().id();
         int polls = 0;
@@ -69,6 +67,7 @@ record FileCopy(Drive drive, DavPath from, BlobState source, DavPath to, boolean
             drive.delete(to, state, null);
             throw new DavException(409, "The copy of " + from.name() + " has failed, perhaps because that was changed.");
         }
+        return state;
     }
 
     private static void pause(long millis) {
@@ -80,7 +79,7 @@ record FileCopy(Drive drive, DavPath from, BlobState source, DavPath to, boolean
         }
     }
 
-    private void overExistingBlob(BlobConditions unchanged) {
+    private BlobState overExistingBlob(BlobConditions unchanged) {
         long lengthBytes = source.lengthBytes();
         if (lengthBytes > BlobLimits.MAX_PUT_BLOB_BYTES) {
             throw new DavException(403, "The file " + from.name() + " is too large to replace another. Delete that one first.");
@@ -94,7 +93,7 @@ record FileCopy(Drive drive, DavPath from, BlobState source, DavPath to, boolean
                 pump(open.download(0, lengthBytes), upload);
             }
         });
-        drive.put(to, draft(), received.content(), unchanged);
+        return drive.put(to, draft(), received.content(), unchanged);
     }
 
     private void pump(BlobService.Download download, BlobService.Upload upload) {

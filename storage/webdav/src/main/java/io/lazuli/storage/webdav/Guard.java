@@ -101,6 +101,7 @@ final class Guard {
     private IfHeader.State stateAt(String address) {
         return call.pathOf(address).filter(path -> paths.stream().anyMatch(path::sharesContainerWith))
                 .filter(path -> path.name().length() <= BlobLimits.MAX_NAME_CHARS)
+                .map(path -> UnicodeForms.stored(drive, path))
                 .map(path -> state(drive.resolve(path, address.endsWith("/")), List.of(path))).orElse(IfHeader.State.NOTHING);
     }
 

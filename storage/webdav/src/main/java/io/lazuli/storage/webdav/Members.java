@@ -13,6 +13,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -81,13 +82,15 @@ final class Members {
     /**
      * Deletes blobs that are unchanged. The marks of folders go last, and stay if any file has stayed.
      *
+     * @param drives gives the drive that attributes the deletion of a blob
      * @param container any path in it
      */
-    List<Failure> delete(DavCall call, Drive drive, Guard guard, DavPath container, List<BlobState> blobs, Progress progress) {
+    List<Failure> delete(DavCall call, Function<BlobState, Drive> drives, Guard guard, DavPath container, List<BlobState> blobs,
+            Progress progress) {
         Consumer<BlobState> step = blob -> {
             call.require(DataAction.WRITE_BLOBS, container);
             guard.requireUnlockedWithParent(container.ofBlob(blob.name()));
-            drive.delete(container, blob, guard.leaseFor(container, blob));
+            drives.apply(blob).delete(container, blob, guard.leaseFor(container, blob));
         };
         Map<Boolean, List<BlobState>> marks = blobs.stream().collect(Collectors.partitioningBy(Resource::marksFolder));
         List<Failure> failures = each(call, container, marks.get(false), progress, step);

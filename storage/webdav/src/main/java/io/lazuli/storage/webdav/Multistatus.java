@@ -21,8 +21,8 @@ final class Multistatus {
     }
 
     /** @param properties the written elements by their status */
-    static String response(Resource resource, Map<Integer, String> properties) {
-        StringBuilder out = new StringBuilder("<D:response>").append(href(resource.href()));
+    static String response(String href, Map<Integer, String> properties) {
+        StringBuilder out = new StringBuilder("<D:response>").append(href(href));
         new TreeMap<>(properties).forEach((status, elements) ->
                 out.append("<D:propstat><D:prop>").append(elements).append("</D:prop>").append(status(status))
                         .append("</D:propstat>"));

@@ -54,8 +54,8 @@ final class PropertyChanges {
                 }
             }
             int otherwise = outcome.refused().isEmpty() ? 200 : 424;
-            return Multistatus.of(Multistatus.response(target, instructions.stream().map(one -> one.property().name()).distinct()
-                    .collect(Collectors.toMap(name -> outcome.refused().getOrDefault(name, otherwise),
+            return Multistatus.of(Multistatus.response(call.href(target), instructions.stream().map(one -> one.property().name())
+                    .distinct().collect(Collectors.toMap(name -> outcome.refused().getOrDefault(name, otherwise),
                             name -> Xml.element(name, ""), String::concat))));
         });
     }

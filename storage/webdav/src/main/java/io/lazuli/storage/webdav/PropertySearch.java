@@ -25,6 +25,7 @@ final class PropertySearch implements ReplyBody {
     private static final int PART_CHARS = 128 << 10;
 
     private final DavParts parts;
+    private final DavCall call;
     private final Wanted wanted;
     private final List<DavLock> locks;
     private final long folderMillis;
@@ -60,6 +61,7 @@ final class PropertySearch implements ReplyBody {
     private PropertySearch(DavParts parts, DavCall call, Wanted wanted, boolean withMembers) {
         DavPath path = call.path();
         this.parts = parts;
+        this.call = call;
         this.wanted = wanted;
         boolean showsLocks = wanted.all() || wanted.named().contains(LiveProperties.LOCK_DISCOVERY);
         this.locks = showsLocks ? parts.locks().of(path) : List.of();
@@ -125,6 +127,6 @@ final class PropertySearch implements ReplyBody {
             byStatus.merge(value == null ? 404 : 200, value == null || wanted.onlyNames() ? Xml.element(name, "") : value,
                     String::concat);
         }
-        unsent.append(Multistatus.response(resource, byStatus.isEmpty() ? Map.of(200, "") : byStatus));
+        unsent.append(Multistatus.response(call.href(resource), byStatus.isEmpty() ? Map.of(200, "") : byStatus));
     }
 }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -41,16 +42,23 @@ final class Transfer {
         if (destination == null) {
             throw new DavException(400, "The header Destination is missing.");
         }
-        this.to = call.pathOf(destination).filter(path -> path.account().equals(from.account()))
-                .orElseThrow(() -> new DavException(502, "The destination must be on this server and in the same account."));
+        this.to = stored(call.pathOf(destination).filter(path -> path.account().equals(from.account()))
+                .orElseThrow(() -> new DavException(502, "The destination must be on this server and in the same account.")));
     }
 
-    Reply run() {
+    /** A destination that is the source in another Unicode form keeps the form of its last part, since that is the rename. */
+    private DavPath stored(DavPath asked) {
         if (move || !from.isInContainer()) {
             DavCall.requireWritable(from);
         }
-        DavCall.requireWritable(to);
-        call.require(DataAction.WRITE_BLOBS, to);
+        DavCall.requireWritable(asked);
+        call.require(DataAction.WRITE_BLOBS, asked);
+        DavPath stored = UnicodeForms.stored(drive, asked);
+        return stored.equals(from) && !asked.equals(call.asked()) ? stored.parent().child(asked.lastSegment()) : stored;
+    }
+
+    Reply run() {
+        DavCall.requireName(to);
         if (from.contains(to) || to.contains(from)) {
             throw new DavException(403, "Source and destination are the same, or one lies in the other.");
         }
@@ -100,12 +108,14 @@ final class Transfer {
         Stream.of(to.withName(""), (move ? from : to).withName("")).distinct().forEach(drive::keepVersions);
 
         Members members = parts.members();
+        Map<String, BlobState> copies = new ConcurrentHashMap<>();
         List<Members.Failure> failures = members.each(call, from, blobs, progress, blob -> {
             call.require(DataAction.READ_BLOBS, from);
             call.require(DataAction.WRITE_BLOBS, to);
             DavPath path = copyOf(blob);
             Optional<BlobState> old = Optional.ofNullable(replaced.get(path.name()));
-            new FileCopy(drive, from.withName(blob.name()), blob, path, move, progress).make(guard.replacing(to, old));
+            copies.put(blob.name(), new FileCopy(keepsIdentity() ? drive.copying(blob) : drive, from.withName(blob.name()), blob,
+                    path, move, progress).make(guard.replacing(to, old)));
         });
         if (!failures.isEmpty()) {
             return failures;
@@ -113,15 +123,21 @@ final class Transfer {
         if (folder && blobs.isEmpty()) {
             drive.markFolder(to);
         }
-        failures = members.delete(call, drive, guard, to, surplus, progress);
+        failures = members.delete(call, blob -> drive, guard, to, surplus, progress);
         guard.endLocks(locked -> to.contains(locked) && !drive.resolve(locked, false).exists());
         if (!move || !failures.isEmpty()) {
             return failures;
         }
-        failures = members.delete(call, drive, guard, from, blobs, progress);
+        failures = members.delete(call, blob -> keepsIdentity() ? drive.deletingFor(copies.get(blob.name())) : drive, guard, from,
+                blobs, progress);
         guard.endLocks(locked -> from.contains(locked) && !drive.resolve(locked, false).exists());
         drive.keepParent(from);
         return failures;
+    }
+
+    /** A move to another container is recorded as a new file and a deletion. */
+    private boolean keepsIdentity() {
+        return move && from.sharesContainerWith(to);
     }
 
     private DavPath copyOf(BlobState blob) {

@@ -6,8 +6,13 @@ package io.lazuli.storage.partition.blob;
  * @param etag after the change, in quotation marks; empty if the blob was deleted
  * @param lengthBytes after the change; 0 if the blob was deleted
  * @param dateMillis when it was made, by the cloud's clock
+ * @param attribution null if the change has none
  */
-public record BlobChange(String name, Kind kind, String etag, long lengthBytes, long dateMillis) {
+public record BlobChange(String name, Kind kind, String etag, long lengthBytes, long dateMillis, Attribution attribution) {
+
+    public BlobChange(String name, Kind kind, String etag, long lengthBytes, long dateMillis) {
+        this(name, kind, etag, lengthBytes, dateMillis, null);
+    }
 
     public enum Kind {
         /** The blob is new, or has other bytes. */

@@ -267,6 +267,20 @@ public sealed interface BlobCommand extends RangeChange {
         }
     }
 
+    /** Another command, with who and what is behind it; from format level 20 on. */
+    record Attributed(BlobCommand command, Attribution attribution) implements BlobCommand {
+
+        @Override
+        public String blob() {
+            return command.blob();
+        }
+
+        @Override
+        public BlobConditions conditions() {
+            return command.conditions();
+        }
+    }
+
     /** Names a row of a page map. @param generation of a former one; 0 for the present one */
     record FormerPages(long contentId, long offset, long generation) implements WireMessage {}
 
@@ -317,6 +331,7 @@ public sealed interface BlobCommand extends RangeChange {
             case Tidy tidy -> false;
             case SwitchOn on -> false;
             case TrimChanges trim -> false;
+            case Attributed attributed -> attributed.command().grows();
         };
     }
 
@@ -332,6 +347,7 @@ public sealed interface BlobCommand extends RangeChange {
             case Tidy tidy -> Transaction.NONE;
             case SwitchOn on -> Transaction.NONE;
             case TrimChanges trim -> Transaction.NONE;
+            case Attributed attributed -> attributed.command().transaction();
             default -> Transaction.WRITE;
         };
     }

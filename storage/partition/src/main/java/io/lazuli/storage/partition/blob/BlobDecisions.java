@@ -52,7 +52,8 @@ public final class BlobDecisions implements RangeLogic<BlobCommand> {
     }
 
     @Override
-    public long bytesOf(BlobCommand command) {
+    public long bytesOf(BlobCommand sent) {
+        BlobCommand command = plain(sent);
         return BYTES_PER_COMMAND + 2L * command.blob().length() + switch (command) {
             case BlobCommand.PutBlockBlob put -> put.content().lengthBytes() <= NewContent.MAX_INLINE_BYTES ? put.content().lengthBytes() : 0;
             case BlobCommand.CommitBlocks commit -> (long) commit.blocks().size() * BYTES_PER_BLOCK;
@@ -71,7 +72,8 @@ public final class BlobDecisions implements RangeLogic<BlobCommand> {
     }
 
     @Override
-    public List<Wanted> rows(BlobCommand command) {
+    public List<Wanted> rows(BlobCommand sent) {
+        BlobCommand command = plain(sent);
         String blob = command.blob();
         List<Wanted> rows = new ArrayList<>();
         rows.add(new Wanted(BlobRows.currentKey(blob)));
@@ -112,11 +114,12 @@ public final class BlobDecisions implements RangeLogic<BlobCommand> {
     }
 
     @Override
-    public Outcome decide(BlobCommand command, Rows rows, Stamp stamp) {
+    public Outcome decide(BlobCommand sent, Rows rows, Stamp stamp) {
+        BlobCommand command = plain(sent);
         try {
             LogHead log = ContainerSwitch.RECORDS_CHANGES.isIn(stamp.switches()) && ChangeLogDecisions.mayShow(command)
                     ? ChangeLogDecisions.ownHead(rows, stamp, randomIds) : null;
-            BlobEdit edit = new BlobEdit(command.blob(), rows, stamp);
+            BlobEdit edit = new BlobEdit(command.blob(), rows, stamp, attributionOf(sent, stamp));
             Outcome outcome = switch (command) {
                 case BlobCommand.PutBlockBlob put -> WholeBlobDecisions.put(edit, put);
                 case BlobCommand.PutAppendBlob put -> WholeBlobDecisions.put(edit, put);
@@ -146,6 +149,7 @@ public final class BlobDecisions implements RangeLogic<BlobCommand> {
                 case BlobCommand.Tidy tidy -> TidyDecisions.tidy(edit, tidy);
                 case BlobCommand.SwitchOn on -> ChangeLogDecisions.switchOn(on, rows, stamp, randomIds);
                 case BlobCommand.TrimChanges trim -> ChangeLogDecisions.trim(trim, rows, stamp);
+                case BlobCommand.Attributed twice -> throw new IllegalArgumentException("a command is attributed twice");
             };
             return log == null ? outcome : ChangeLogDecisions.recorded(outcome, command, edit, log);
         } catch (BlobEdit.Unseen unseen) {
@@ -163,6 +167,16 @@ public final class BlobDecisions implements RangeLogic<BlobCommand> {
     @Override
     public RangeResult kept(byte[] value) {
         return BlobReplyFormat.decode(value);
+    }
+
+    private static BlobCommand plain(BlobCommand sent) {
+        return sent instanceof BlobCommand.Attributed attributed ? attributed.command() : sent;
+    }
+
+    /** Null if there is none. A container that records no changes and keeps no versions stores only that of a move. */
+    private static Attribution attributionOf(BlobCommand sent, Stamp stamp) {
+        return sent instanceof BlobCommand.Attributed attributed && (stamp.switches() != 0 || attributed.attribution().isOfMove())
+                ? attributed.attribution() : null;
     }
 
     private static Wanted copy(String blob) {

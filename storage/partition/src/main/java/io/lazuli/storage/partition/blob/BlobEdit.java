@@ -65,6 +65,7 @@ final class BlobEdit {
     private final String blob;
     private final Rows rows;
     private final Stamp stamp;
+    private final Attribution attribution;
     private final List<RowOp> ops = new ArrayList<>();
     private final BlobState current;
     private final long ticks;
@@ -73,10 +74,11 @@ final class BlobEdit {
     private long droppedRows;
     private long droppedBytes;
 
-    BlobEdit(String blob, Rows rows, Stamp stamp) {
+    BlobEdit(String blob, Rows rows, Stamp stamp, Attribution attribution) {
         this.blob = blob;
         this.rows = rows;
         this.stamp = stamp;
+        this.attribution = attribution;
         this.current = after(stamp.step(), stateAt(BlobRows.currentKey(blob)));
         this.next = current;
         this.ticks = current == null ? stamp.ticks() : Math.max(stamp.ticks(), current.change() + 1);
@@ -93,6 +95,11 @@ final class BlobEdit {
 
     long nowMillis() {
         return stamp.nowMillis();
+    }
+
+    /** Null if the change has none. */
+    Attribution attribution() {
+        return attribution;
     }
 
     // What is there

@@ -17,6 +17,15 @@ import java.util.function.UnaryOperator;
  */
 public interface BlobService {
 
+    /**
+     * This service for one request, whose changes get that attribution. Ask the service itself, and not such a view of it. Without
+     * {@link #recordsProvenance} the attribution is dropped.
+     */
+    BlobService attributed(Attribution attribution);
+
+    /** False until the cloud has reached format level 20. */
+    boolean recordsProvenance();
+
     // The account's service
 
     CompletionStage<ServiceProperties> getServiceProperties(String account);

@@ -27,13 +27,14 @@ import java.util.concurrent.TimeUnit;
  * @param contentShared whether a snapshot or version was made of it since {@code content} began, and may name the same rows
  * @param content where the bytes are; {@link BlobContent.Uncommitted} or {@link BlobContent.Absent} where there is no blob, but other rows of it
  * @param kept of a version that its container keeps without versioning: since when and for how long; otherwise null
+ * @param provenance null if none is stored; {@link Provenance#of} has one for every state
  */
 public record BlobState(
         String name, BlobKind kind, long change, long snapshotTicks, long versionTicks, boolean isCurrentVersion, long createdTicks,
         long modifiedTicks, String etag, BlobHeaders headers, Map<String, String> metadata, Map<String, String> tags, LeaseState lease,
         long sequenceNumber, boolean sealed, AccessTier tier, boolean tierInferred, long tierChangedMillis, AccessTier rehydrating,
         CopyState copy, ImmutabilityPolicy immutability, boolean legalHold, Deleted deleted, int snapshotCount, boolean hasFormer,
-        boolean contentShared, BlobContent content, Deleted kept)
+        boolean contentShared, BlobContent content, Deleted kept, Provenance provenance)
         implements WireMessage {
 
     /** @param retentionDays counted from {@code sinceMillis} */
@@ -88,6 +89,16 @@ public record BlobState(
     boolean isRehydrated(long nowMillis) {
         long sinceMillis = nowMillis - tierChangedMillis;
         return rehydrating != null && (sinceMillis >= BlobLimits.REHYDRATION_MILLIS || sinceMillis < -CloudClock.NEAR_MILLIS);
+    }
+
+    /** See {@link Provenance#fileId}. */
+    public long fileId() {
+        return Provenance.of(this).fileId();
+    }
+
+    /** Whether a move's copy has made it, and nothing has overwritten it since. */
+    public boolean isCopyOfMove() {
+        return copy != null && provenance != null && provenance.moveSource() != null && provenance.fileId() == createdTicks;
     }
 
     public long lengthBytes() {

@@ -39,6 +39,7 @@ final class BlobStateBuilder {
     private boolean contentShared;
     private BlobContent content = new BlobContent.Absent();
     private Deleted kept;
+    private Provenance provenance;
 
     /** A state that begins now. */
     BlobStateBuilder(String name, long ticks) {
@@ -77,12 +78,13 @@ final class BlobStateBuilder {
         contentShared = of.contentShared();
         content = of.content();
         kept = of.kept();
+        provenance = of.provenance();
     }
 
     BlobState build() {
         return new BlobState(name, kind, change, snapshotTicks, versionTicks, isCurrentVersion, createdTicks, modifiedTicks, etag, headers,
                 metadata, tags, lease, sequenceNumber, sealed, tier, tierInferred, tierChangedMillis, rehydrating, copy, immutability,
-                legalHold, deleted, snapshotCount, hasFormer, contentShared, content, kept);
+                legalHold, deleted, snapshotCount, hasFormer, contentShared, content, kept, provenance);
     }
 
     BlobStateBuilder kind(BlobKind value) {
@@ -191,6 +193,11 @@ final class BlobStateBuilder {
 
     BlobStateBuilder kept(Deleted value) {
         kept = value;
+        return this;
+    }
+
+    BlobStateBuilder provenance(Provenance value) {
+        provenance = value;
         return this;
     }
 

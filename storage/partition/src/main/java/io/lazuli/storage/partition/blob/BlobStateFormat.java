@@ -40,6 +40,8 @@ final class BlobStateFormat {
     private static final int COPY_ATTEMPT = 1 << 19;
     /** From format level 17 on. */
     private static final int KEPT = 1 << 20;
+    /** From format level 20 on. */
+    private static final int PROVENANCE = 1 << 21;
 
     private static final int UNCOMMITTED = 0;
     private static final int INLINE = 1;
@@ -87,6 +89,9 @@ final class BlobStateFormat {
         if (state.kept() != null) {
             out.longs(state.kept().sinceMillis()).number(state.kept().retentionDays());
         }
+        if (state.provenance() != null) {
+            state.provenance().writeTo(out);
+        }
         return out.bytes();
     }
 
@@ -117,7 +122,8 @@ final class BlobStateFormat {
                 etag, headers, metadata, tags, lease, sequenceNumber, has(present, SEALED), tier, has(present, TIER_INFERRED),
                 tierChangedMillis, rehydrating, copy, immutability, has(present, LEGAL_HOLD), deleted, snapshotCount,
                 has(present, HAS_FORMER), has(present, CONTENT_SHARED), content(in),
-                has(present, KEPT) ? new Deleted(in.longs(), in.number()) : null);
+                has(present, KEPT) ? new Deleted(in.longs(), in.number()) : null,
+                has(present, PROVENANCE) ? Provenance.readFrom(in) : null);
     }
 
     private static int presentIn(BlobState state) {
@@ -127,7 +133,7 @@ final class BlobStateFormat {
                 | copyIn(state.copy()) | bit(IMMUTABILITY, state.immutability() != null) | bit(LEGAL_HOLD, state.legalHold())
                 | bit(DELETED, state.deleted() != null) | bit(SNAPSHOTS, state.snapshotCount() != 0)
                 | bit(HAS_FORMER, state.hasFormer()) | bit(CONTENT_SHARED, state.contentShared()) | bit(IS_CURRENT_VERSION, state.isCurrentVersion())
-                | bit(KEPT, state.kept() != null);
+                | bit(KEPT, state.kept() != null) | bit(PROVENANCE, state.provenance() != null);
     }
 
     private static int copyIn(CopyState copy) {

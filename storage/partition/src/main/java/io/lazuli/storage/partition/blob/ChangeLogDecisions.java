@@ -33,8 +33,8 @@ final class ChangeLogDecisions {
         if (kind == null || !(outcome instanceof RangeLogic.Outcome.Made made)) {
             return outcome;
         }
-        BlobChange change = new BlobChange(
-                edit.blob(), kind, after == null ? "" : after.etag(), after == null ? 0 : after.lengthBytes(), edit.nowMillis());
+        BlobChange change = new BlobChange(edit.blob(), kind, after == null ? "" : after.etag(),
+                after == null ? 0 : after.lengthBytes(), edit.nowMillis(), ProvenanceDecisions.ofChange(edit, command));
         List<RowOp> ops = new ArrayList<>(made.ops());
         ops.addAll(head.append(edit.ticks(), change));
         return new RangeLogic.Outcome.Made(ops, made.lastTicks(), made.droppedRows(), made.droppedBytes(), made.reply());

@@ -63,7 +63,7 @@ public final class ConditionCheck {
     }
 
     /** Of a blob's lease. @param leaseId null if none was given */
-    static StorageErrorCode lease(String leaseId, LeaseState lease, LeaseUse use, long nowMillis) {
+    public static StorageErrorCode lease(String leaseId, LeaseState lease, LeaseUse use, long nowMillis) {
         return lease(leaseId, lease, use, nowMillis, LEASE_NOT_PRESENT_WITH_BLOB_OPERATION, LEASE_ID_MISMATCH_WITH_BLOB_OPERATION);
     }
 

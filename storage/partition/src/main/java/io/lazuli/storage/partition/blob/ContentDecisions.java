@@ -73,7 +73,7 @@ final class ContentDecisions {
         List<BlockRef> tail = new ArrayList<>(roomy.blocks());
         tail.add(new BlockRef(new byte[0], command.run()));
         Blocks appended = new Blocks(content.contentId(), length, content.blockCount() + 1, tail, roomy.segments());
-        BlobState result = edit.putModified(new BlobStateBuilder(state).content(appended));
+        BlobState result = edit.putModified(new BlobStateBuilder(state).content(appended).provenance(ProvenanceDecisions.ofWrite(edit)));
         return edit.done(result, 0, result.versionTicks(), content.lengthBytes(), -1, false);
     }
 
@@ -126,7 +126,7 @@ final class ContentDecisions {
         for (long window : windows) {
             writeWindow(edit, state, content, window, command);
         }
-        return edit.done(edit.putModified(new BlobStateBuilder(state)));
+        return edit.done(edit.putModified(new BlobStateBuilder(state).provenance(ProvenanceDecisions.ofWrite(edit))));
     }
 
     private static void writeWindow(BlobEdit edit, BlobState state, Pages content, long window, BlobCommand.WritePages command) {

@@ -14,7 +14,7 @@ final class FormerStates {
 
     /** Keeps or drops the state whose content is about to be replaced. @return whether something of it stays that the count of snapshots does not tell */
     static boolean replaced(BlobEdit edit, AccountRules rules) {
-        BlobState was = edit.current();
+        BlobState was = ProvenanceDecisions.replaced(edit);
         if (was == null || !was.hasContent()) {
             return false;
         }

@@ -18,15 +18,21 @@ public record LogEntry(LogPosition before, LogPosition behind, long ticks, BlobC
     private static final byte VERSION = 1;
 
     static byte[] encode(int checksumBefore, long ticks, BlobChange change) {
-        return new RowWriter(VERSION).number(checksumBefore).longs(ticks).text(change.name()).number(codeOf(change.kind()))
-                .text(change.etag()).longs(change.lengthBytes()).longs(change.dateMillis()).bytes();
+        RowWriter out = new RowWriter(VERSION).number(checksumBefore).longs(ticks).text(change.name())
+                .number(codeOf(change.kind())).text(change.etag()).longs(change.lengthBytes()).longs(change.dateMillis());
+        if (change.attribution() != null) {
+            MovePeer.write(out.text(change.attribution().author()), change.attribution().moveSource());
+            MovePeer.write(out, change.attribution().moveTarget());
+        }
+        return out.bytes();
     }
 
     public static LogEntry decode(Row row) {
         long sequence = ByteBuffer.wrap(row.key()).getLong(row.key().length - Long.BYTES);
         RowScanner in = new RowScanner(row.value(), VERSION);
         return new LogEntry(new LogPosition(sequence - 1, in.number()), new LogPosition(sequence, checksumOf(row.value())),
-                in.longs(), new BlobChange(in.text(), kindOf(in.number()), in.text(), in.longs(), in.longs()));
+                in.longs(), new BlobChange(in.text(), kindOf(in.number()), in.text(), in.longs(), in.longs(),
+                        in.hasMore() ? new Attribution(in.text(), MovePeer.read(in), MovePeer.read(in)) : null));
     }
 
     /** A value holds the checksum before it, so this one covers the whole log so far. */

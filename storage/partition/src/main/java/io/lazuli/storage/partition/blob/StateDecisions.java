@@ -97,12 +97,13 @@ final class StateDecisions {
             throw new BlobEdit.Stop(new BlobReply.Changed());
         }
         edit.dropUncommitted();
+        BlobState ended = ProvenanceDecisions.ended(edit, state);
         if (FormerStates.stays(state, command.rules())) {
-            FormerStates.asVersion(edit, state, state.contentShared());
+            FormerStates.asVersion(edit, ended, state.contentShared());
             edit.leaveAbsent(true, 0);
             return edit.done(null, 0, FormerStates.versionOf(state), -1, -1, false);
         }
-        boolean kept = FormerStates.keep(edit, state, deletion != null);
+        boolean kept = FormerStates.keep(edit, ended, deletion != null);
         if (deletion != null) {
             BlobStateBuilder deleted = kept ? FormerStates.sharing(state) : new BlobStateBuilder(state);
             edit.put(deleted.deleted(deletion).lease(LeaseState.NONE).snapshotCount(0).hasFormer(hasFormer || kept));

@@ -70,7 +70,7 @@ final class WholeBlobDecisions {
     static BlobStateBuilder fresh(BlobEdit edit, BlobKind kind, BlobDraft draft, BlobContent content) {
         BlobStateBuilder state = new BlobStateBuilder(edit.blob(), edit.ticks()).kind(kind).headers(draft.headers())
                 .metadata(draft.metadata()).tags(draft.tags() == null ? Map.of() : draft.tags()).immutability(draft.immutability())
-                .legalHold(draft.legalHold()).content(content);
+                .legalHold(draft.legalHold()).content(content).provenance(ProvenanceDecisions.ofWrite(edit));
         if (kind != BlobKind.BLOCK) {
             return state;
         }

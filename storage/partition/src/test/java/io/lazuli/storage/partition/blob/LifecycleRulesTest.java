@@ -107,6 +107,6 @@ class LifecycleRulesTest {
         long modified = Ticks.ofEpochMillis(NOW - (long) (days * DAY));
         return new BlobState("name", BlobKind.BLOCK, 1, snapshotTicks, 0, false, modified, modified, "\"0x1\"", BlobHeaders.NONE, Map.of(),
                 Map.of(), LeaseState.NONE, 0, false, tier, false, 0, null, null, null, legalHold, null, 0, false, false,
-                new BlobContent.Inline(1, 5), null);
+                new BlobContent.Inline(1, 5), null, null);
     }
 }

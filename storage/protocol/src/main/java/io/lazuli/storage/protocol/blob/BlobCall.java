@@ -1,6 +1,8 @@
 package io.lazuli.storage.protocol.blob;
 
 import io.lazuli.security.SignableRequest;
+import io.lazuli.security.identity.Principal;
+import io.lazuli.storage.partition.blob.Attribution;
 import io.lazuli.storage.protocol.http.Access;
 import io.lazuli.storage.protocol.http.ServiceVersion;
 
@@ -20,6 +22,11 @@ record BlobCall(
 
     String name() {
         return blob.name();
+    }
+
+    /** Only a token names an author. Whoever signed a delegated signature is not who uses it. */
+    Attribution attribution() {
+        return Attribution.of(access.bearer().map(Principal::text).orElse(""));
     }
 
     /** Null if absent. */

@@ -34,6 +34,8 @@ final class BlobListBody {
     private final long nowMillis;
     private final boolean named;
     private final XmlWriter xml;
+    /** Null unless it was asked for. */
+    private ProvenanceView provenance;
 
     /** @param include what was asked for besides, in lower case */
     BlobListBody(ListParameters asked, String accountEndpoint, String container, Set<String> include, long nowMillis) {
@@ -50,6 +52,10 @@ final class BlobListBody {
         }
         asked.echo(xml);
         xml.open("Blobs");
+    }
+
+    void show(ProvenanceView view) {
+        provenance = view;
     }
 
     int lengthBytes() {
@@ -95,6 +101,11 @@ final class BlobListBody {
         }
         if (versionsOnly) {
             xml.element("HasVersionsOnly", true);
+        }
+        if (provenance != null) {
+            xml.open("Provenance");
+            provenance.facts(blob).forEach(xml::element);
+            xml.close("Provenance");
         }
         xml.element("OrMetadata", "").close("Blob");
     }

@@ -7,12 +7,14 @@ import io.lazuli.storage.partition.blob.BlobService.ContainerListing;
 import io.lazuli.storage.partition.blob.BlobService.Include;
 import io.lazuli.storage.partition.blob.TagExpression;
 import io.lazuli.storage.partition.blob.TagExpressions;
+import io.lazuli.storage.protocol.http.Access;
 import io.lazuli.storage.protocol.http.BadRequests;
 import io.lazuli.storage.protocol.http.Reply;
 import io.lazuli.storage.protocol.http.ServiceRequest;
 import io.lazuli.storage.protocol.http.StorageProtocol.PlannedRequest;
 import io.lazuli.storage.protocol.service.Parameters;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -61,7 +63,7 @@ final class BlobListRequests {
                 ? CompletableFuture.completedStage(new ContainerListing(List.of(), null)) : pages.apply(logs.next(), maxResults));
     }
 
-    PlannedRequest listBlobs(ServiceRequest request, String container, boolean anonymous) {
+    PlannedRequest listBlobs(ServiceRequest request, String container, Access access) {
         ListParameters asked = ListParameters.read(request);
         Set<String> include = ListParameters.include(request, BLOB_PARTS);
         if (asked.delimiter() != null && include.contains("snapshots")) {
@@ -75,13 +77,15 @@ final class BlobListRequests {
                 asked.prefix(), asked.delimiter(), asked.marker(), startFrom.isEmpty() ? null : startFrom, asked.maxResults(),
                 new Include(include.contains("snapshots"), include.contains("versions"), include.contains("deleted"),
                         include.contains("uncommittedblobs"), include.contains("deletedwithversions")));
-        boolean large = include.contains("metadata") || include.contains("tags");
+        Optional<ProvenanceView> provenance = ProvenanceView.askedBy(request, access, blobs);
+        boolean large = provenance.isPresent() || include.contains("metadata") || include.contains("tags");
         String endpoint = request.accountEndpoint();
         int expectedBytes = Math.min(asked.maxResults() * BlobListBody.BLOB_BYTES, BlobEnumeration.MAX_ANSWER_BYTES);
         return new PlannedRequest(0, expectedBytes, body -> {
             BlobListBody answer = new BlobListBody(asked, endpoint, container, include, clock.epochMillis());
+            provenance.ifPresent(answer::show);
             return new BlobEnumeration(blobs, request.account(), container, query, large, answer, clock)
-                    .forEverybody(anonymous).run();
+                    .forEverybody(access.isAnonymous()).run();
         });
     }
 

@@ -52,6 +52,10 @@ public enum BlobOperation {
     /** For whoever may write blobs. */
     KEEP_VERSIONS(OBJECT, true, "w", "c"),
 
+    // Of blobs, and not of Azure
+    /** It reads and deletes one blob, and creates another. */
+    MOVE_BLOB(OBJECT, true, "rwd", "rcd"),
+
     // Of whole blobs
     PUT_BLOB(OBJECT, true, "w", "c"),
     PUT_BLOB_FROM_URL(OBJECT, true, "w", "c"),
@@ -161,7 +165,7 @@ public enum BlobOperation {
                     RESTORE_CONTAINER, PUT_BLOB, PUT_BLOB_FROM_URL, COPY_BLOB, COPY_BLOB_FROM_URL, ABORT_COPY, INCREMENTAL_COPY,
                     SNAPSHOT_BLOB, DELETE_BLOB, UNDELETE_BLOB, LEASE_BLOB, PUT_BLOCK, PUT_BLOCK_FROM_URL, PUT_BLOCK_LIST,
                     APPEND_BLOCK, APPEND_BLOCK_FROM_URL, SEAL_BLOB, PUT_PAGE, PUT_PAGE_FROM_URL, SET_BLOB_PROPERTIES,
-                    SET_BLOB_METADATA, SET_BLOB_TIER, SET_LEGAL_HOLD, SET_EXPIRY, KEEP_VERSIONS -> DataAction.WRITE_BLOBS;
+                    SET_BLOB_METADATA, SET_BLOB_TIER, SET_LEGAL_HOLD, SET_EXPIRY, KEEP_VERSIONS, MOVE_BLOB -> DataAction.WRITE_BLOBS;
             case FIND_BLOBS_BY_TAGS, FIND_IN_CONTAINER, GET_BLOB_TAGS, SET_BLOB_TAGS, GET_CONTAINER_ACL, SET_CONTAINER_ACL,
                     DELETE_VERSION, DELETE_PERMANENTLY, SET_IMMUTABILITY_POLICY, DELETE_IMMUTABILITY_POLICY ->
                     DataAction.OWN_BLOBS;
@@ -321,6 +325,7 @@ public enum BlobOperation {
             case "undelete" -> only(request, "PUT", UNDELETE_BLOB);
             case "lease" -> only(request, "PUT", LEASE_BLOB);
             case "copy" -> only(request, "PUT", ABORT_COPY);
+            case "move" -> only(request, "PUT", MOVE_BLOB);
             case "incrementalcopy" -> only(request, "PUT", INCREMENTAL_COPY);
             case "immutabilityPolicies" -> request.method().equals("DELETE")
                     ? DELETE_IMMUTABILITY_POLICY : only(request, "PUT", SET_IMMUTABILITY_POLICY);

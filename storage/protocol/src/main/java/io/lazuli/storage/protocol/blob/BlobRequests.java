@@ -18,6 +18,7 @@ final class BlobRequests {
     private final PropertyRequests properties;
     private final StateRequests states;
     private final CopyRequests copies;
+    private final MoveRequests moves;
     private final PartCopyRequests partCopies;
 
     BlobRequests(BlobService blobs, Authorizer authorizer, RemoteSources remote, Clock clock) {
@@ -31,6 +32,7 @@ final class BlobRequests {
         properties = new PropertyRequests(writes);
         states = new StateRequests(blobs, writes);
         copies = new CopyRequests(blobs, writes, puts, sources);
+        moves = new MoveRequests(blobs);
         partCopies = new PartCopyRequests(writes, sources, blocks, appends, pages);
     }
 
@@ -42,6 +44,7 @@ final class BlobRequests {
             case COPY_BLOB -> copies.copy(call);
             case COPY_BLOB_FROM_URL -> copies.copyNow(call);
             case ABORT_COPY -> copies.abort(call);
+            case MOVE_BLOB -> moves.move(call);
             case GET_BLOB -> reads.get(call);
             case SNAPSHOT_BLOB -> states.snapshot(call);
             case DELETE_BLOB, DELETE_VERSION, DELETE_PERMANENTLY -> states.delete(call);

@@ -29,12 +29,12 @@ final class BlobWrites {
     }
 
     CompletionStage<BlobReply.Done> change(BlobCall call, BlobCommand command) {
-        return blobs.change(call.account(), call.container(), command);
+        return blobs.attributed(call.attribution()).change(call.account(), call.container(), command);
     }
 
     /** A second change of the request, which is metered only once. */
     CompletionStage<BlobReply.Done> changeFurther(BlobCall call, BlobCommand command) {
-        return blobs.changeUnmetered(call.account(), call.container(), command);
+        return blobs.attributed(call.attribution()).changeUnmetered(call.account(), call.container(), command);
     }
 
     CompletionStage<BlobReply.Done> changeByRules(BlobCall call, Function<AccountRules, BlobCommand> command) {

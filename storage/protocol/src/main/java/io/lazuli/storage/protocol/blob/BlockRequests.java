@@ -78,7 +78,7 @@ final class BlockRequests {
         return new PlannedRequest(BlockLists.MAX_BODY_BYTES, body -> {
             Received received = digests.checked(body);
             List<BlockChoice> choices = BlockLists.read(body);
-            return writes.create(call, conditions, (allowed, rules) -> blobs.commitBlocks(
+            return writes.create(call, conditions, (allowed, rules) -> blobs.attributed(call.attribution()).commitBlocks(
                             call.account(), call.container(), call.name(), draft, choices, allowed, rules))
                     .thenApply(done -> digests.write(received, call.version(), StateHeaders.written(done, Reply.empty(201))));
         });

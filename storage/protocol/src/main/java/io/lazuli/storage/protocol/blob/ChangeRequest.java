@@ -12,6 +12,7 @@ import io.lazuli.storage.protocol.http.ServiceRequest;
 import io.lazuli.storage.protocol.http.StorageProtocol.PlannedRequest;
 import io.lazuli.storage.protocol.service.Parameters;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -24,6 +25,9 @@ final class ChangeRequest {
     /** So many changes with the longest names have less than 4 MiB. */
     static final int MAX_RESULTS = 1_000;
 
+    /** A change with its provenance has two names and an author. */
+    static final int MAX_RESULTS_WITH_PROVENANCE = 500;
+
     /** One change wakes all watchers of a container. Their answers are so small that they usually need no room. */
     static final int MAX_RESULTS_OF_WATCHER = 250;
 
@@ -34,6 +38,7 @@ final class ChangeRequest {
     private final String container;
     private final Access access;
     private final Clock clock;
+    private final Optional<ProvenanceView> provenance;
     private final ChangeQuery query;
     private final CompletableFuture<Void> waitEnded = new CompletableFuture<>();
     private volatile boolean waited;
@@ -45,18 +50,19 @@ final class ChangeRequest {
         this.container = container;
         this.access = access;
         this.clock = clock;
-        this.query = read(request, !access.isAnonymous());
+        this.provenance = ProvenanceView.askedBy(request, access, blobs);
+        this.query = read(request, !access.isAnonymous(), provenance.isPresent() ? MAX_RESULTS_WITH_PROVENANCE : MAX_RESULTS);
     }
 
     /** Only the request line limits a cursor, which grows with the ranges of its container. */
-    private static ChangeQuery read(ServiceRequest request, boolean maySwitchOn) {
+    private static ChangeQuery read(ServiceRequest request, boolean maySwitchOn, int limit) {
         String cursor = Parameters.optional(request, "cursor", Integer.MAX_VALUE);
         int seconds = Parameters.numberWithin(request, "wait", 0, (int) ChangeQuery.MAX_WAIT.toSeconds(), 0);
         Duration wait = Duration.ofSeconds(cursor.isEmpty() ? 0 : seconds);
         int maxResults = Parameters.numberWithin(request, "maxresults", 1, Integer.MAX_VALUE, MAX_RESULTS);
         return new ChangeQuery(
                 Parameters.optional(request, "prefix", ListParameters.MAX_PREFIX_CHARS), cursor.isEmpty() ? null : cursor,
-                Math.min(maxResults, wait.isZero() ? MAX_RESULTS : MAX_RESULTS_OF_WATCHER), wait, maySwitchOn);
+                Math.min(maxResults, wait.isZero() ? limit : MAX_RESULTS_OF_WATCHER), wait, maySwitchOn);
     }
 
     PlannedRequest plan() {
@@ -95,6 +101,6 @@ final class ChangeRequest {
         if (page.changes().isEmpty()) {
             request.foundNothing();
         }
-        return Reply.of(200, ChangeBody.TYPE, ChangeBody.write(page)).header("Cache-Control", "no-store");
+        return Reply.of(200, ChangeBody.TYPE, ChangeBody.write(page, provenance)).header("Cache-Control", "no-store");
     }
 }

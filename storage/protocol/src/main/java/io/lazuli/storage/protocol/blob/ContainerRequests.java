@@ -59,7 +59,7 @@ final class ContainerRequests {
             case LEASE_CONTAINER -> lease(request, container);
             case DELETE_CONTAINER -> delete(request, container);
             case RESTORE_CONTAINER -> restore(request, container);
-            case LIST_BLOBS -> listRequests.listBlobs(request, container, access.isAnonymous());
+            case LIST_BLOBS -> listRequests.listBlobs(request, container, access);
             case LIST_CHANGES -> new ChangeRequest(blobs, request, container, access, clock).plan();
             case KEEP_VERSIONS -> new PlannedRequest(
                     0, body -> blobs.keepVersions(request.account(), container).thenApply(done -> Reply.empty(200)));

@@ -84,9 +84,9 @@ final class CopyRequests {
             source.close();
             BlobDraft draft = complete(asked, source.headers(), source, false);
             return writes.create(call, conditions, (allowed, rules) -> source.elsewhere() == null
-                            ? blobs.beginCopy(
+                            ? blobs.attributed(call.attribution()).beginCopy(
                                     call.account(), call.container(), call.name(), draft, source.blob(), source.url(), allowed, rules)
-                            : blobs.beginCopy(
+                            : blobs.attributed(call.attribution()).beginCopy(
                                     call.account(), call.container(), call.name(), draft, source.elsewhere(), source.kind(),
                                     source.url(), allowed, rules))
                     .thenApply(CopyRequests::begun);

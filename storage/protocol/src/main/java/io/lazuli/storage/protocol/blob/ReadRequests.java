@@ -20,6 +20,7 @@ import io.lazuli.storage.protocol.service.MetadataHeaders;
 import io.lazuli.storage.protocol.xml.XmlWriter;
 import java.security.MessageDigest;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -146,6 +147,7 @@ final class ReadRequests {
     }
 
     PlannedRequest getProperties(BlobCall call) {
+        Optional<ProvenanceView> provenance = ProvenanceView.askedBy(call.head(), call.access(), blobs);
         return found(call, state -> {
             BlobHeaders headers = ResponseOverrides.apply(call, state.headers());
             Reply reply = Reply.ofHead(200, contentType(headers), state.lengthBytes());
@@ -153,6 +155,7 @@ final class ReadRequests {
             StateHeaders.tier(state, reply);
             StateHeaders.content(headers, reply);
             md5("Content-MD5", headers, reply);
+            provenance.ifPresent(view -> view.facts(state).forEach((name, fact) -> reply.header("x-lazuli-" + name, fact)));
             return reply;
         });
     }

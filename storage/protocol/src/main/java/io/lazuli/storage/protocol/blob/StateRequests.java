@@ -55,8 +55,8 @@ final class StateRequests {
             throw BadRequests.invalidParameter("deletetype", type, "must be permanent, of a snapshot or version");
         }
         BlobConditions conditions = Conditions.of(call.head(), call.nowMillis());
-        return new PlannedRequest(0, body -> rulesForDeleting(call, target, permanent).thenCompose(rules -> blobs.delete(
-                        call.account(), call.container(), target, snapshots, permanent, conditions, rules)
+        return new PlannedRequest(0, body -> rulesForDeleting(call, target, permanent).thenCompose(rules -> blobs.attributed(call.attribution())
+                .delete(call.account(), call.container(), target, snapshots, permanent, conditions, rules)
                 .thenApply(done -> Reply.empty(202).header(
                         "x-ms-delete-type-permanent", Boolean.toString(permanent || rules.deleteRetentionDays() == 0)))));
     }
@@ -87,7 +87,7 @@ final class StateRequests {
     }
 
     PlannedRequest undelete(BlobCall call) {
-        return new PlannedRequest(0, body -> blobs.undelete(call.account(), call.container(), call.name())
+        return new PlannedRequest(0, body -> blobs.attributed(call.attribution()).undelete(call.account(), call.container(), call.name())
                 .thenApply(done -> Reply.empty(200)));
     }
 

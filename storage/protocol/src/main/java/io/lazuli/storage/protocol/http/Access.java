@@ -285,6 +285,22 @@ public final class Access {
         return sender instanceof Bearer bearer ? Optional.of(bearer.holder().principal()) : Optional.empty();
     }
 
+    /** Whether it has brought the account's key or a token. Anybody may hold a signature. */
+    public boolean isIdentified() {
+        return sender instanceof KeyHolder || sender instanceof Bearer;
+    }
+
+    /** Whether the credentials are also for another blob of the request's container. It says nothing of their permissions. */
+    public boolean reachesBlob(String name) {
+        return switch (sender) {
+            case KeyHolder key -> true;
+            case Bearer bearer -> true;
+            case Signed signed -> signed.grant().reachesBlob(name);
+            case Delegated delegated -> delegated.grant().reachesBlob(name);
+            case Anonymous anonymous -> requirement.ofPublic() == PublicAccess.CONTAINER;
+        };
+    }
+
     /** Of the token that the request has brought; empty for other credentials. */
     public Optional<Login> login() {
         return sender instanceof Bearer bearer ? bearer.holder().source().login() : Optional.empty();

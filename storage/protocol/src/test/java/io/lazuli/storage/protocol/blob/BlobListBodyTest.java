@@ -111,6 +111,6 @@ class BlobListBodyTest {
                 new LeaseState("id", -1, 0, false), 0, false, AccessTier.ARCHIVE, false, 0, AccessTier.COOL,
                 new BlobState.CopyState("id", "http://source", BlobState.CopyStatus.PENDING, 3, 7, 0, null),
                 new ImmutabilityPolicy(NOW_MILLIS, true), true, new BlobState.Deleted(NOW_MILLIS - DAY_MILLIS - 1, 7), 0, false, false,
-                new BlobContent.Inline(1, 7), null);
+                new BlobContent.Inline(1, 7), null, null);
     }
 }

@@ -4,6 +4,7 @@ import io.lazuli.kernel.Clock;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.partition.blob.AccountRules;
+import io.lazuli.storage.partition.blob.Attribution;
 import io.lazuli.storage.partition.blob.BlobCommand;
 import io.lazuli.storage.partition.blob.BlobCommand.Delete.DeleteSnapshots;
 import io.lazuli.storage.partition.blob.BlobConditions;
@@ -316,6 +317,16 @@ public final class FakeBlobService extends FakeService implements BlobService {
         ChangesAsked asked = new ChangesAsked(query, new CompletableFuture<>());
         changesAsked.add(asked);
         return asked.answer();
+    }
+
+    @Override
+    public BlobService attributed(Attribution attribution) {
+        return this;
+    }
+
+    @Override
+    public boolean recordsProvenance() {
+        return true;
     }
 
     @Override

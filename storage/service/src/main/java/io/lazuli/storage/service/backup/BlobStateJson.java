@@ -35,6 +35,8 @@ import io.lazuli.storage.partition.blob.BlobState.CopyState;
 import io.lazuli.storage.partition.blob.BlobState.CopyStatus;
 import io.lazuli.storage.partition.blob.BlockRef;
 import io.lazuli.storage.partition.blob.ImmutabilityPolicy;
+import io.lazuli.storage.partition.blob.MovePeer;
+import io.lazuli.storage.partition.blob.Provenance;
 import io.lazuli.storage.partition.properties.AccessTier;
 import io.lazuli.storage.partition.properties.BlobKind;
 import java.util.List;
@@ -77,6 +79,9 @@ final class BlobStateJson {
         putFlag(json, "legalHold", state.legalHold());
         putRetention(json, "deleted", state.deleted());
         putRetention(json, "kept", state.kept());
+        if (state.provenance() != null) {
+            putProvenance(json.putObject("provenance"), state.provenance());
+        }
         json.put("change", ticksText(state.change())).put("snapshotCount", state.snapshotCount());
         putFlag(json, "hasFormer", state.hasFormer());
         putFlag(json, "bodyShared", state.contentShared());
@@ -95,7 +100,34 @@ final class BlobStateJson {
                 flag(json, "legalHold"),
                 objectOrNull(json, "deleted", BlobStateJson::retention),
                 smallNumber(json, "snapshotCount"), flag(json, "hasFormer"), flag(json, "bodyShared"),
-                body(object(json, "body"), runs), objectOrNull(json, "kept", BlobStateJson::retention));
+                body(object(json, "body"), runs), objectOrNull(json, "kept", BlobStateJson::retention),
+                objectOrNull(json, "provenance", BlobStateJson::provenance));
+    }
+
+    private static void putProvenance(ObjectNode json, Provenance provenance) {
+        json.put("fileId", ticksText(provenance.fileId())).put("author", provenance.author());
+        putPeer(json, "moveSource", provenance.moveSource());
+        if (provenance.deletion() != null) {
+            ObjectNode deletion = json.putObject("deletion").put("author", provenance.deletion().author());
+            putMillis(deletion, "at", provenance.deletion().dateMillis());
+            putPeer(deletion, "moveTarget", provenance.deletion().moveTarget());
+        }
+    }
+
+    private static Provenance provenance(JsonNode json) {
+        return new Provenance(ticks(json, "fileId"), text(json, "author"), objectOrNull(json, "moveSource", BlobStateJson::peer),
+                objectOrNull(json, "deletion", in -> new Provenance.Deletion(
+                        millisOrZero(in, "at"), text(in, "author"), objectOrNull(in, "moveTarget", BlobStateJson::peer))));
+    }
+
+    private static void putPeer(ObjectNode json, String field, MovePeer peer) {
+        if (peer != null) {
+            json.putObject(field).put("name", peer.name()).put("etag", peer.etag()).put("fileId", ticksText(peer.fileId()));
+        }
+    }
+
+    private static MovePeer peer(JsonNode json) {
+        return new MovePeer(text(json, "name"), text(json, "etag"), ticks(json, "fileId"));
     }
 
     private static void putRetention(ObjectNode json, String field, BlobState.Deleted retention) {

@@ -178,6 +178,10 @@ public final class ContainerTransfer implements ContainerItems {
     public void write(String handle, List<Entry> entries) {
         Handle parsed = Handle.parse(handle);
         List<BlobPart> parts = entries.stream().map(BlobEntries::partOf).toList();
+        if (!level.hasReached(FormatLevel.PROVENANCE)
+                && parts.stream().anyMatch(part -> part instanceof BlobPart.State stored && stored.state().provenance() != null)) {
+            throw new BackupException(Reason.BUSY, "not all nodes can store the authors of blobs; finish the upgrade");
+        }
         try {
             containers.write(parsed.staged, parts, parsed.backupMillis);
         } catch (ContainerImport.RunTooOldException e) {

@@ -5,6 +5,7 @@ import io.lazuli.storage.model.ChunkRun;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.partition.blob.AccountRules;
+import io.lazuli.storage.partition.blob.Attribution;
 import io.lazuli.storage.partition.blob.BlobCommand;
 import io.lazuli.storage.partition.blob.BlobCommand.Delete.DeleteSnapshots;
 import io.lazuli.storage.partition.blob.BlobConditions;
@@ -51,6 +52,12 @@ final class BlobChanges {
     BlobChanges unmetered() {
         return new BlobChanges(
                 states, (range, command, ignored, timeout) -> sender.send(range, command, true, timeout), maxUnnamedMillis, clock);
+    }
+
+    /** For the changes of one request. */
+    BlobChanges attributed(Attribution attribution) {
+        return new BlobChanges(states, (range, command, unmetered, timeout) ->
+                sender.send(range, new BlobCommand.Attributed(command, attribution), unmetered, timeout), maxUnnamedMillis, clock);
     }
 
     /** A change that cannot be answered with Changed. */
@@ -139,6 +146,7 @@ final class BlobChanges {
             case BlobCommand.Tidy none -> Stream.empty();
             case BlobCommand.SwitchOn none -> Stream.empty();
             case BlobCommand.TrimChanges none -> Stream.empty();
+            case BlobCommand.Attributed attributed -> namedFirst(attributed.command());
         };
     }
 

@@ -10,6 +10,7 @@ import io.lazuli.storage.partition.blob.BlobCommand;
 import io.lazuli.storage.partition.blob.BlobConditions;
 import io.lazuli.storage.partition.blob.BlobDraft;
 import io.lazuli.storage.partition.blob.BlobReply;
+import io.lazuli.storage.partition.blob.BlobService;
 import io.lazuli.storage.partition.blob.BlobSource;
 import io.lazuli.storage.partition.blob.BlobState;
 import io.lazuli.storage.partition.blob.BlobTarget;
@@ -94,7 +95,7 @@ final class BlobCopies {
     }
 
     /** A blob that is copied onto itself has its bytes already, and would lose them if it became an empty destination: its metadata is replaced. */
-    CompletionStage<BlobReply.Done> begin(String account, String container, String blob, BlobDraft draft, BlobSource source,
+    CompletionStage<BlobReply.Done> begin(BlobService caller, String account, String container, String blob, BlobDraft draft, BlobSource source,
             String sourceUrl, BlobConditions conditions, AccountRules rules) {
         return shared.read(source).thenCompose(found -> {
             BlobState from = found.state();
@@ -102,7 +103,7 @@ final class BlobCopies {
                 throw new StorageException(StorageErrorCode.BLOB_ARCHIVED);
             }
             if (source.equals(new BlobSource(account, container, new BlobTarget(blob), source.etag()))) {
-                return service.change(account, container, new BlobCommand.SetMetadata(blob, draft.metadata(), conditions, rules));
+                return caller.change(account, container, new BlobCommand.SetMetadata(blob, draft.metadata(), conditions, rules));
             }
             if (source.etag() != null && !source.etag().equals(from.etag())) {
                 // The new bytes would get the old MD5. Clients repeat the request.
@@ -110,21 +111,22 @@ final class BlobCopies {
             }
             CopyOrigin origin = new CopyOrigin.Here(source.account(), source.container(), source.target(), from.etag());
             BlobCommand.CopySource copied = new BlobCommand.CopySource(sourceUrl, from.lengthBytes(), origin, from.sequenceNumber());
-            return begin(account, container,
+            return begin(caller, account, container,
                     new BlobCommand.BeginCopy(blob, draft, from.kind(), copied, conditions, rules, found.content()));
         });
     }
 
     /** From outside of this cloud. */
-    CompletionStage<BlobReply.Done> begin(String account, String container, String blob, BlobDraft draft, CopyOrigin.Elsewhere source,
+    CompletionStage<BlobReply.Done> begin(BlobService caller, String account, String container, String blob, BlobDraft draft, CopyOrigin.Elsewhere source,
             SourceKind told, String sourceUrl, BlobConditions conditions, AccountRules rules) {
         SourceKind made = told.atLevel(formatLevel.getAsInt());
         BlobCommand.CopySource copied = new BlobCommand.CopySource(sourceUrl, source.lengthBytes(), source, made.sequenceNumber());
-        return begin(account, container, new BlobCommand.BeginCopy(blob, draft, made.kind(), copied, conditions, rules));
+        return begin(caller, account, container, new BlobCommand.BeginCopy(blob, draft, made.kind(), copied, conditions, rules));
     }
 
-    private CompletionStage<BlobReply.Done> begin(String account, String container, BlobCommand.BeginCopy begin) {
-        return service.change(account, container, begin).thenCompose(done -> {
+    /** @param caller the service with the attribution of the request */
+    private CompletionStage<BlobReply.Done> begin(BlobService caller, String account, String container, BlobCommand.BeginCopy begin) {
+        return caller.change(account, container, begin).thenCompose(done -> {
             BlobState.CopyState copy = done.state().copy();
             if (copy.status() != BlobState.CopyStatus.PENDING) {
                 return CompletableFuture.completedStage(done);

@@ -1,12 +1,14 @@
 package io.lazuli.storage.partition.blob.service;
 
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.chunk.ChunkStore;
 import io.lazuli.storage.chunk.ChunkUpkeep;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.partition.blob.AccountRules;
+import io.lazuli.storage.partition.blob.Attribution;
 import io.lazuli.storage.partition.blob.BlobCommand;
 import io.lazuli.storage.partition.blob.BlobConditions;
 import io.lazuli.storage.partition.blob.BlobContent;
@@ -88,6 +90,29 @@ public final class PartitionedBlobService implements BlobService {
         SharedContents shared = new SharedContents(states, needs.ranges, settings.maxUnnamedMillis(), needs.clock);
         this.copies = new BlobCopies(
                 this, shared, needs.outside, settings, () -> needs.store.formatLevel().current(), needs.working, needs.clock);
+    }
+
+    private PartitionedBlobService(PartitionedBlobService of, Attribution attribution) {
+        this.needs = of.needs;
+        this.reads = of.reads;
+        this.states = of.states;
+        this.lists = of.lists;
+        this.tagSearch = of.tagSearch;
+        this.changes = of.changes.attributed(attribution);
+        this.feed = of.feed;
+        this.rules = of.rules;
+        this.copies = of.copies;
+        this.garbageGraceMillis = of.garbageGraceMillis;
+    }
+
+    @Override
+    public BlobService attributed(Attribution attribution) {
+        return recordsProvenance() ? new PartitionedBlobService(this, attribution) : this;
+    }
+
+    @Override
+    public boolean recordsProvenance() {
+        return needs.store.formatLevel().hasReached(FormatLevel.PROVENANCE);
     }
 
     /** The job that looks after all blobs, to run once in the cloud. */
@@ -347,14 +372,14 @@ public final class PartitionedBlobService implements BlobService {
     @Override
     public CompletionStage<BlobReply.Done> beginCopy(String account, String container, String blob, BlobDraft draft, BlobSource source,
             String sourceUrl, BlobConditions conditions, AccountRules accountRules) {
-        return copies.begin(account, container, blob, draft, source, sourceUrl, conditions, accountRules);
+        return copies.begin(this, account, container, blob, draft, source, sourceUrl, conditions, accountRules);
     }
 
     @Override
     public CompletionStage<BlobReply.Done> beginCopy(String account, String container, String blob, BlobDraft draft,
             CopyOrigin.Elsewhere source, SourceKind kind, String sourceUrl, BlobConditions conditions,
             AccountRules accountRules) {
-        return copies.begin(account, container, blob, draft, source, kind, sourceUrl, conditions, accountRules);
+        return copies.begin(this, account, container, blob, draft, source, kind, sourceUrl, conditions, accountRules);
     }
 
     private ContainerRanges ranges(String account, String container) {
