@@ -22,8 +22,8 @@ final class QuotaGate implements RequestListener {
     /** Before an account's name, the key of the counter in group 0 of all requests that it has made under a quota. */
     private static final String DEMAND = "r";
     private static final Set<String> GROWING = Set.of(
-            "CREATE_CONTAINER", "PUT_BLOB", "PUT_BLOB_FROM_URL", "COPY_BLOB", "COPY_BLOB_FROM_URL", "SNAPSHOT_BLOB", "PUT_BLOCK",
-            "PUT_BLOCK_FROM_URL", "PUT_BLOCK_LIST", "APPEND_BLOCK", "APPEND_BLOCK_FROM_URL", "PUT_PAGE", "PUT_PAGE_FROM_URL",
+            "CREATE_CONTAINER", "PUT_BLOB", "PUT_BLOB_FROM_URL", "COPY_BLOB", "COPY_BLOB_FROM_URL", "MOVE_BLOB", "SNAPSHOT_BLOB",
+            "PUT_BLOCK", "PUT_BLOCK_FROM_URL", "PUT_BLOCK_LIST", "APPEND_BLOCK", "APPEND_BLOCK_FROM_URL", "PUT_PAGE", "PUT_PAGE_FROM_URL",
             "SET_BLOB_METADATA", "SET_BLOB_TAGS", "CREATE_QUEUE", "PUT_MESSAGE", "CREATE_TABLE", "INSERT_ENTITY",
             "UPDATE_ENTITY", "MERGE_ENTITY", "UPSERT_REPLACE", "UPSERT_MERGE");
     /** Refusing these would have finished work done again. */

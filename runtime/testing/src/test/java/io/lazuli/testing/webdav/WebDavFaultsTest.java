@@ -20,6 +20,7 @@ import io.lazuli.storage.partition.blob.BlobService.BlobQuery;
 import io.lazuli.storage.partition.blob.BlobState;
 import io.lazuli.storage.partition.blob.BlobTarget;
 import io.lazuli.storage.partition.blob.CopyOrigin;
+import io.lazuli.storage.partition.blob.Provenance;
 import io.lazuli.storage.partition.properties.BlobKind;
 import io.lazuli.storage.protocol.http.HttpEdge;
 import io.lazuli.storage.protocol.http.HttpEdgeSettings;
@@ -135,6 +136,9 @@ class WebDavFaultsTest {
         };
         dav.transfer(409, "MOVE", "a", "b");
         assertEquals(List.of("second", "first"), List.of(dav.read("a"), dav.read("b")));
+        assertEquals(List.of(), await(shared.blobs().list(DriveCloud.ACCOUNT, "changing",
+                new BlobQuery("", null, null, null, 10, new BlobService.Include(false, true, false, false)))).items().stream()
+                .filter(item -> Provenance.of(item.state()).deletion() != null).toList());
     }
 
     /** The storage copies page blobs in the background. */

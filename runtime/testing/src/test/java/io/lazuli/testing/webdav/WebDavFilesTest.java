@@ -38,6 +38,33 @@ class WebDavFilesTest {
     private static final String ACCOUNT = DriveCloud.ACCOUNT;
 
     @Test
+    void aNameIsFoundInEitherUnicodeFormAndTheExactOneFirst(DriveCloud shared) {
+        String composed = "B%C3%BCro";
+        String decomposed = "Bu%CC%88ro";
+        Dav dav = shared.ann.inNew("forms");
+        dav.inNew(composed).create(decomposed + ".txt", "mixed");
+
+        String onMac = decomposed + "/" + decomposed + ".txt";
+        assertEquals("mixed", dav.read(onMac));
+        assertEquals("mixed", dav.read(composed + "/" + composed + ".txt"));
+        dav.expect(404, "GET", "b%C3%BCro/" + composed + ".txt", "");
+        assertEquals("/" + DriveCloud.ACCOUNT + "/forms/" + onMac, dav.property(onMac, "href"));
+        assertEquals(List.of(decomposed + ".txt"), dav.list(decomposed + "/"));
+        dav.expect(405, "MKCOL", decomposed + "/", "");
+        dav.create(decomposed + "/new", "in the folder that exists");
+        String token = dav.lock(onMac);
+        dav.expect(423, "PUT", composed + "/" + composed + ".txt", "locked");
+        dav.expect(204, "PUT", onMac, "second", "If", "<" + dav.url(onMac) + "> (" + token + ")");
+        dav.expect(204, "UNLOCK", onMac, "", "Lock-Token", token);
+        dav.transfer(201, "MOVE", onMac, decomposed + "/" + composed + ".txt");
+        assertEquals(List.of(composed + "/"), dav.list(""));
+        assertEquals(List.of(composed + ".txt", "new"), dav.list(composed + "/"));
+
+        shared.put("forms", "B\u00fcro/Bu\u0308ro.txt", "twin", Map.of());
+        assertEquals(List.of("twin", "second"), List.of(dav.read(onMac), dav.read(composed + "/" + composed + ".txt")));
+    }
+
+    @Test
     void whatIsOverwrittenOrDeletedStaysAsAVersionAlsoInAContainerMadeAgain(DriveCloud shared) {
         Dav dav = shared.ann.inNew("versions");
         dav.create("a.txt", "one");

@@ -73,6 +73,20 @@ class WebDavToolsTest {
         assertEquals(List.of(), dav.list(""));
     }
 
+    /** A device password looks like one that rclone has obscured, so the line must say that it is not. */
+    @Test
+    @Needs(Prerequisite.RCLONE)
+    void theManualsLineConnectsRclone(DriveCloud shared) throws IOException, InterruptedException {
+        Dav dav = shared.ann.inNew("manual");
+        dav.create("hello.txt", "hello");
+        String line = Pattern.compile("`(rclone config create [^`]*)`").matcher(Files.readString(Path.of("../docs/webdav.md")))
+                .results().findFirst().orElseThrow().group(1);
+
+        run(Map.of(), line.replace("ADDRESS", dav.base()).replace("USER", dav.user()).replace("PASSWORD", dav.password()).split(" "));
+
+        assertEquals("hello", run(Map.of(), "rclone", "-q", "cat", "cloud:hello.txt"));
+    }
+
     /** The program gets none of the user's settings or proxies. */
     private String run(Map<String, String> variables, String... line) throws IOException, InterruptedException {
         Path out = files.resolve("out");

@@ -218,7 +218,7 @@ public final class BlobChangeCalls {
     private static Peer peer(String text) throws IOException {
         String[] fields = text.split(" ", 2);
         if (fields.length != 2 || fields[1].isEmpty()) {
-            throw new IOException("a move lacks a field");
+            throw new IOException("the move of a change lacks a field");
         }
         return new Peer(PercentCoding.decode(fields[1]), '"' + fields[0] + '"');
     }

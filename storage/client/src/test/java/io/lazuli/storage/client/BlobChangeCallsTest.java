@@ -14,12 +14,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 class BlobChangeCallsTest {
 
     private static final byte[] BODY = "W 0x1 2 3  a+b ü\nD - 0 4 %25%0A\nmore Ag\n".getBytes(UTF_8);
+    private static final byte[] MOVE = "D - 0 4 a\n by user/a b\n later key\n to 0x2 %25 c\nend Ag\n".getBytes(UTF_8);
 
     @Test
     void aQueryNamesOnlyWhatDiffersFromTheDefaults() {
@@ -35,6 +37,12 @@ class BlobChangeCallsTest {
     }
 
     @Test
+    void provenanceBelongsToTheChangeBeforeItAndUnknownKeysAreSkipped() throws IOException {
+        assertEquals(List.of(new Change("a", Kind.DELETED, "", 0, Instant.ofEpochMilli(4), "user/a b", Optional.empty(),
+                Optional.of(new BlobChangeCalls.Peer("% c", "\"0x2\"")))), BlobChangeCalls.page(MOVE).changes());
+    }
+
+    @Test
     void anAnswerThatIsCutOffAnywhereIsRefused() {
         for (int length = 0; length < BODY.length; length++) {
             byte[] part = Arrays.copyOf(BODY, length);
@@ -45,9 +53,10 @@ class BlobChangeCallsTest {
     @Test
     void aDamagedAnswerGivesAPageOrNamesItsFault() {
         Random random = new Random(1);
-        for (int i = 0; i < 5_000; i++) {
-            byte[] damaged = BODY.clone();
-            random.ints(2, 0, damaged.length).forEach(at -> damaged[at] = BODY[random.nextInt(BODY.length)]);
+        for (int i = 0; i < 10_000; i++) {
+            byte[] whole = i % 2 == 0 ? BODY : MOVE;
+            byte[] damaged = whole.clone();
+            random.ints(2, 0, damaged.length).forEach(at -> damaged[at] = whole[random.nextInt(whole.length)]);
             try {
                 assertTrue(BlobChangeCalls.page(damaged).changes().stream().noneMatch(change -> change.name().isEmpty()));
             } catch (IOException refused) {

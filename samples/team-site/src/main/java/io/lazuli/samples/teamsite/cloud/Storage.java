@@ -1,5 +1,9 @@
 package io.lazuli.samples.teamsite.cloud;
 
+import com.azure.core.http.HttpMethod;
+import com.azure.core.http.HttpPipelineCallContext;
+import com.azure.core.http.HttpRequest;
+import com.azure.core.http.policy.HttpPipelineSyncPolicy;
 import com.azure.storage.blob.BlobContainerClient;
 import com.azure.storage.blob.BlobServiceClient;
 import com.azure.storage.blob.BlobServiceClientBuilder;
@@ -21,10 +25,22 @@ public final class Storage {
 
     public Storage(Settings settings, Identity identity) {
         blobs = new BlobServiceClientBuilder().endpoint(settings.require("AZURE_STORAGEBLOB_RESOURCEENDPOINT"))
-                .credential(identity.credential())
+                .credential(identity.credential()).addPolicy(new AskForProvenance())
                 .retryOptions(
                         new RequestRetryOptions(RetryPolicyType.EXPONENTIAL, MAX_TRIES, null, FIRST_BACKOFF, MAX_BACKOFF, null))
                 .buildClient();
+    }
+
+    /** The properties of a blob then come with its file id and author. The SDK has no option for that. */
+    private static final class AskForProvenance extends HttpPipelineSyncPolicy {
+
+        @Override
+        protected void beforeSendingRequest(HttpPipelineCallContext context) {
+            HttpRequest request = context.getHttpRequest();
+            if (request.getHttpMethod() == HttpMethod.HEAD && request.getUrl().getQuery() == null) {
+                request.setUrl(request.getUrl() + "?provenance=true");
+            }
+        }
     }
 
     public BlobContainerClient container(String name) {

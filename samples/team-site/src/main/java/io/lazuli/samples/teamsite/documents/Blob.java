@@ -4,6 +4,7 @@ import com.azure.storage.blob.models.BlobProperties;
 import com.azure.storage.blob.models.BlobType;
 import com.azure.storage.blob.models.CopyStatusType;
 import com.azure.storage.blob.models.LeaseStatusType;
+import java.net.URI;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.time.ZoneOffset;
@@ -13,6 +14,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
@@ -24,9 +26,10 @@ import org.slf4j.LoggerFactory;
  *
  * @param md5 empty if there is none that its content must have
  * @param metadata by keys in lower case
+ * @param copySource the address from which it was copied, or empty
  */
 record Blob(String etag, long size, String md5, Instant writtenAt, Map<String, String> metadata, State state, boolean locked,
-        boolean copied) {
+        String copySource, Provenance provenance) {
 
     /** The metadata of synced folders and drives. */
     static final String MODIFIED = "mtime";
@@ -40,7 +43,7 @@ record Blob(String etag, long size, String md5, Instant writtenAt, Map<String, S
     /** Only a whole blob has bytes that may be used. */
     enum State { WHOLE, COPYING, COPY_FAILED }
 
-    static Blob of(BlobProperties blob) {
+    static Blob of(BlobProperties blob, Provenance provenance) {
         Map<String, String> metadata = new HashMap<>();
         blob.getMetadata().forEach((key, value) -> metadata.put(key.toLowerCase(Locale.ROOT), value));
         // Append and page blobs keep their digest when they change.
@@ -49,11 +52,28 @@ record Blob(String etag, long size, String md5, Instant writtenAt, Map<String, S
         return new Blob(blob.getETag(), blob.getBlobSize(), digest ? HexFormat.of().formatHex(blob.getContentMd5()) : "",
                 blob.getLastModified().toInstant(), metadata, copy == null || copy == CopyStatusType.SUCCESS ? State.WHOLE
                         : copy == CopyStatusType.PENDING ? State.COPYING : State.COPY_FAILED,
-                blob.getLeaseStatus() == LeaseStatusType.LOCKED, copy != null);
+                blob.getLeaseStatus() == LeaseStatusType.LOCKED, Objects.toString(blob.getCopySource(), ""), provenance);
     }
 
     boolean isWhole() {
         return state == State.WHOLE;
+    }
+
+    /** Whether it is the document's file. A storage that tells no ids leaves only the path to go by. */
+    boolean isFileOf(Document document) {
+        return provenance.file().id().isEmpty() || provenance.file().equals(document.file());
+    }
+
+    /** Whether the cloud has copied it from that version. */
+    boolean isCopyOf(Library.Version version, String container) {
+        try {
+            URI source = URI.create(copySource);
+            return Objects.toString(source.getPath(), "").endsWith("/" + container + "/" + version.path())
+                    && Objects.toString(source.getQuery(), "").contains("versionid=" + version.id());
+        } catch (IllegalArgumentException e) {
+            LOG.debug("The source of a copy is no address of a version", e);
+            return false;
+        }
     }
 
     boolean isFolder(String path) {

@@ -87,6 +87,13 @@ public final class BlobPaths {
         return path.codePoints().noneMatch(point -> point == 0 || Character.getType(point) == Character.SURROGATE);
     }
 
+    /** The path, and the same with its name in the other Unicode forms. */
+    static List<String> spellings(String path) {
+        return Stream.concat(Stream.of(path), Stream.of(Normalizer.Form.NFC, Normalizer.Form.NFD)
+                .map(form -> folderOf(path) + Normalizer.normalize(nameOf(path), form))).distinct()
+                .filter(spelling -> spelling.length() <= MAX_PATH_LENGTH).toList();
+    }
+
     /** False for the litter of Finder, Explorer and office programs. */
     static boolean isListed(String path) {
         return isStorable(path) && !LITTER.matcher(nameOf(path)).matches();
@@ -105,9 +112,13 @@ public final class BlobPaths {
             throw Refusal.invalid("A name can have " + MAX_NAME_BYTES + " plain letters, and fewer of other kinds.").at("name");
         }
         if (!isListed(name)) {
-            throw Refusal.invalid("“" + name + "” is the name of a temporary file, which the library does not show.").at("name");
+            throw temporary(name);
         }
         return name;
+    }
+
+    static Refusal temporary(String name) {
+        return Refusal.invalid("“" + name + "” is the name of a temporary file, which the library does not show.").at("name");
     }
 
     /** New names with slashes between them. */

@@ -2,23 +2,43 @@ package io.lazuli.samples.teamsite.documents;
 
 import com.azure.storage.blob.models.BlobStorageException;
 import io.lazuli.samples.teamsite.base.Db;
+import io.lazuli.samples.teamsite.base.Refusal;
 import io.lazuli.samples.teamsite.cloud.Storage;
+import io.lazuli.samples.teamsite.documents.Provenance.FileRef;
 import io.lazuli.samples.teamsite.people.Actor;
+import io.lazuli.samples.teamsite.people.People;
 import io.lazuli.samples.teamsite.sites.Site;
+import java.time.Clock;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Service;
 
 /**
- * Makes the catalog agree with the container, one path at a time. It holds the path's lock while it looks at the blob, so the
- * later of two looks is written last. Any role may do this at any time, and as often as it likes.
+ * Makes the catalog agree with the container. It holds a lock while it looks at a blob, so the later of two looks is written last.
+ * That is the lock of one path, or that of the whole library if documents change their paths. Any role may do this at any time,
+ * and as often as it likes.
  */
 @Service
 final class Catalog {
 
     private static final Logger LOG = LoggerFactory.getLogger(Catalog.class);
+    /** So long the copy of a move is no document of its own. A drive copies all of a folder before it deletes. */
+    private static final Duration MAX_MOVE = Duration.ofMinutes(10);
+
+    /** How a look at a path has ended. */
+    private sealed interface Look {}
+
+    private record Done() implements Look {}
+
+    private record NeedsLibraryLock() implements Look {}
+
+    /** The blob is the copy of a move whose source is still there. */
+    private record MoveUnderWay(String source, String sourceEtag) implements Look {}
 
     private final Db db;
     private final Storage storage;
@@ -26,33 +46,59 @@ final class Catalog {
     private final Folders folders;
     private final Intents intents;
     private final Entries entries;
-    private final Twins twins;
+    private final Relocations relocations;
+    private final People people;
+    private final Clock clock;
 
-    Catalog(Db db, Storage storage, Documents documents, Folders folders, Intents intents, Entries entries, Twins twins) {
+    Catalog(Db db, Storage storage, Documents documents, Folders folders, Intents intents, Entries entries,
+            Relocations relocations, People people, Clock clock) {
         this.db = db;
         this.storage = storage;
         this.documents = documents;
         this.folders = folders;
         this.intents = intents;
         this.entries = entries;
-        this.twins = twins;
+        this.relocations = relocations;
+        this.people = people;
+        this.clock = clock;
     }
 
-    void reconcile(Site site, String path) {
-        reconcileUnless(site, path, blob -> false);
-    }
-
-    /** Returns false, and changes nothing, if the blob is one for which it is too early. */
-    boolean reconcileUnless(Site site, String path, Predicate<Blob> tooEarly) {
-        return !BlobPaths.isListed(path) || db.inTransaction(() -> {
-            lock(site, path);
-            Optional<Blob> found = Library.of(storage, site).find(path);
-            if (found.filter(tooEarly).isPresent()) {
-                return false;
-            }
-            follow(site, path, found);
+    /** Returns false if the blob is the copy of a move that is under way. The deletion of its source then lists it. */
+    boolean reconcile(Site site, String path) {
+        if (!(look(site, path) instanceof MoveUnderWay(String source, String sourceEtag))) {
             return true;
-        });
+        }
+        look(site, source);
+        if (!intents.isMoving(BlobPaths.key(site, path), sourceEtag)) {
+            return false;
+        }
+        // The person may have left the page, and only a repeat of the request finishes the move.
+        try {
+            Library.of(storage, site).move(source, sourceEtag, path);
+        } catch (BlobStorageException e) {
+            if (e.getStatusCode() / 100 != 4) {
+                throw e;
+            }
+            LOG.info("A move in {} is not finished here: {}", site.container(), e.getErrorCode());
+        }
+        return look(site, path) instanceof Done;
+    }
+
+    /**
+     * The blob of a document. The catalog may be late, so what is at the document's path may be another file.
+     *
+     * @throws Refusal if the document has moved or ended meanwhile, or if a program is saving it
+     */
+    Blob blobOf(Site site, Document document) {
+        Optional<Blob> found = Library.of(storage, site).find(document.path());
+        if (found.filter(blob -> blob.etag().equals(document.etag())).isPresent()) {
+            return found.get();
+        }
+        reconcile(site, document.path());
+        Document now = documents.byId(site, document.id())
+                .filter(same -> !same.deleted() && same.deletions() == document.deletions()).orElseThrow(Refusal::notFound);
+        return Library.of(storage, site).find(document.path()).filter(blob -> blob.isFileOf(now))
+                .orElseThrow(() -> Refusal.busy("“" + document.title() + "” is being saved or moved just now."));
     }
 
     /**
@@ -62,7 +108,7 @@ final class Catalog {
      */
     void delete(Site site, String path, String etag, Actor actor, String folder) {
         db.transaction(() -> {
-            lock(site, path);
+            lock(site, path, false);
             Library.of(storage, site).delete(path, etag);
             if (BlobPaths.isListed(path)) {
                 documents.at(site, path).ifPresent(document -> entries.discard(site, document, actor, folder));
@@ -73,119 +119,125 @@ final class Catalog {
         });
     }
 
-    private void lock(Site site, String path) {
+    private void lock(Site site, String path, boolean wholeLibrary) {
+        db.sql("select " + (wholeLibrary ? "pg_advisory_xact_lock" : "pg_advisory_xact_lock_shared")
+                + "(hashtext('library'), ?::int)", site.id()).query().singleRow();
         db.sql("select pg_advisory_xact_lock(?)", BlobPaths.key(site, path).getMostSignificantBits()).query().singleRow();
     }
 
-    /** The document as it is under the lock of its path. Empty if it has moved meanwhile. */
-    private Optional<Document> locked(Site site, Document seen) {
-        lock(site, seen.path());
-        return documents.byId(site, seen.id()).filter(same -> same.path().equals(seen.path()));
+    private Look look(Site site, String path) {
+        Look first = BlobPaths.isListed(path) ? db.inTransaction(() -> look(site, path, false)) : new Done();
+        return first instanceof NeedsLibraryLock ? db.inTransaction(() -> look(site, path, true)) : first;
     }
 
-    private void follow(Site site, String path, Optional<Blob> found) {
+    private Look look(Site site, String path, boolean wholeLibrary) {
+        lock(site, path, wholeLibrary);
+        Optional<Blob> found = Library.of(storage, site).find(path);
         Optional<Blob> file = found.filter(blob -> !blob.isFolder(path));
-        Optional<Intent> intent = file.filter(Blob::isWhole).flatMap(Blob::intent)
-                .flatMap(token -> intents.take(BlobPaths.key(site, path), token));
-        if (file.filter(Blob::isWhole).isPresent() && documents.at(site, path).isEmpty()) {
-            if (intent.isPresent() ? arrive(site, path, file.get(), intent.get()) : recognise(site, path, file.get())) {
-                return;
-            }
+        Optional<Document> known = documents.at(site, path);
+        FileTrail trail = new FileTrail(Library.of(storage, site)::history, clock.instant());
+        Look look = new Done();
+        if (known.isPresent() && file.isPresent() && isSameFile(known.get(), file.get(), trail)) {
+            update(site, known.get(), file.get(), trail);
+        } else if (known.isPresent() || file.filter(Blob::isWhole).isPresent()) {
+            look = identify(site, path, file.filter(Blob::isWhole), trail, wholeLibrary);
         }
-        Optional<Document> known = documents.lastAt(site, path);
-        Actor actor = intent.map(Intent::actor).orElse(Actor.ELSEWHERE);
-        switch (Change.between(known, file, () -> Library.of(storage, site).versions(path).stream()
-                .anyMatch(version -> !version.writtenAt().isBefore(known.orElseThrow().writtenAt().toInstant())))) {
-            case NONE -> { }
-            case TOUCHED -> entries.note(known.orElseThrow().id(), file.orElseThrow());
-            case ADDED -> entries.add(site, path, file.orElseThrow(), actor);
-            case REWRITTEN -> entries.rewrite(site, known.orElseThrow(), file.orElseThrow(), new Entries.Credit(actor,
-                    intent.filter(own -> own.deed() == Intent.Deed.RESTORE_VERSION).isPresent() ? "restored a version of"
-                            : "changed"));
-            case RETURNED -> entries.restore(site, known.orElseThrow(), file.orElseThrow(), actor, false);
-            case DELETED -> leave(site, known.orElseThrow());
+        if (look instanceof Done && path.endsWith("/") && file.isEmpty()) {
+            folders.setMarked(site, path, found.isPresent() && !TemporaryNames.isTemporary(path));
         }
-        if (path.endsWith("/") && file.isEmpty()) {
-            folders.setMarked(site, path, found.isPresent());
-        }
+        return look;
     }
 
-    /** Gives the blob to the document that the web role has brought from the bin or from another path. False if there is none. */
-    private boolean arrive(Site site, String path, Blob blob, Intent intent) {
-        Optional<Document> found = documents.byId(site, intent.documentId()).flatMap(seen -> locked(site, seen));
-        if (found.isEmpty()) {
-            return false;
-        }
-        if (found.get().path().equals(path)) {
-            entries.restore(site, found.get(), blob, intent.actor(), intent.quiet());
-            return true;
-        }
-        if (intent.deed() != Intent.Deed.MOVE || !deleteSource(site, found.get(), intent)) {
-            return false;
-        }
-        entries.move(site, found.get(), intent.sourceEtag(), path, blob, intent.actor(), intent.quiet());
-        return true;
+    private static boolean isSameFile(Document known, Blob blob, FileTrail trail) {
+        return blob.isFileOf(known) || known.fileId().isEmpty() && (known.etag().equals(blob.etag())
+                || trail.follow(known).equals(new FileTrail.Found(blob.provenance().file(), List.of())));
     }
 
-    /** If the source was changed or locked since it was copied, both stay. */
-    private boolean deleteSource(Site site, Document source, Intent move) {
-        try {
-            if (!source.deleted()) {
-                Library.of(storage, site).delete(source.path(), move.sourceEtag());
-            }
-            return true;
-        } catch (BlobStorageException e) {
-            if (e.getStatusCode() != 409 && e.getStatusCode() != 412) {
-                throw e;
-            }
-            LOG.info("Document {} is copied and not moved: {}", source.id(), e.getErrorCode());
-            return false;
-        }
+    private void update(Site site, Document document, Blob blob, FileTrail trail) {
+        Optional<Intent> intent = takeIntent(site, blob);
+        boolean restored = intent.filter(own -> own.deed() == Intent.Deed.RESTORE_VERSION).isPresent();
+        Change change = Change.between(
+                document, blob, () -> trail.history(document.path()).hasOverwritten(document.writtenAt().toInstant()));
+        entries.update(site, document, blob, change,
+                () -> new Entries.Credit(actorOf(blob, intent), restored ? "restored a version of" : "changed"));
     }
 
-    /** Finds the document that another program or a restore has brought to a free path. True if nothing is left to note. */
-    private boolean recognise(Site site, String path, Blob blob) {
-        Optional<Document> saved = documents.lastAt(site, path).filter(twins::isBeingSaved);
-        if (saved.isPresent()) {
-            entries.pardon(site, saved.get());
-            return false;
+    /** The path has lost its document's file, or has a file that the catalog does not know there. */
+    private Look identify(Site site, String path, Optional<Blob> file, FileTrail trail, boolean wholeLibrary) {
+        List<FileRef> sources = file.map(blob -> trail.sourcesOf(blob.provenance())).orElse(List.of());
+        Optional<Document> owner = file.flatMap(blob -> documents.ownerOf(site, blob.provenance().file(), blob.etag()))
+                .filter(former -> former.deleted() || trail.follow(former) instanceof FileTrail.Gone);
+        List<Document> candidates = Stream.concat(BlobPaths.spellings(path).stream(), sources.stream().map(FileRef::path))
+                .filter(BlobPaths::isStorable).flatMap(near -> documents.lastAt(site, near).stream())
+                .filter(document -> !owner.equals(Optional.of(document))).toList();
+        Map<Document, FileTrail.Outcome> plan = relocations.plan(site, candidates, trail);
+        if (!wholeLibrary && !Stream.concat(Relocations.pathsOf(plan), owner.stream().map(Document::path)).allMatch(path::equals)) {
+            return new NeedsLibraryLock();
         }
-        // A restore brings back the very blob that was moved since its backup.
-        Optional<Document> restored = documents.movedFrom(site, path, blob.etag()).flatMap(seen -> withoutBlob(site, seen));
-        if (restored.isPresent()) {
-            entries.moveBack(site, restored.get(), path, blob);
-            return false;
+        relocations.apply(site, plan, trail);
+        if (file.isEmpty() || documents.at(site, path).filter(there -> !owner.equals(Optional.of(there))).isPresent()) {
+            return new Done();
         }
-        Optional<Document> source = twins.sourcesOf(site, path, blob).stream()
-                .filter(twin -> !twin.path().equals(path)).flatMap(twin -> withoutBlob(site, twin).stream()).findFirst();
-        source.ifPresent(moved -> {
-            folders.lock(site, true);
-            if (moved.deleted()) {
-                entries.pardon(site, moved);
-            }
-            entries.move(site, moved, moved.etag(), path, blob, Actor.ELSEWHERE, false);
-        });
-        return source.isPresent();
+        if (owner.isPresent()) {
+            bringBack(site, owner.get(), file.get(), trail);
+            return new Done();
+        }
+        return add(site, path, file.get(), trail);
     }
 
-    /** It looks before it locks, so that two copies do not wait for each other. */
-    private Optional<Document> withoutBlob(Site site, Document seen) {
-        Predicate<Document> gone = document -> Library.of(storage, site).find(document.path()).isEmpty();
-        return Optional.of(seen).filter(gone).flatMap(any -> locked(site, seen)).filter(gone);
-    }
-
-    /** Another program has deleted the blob, perhaps after it has copied it. */
-    private void leave(Site site, Document gone) {
-        Optional<Document> successor = twins.successorOf(gone)
-                .flatMap(seen -> locked(site, seen).filter(same -> !same.deleted()));
-        Optional<Blob> copy = successor.flatMap(twin -> Library.of(storage, site).find(twin.path())
-                .filter(blob -> blob.etag().equals(twin.etag())));
-        if (copy.isPresent()) {
-            folders.lock(site, true);
-            entries.erase(site, successor.get());
-            entries.move(site, gone, gone.etag(), successor.get().path(), copy.get(), Actor.ELSEWHERE, false);
+    /** A restore, or the storage's undelete, has brought back the very file that a document had. Links that have ended stay so. */
+    private void bringBack(Site site, Document document, Blob blob, FileTrail trail) {
+        entries.moveBack(site, document, blob.provenance().file().path(), blob);
+        Document placed = documents.require(site, document.id());
+        if (document.deleted()) {
+            entries.restore(site, placed, blob, Actor.ELSEWHERE, false);
         } else {
-            entries.discard(site, gone, Actor.ELSEWHERE, "");
+            update(site, placed, blob, trail);
         }
+    }
+
+    private Look add(Site site, String path, Blob blob, FileTrail trail) {
+        Provenance provenance = blob.provenance();
+        if (provenance.moveSource().filter(source -> isUnderWay(source, blob, trail)).isPresent()) {
+            return new MoveUnderWay(provenance.moveSource().get().path(), provenance.moveSourceEtag());
+        }
+        Optional<Intent> intent = takeIntent(site, blob);
+        Optional<Document> undeleted = intent.flatMap(own -> documents.byId(site, own.documentId()))
+                .or(() -> ownerOfCopiedVersion(site, blob, trail)).filter(old -> old.deleted() && old.path().equals(path));
+        if (undeleted.isPresent()) {
+            entries.leave(undeleted.get(), undeleted.get().file(), "");
+            entries.restore(site, undeleted.get(), blob, actorOf(blob, intent), intent.filter(Intent::quiet).isPresent());
+        } else if (intent.isPresent() || isLasting(path, provenance)) {
+            entries.add(site, path, blob, actorOf(blob, intent));
+        }
+        return new Done();
+    }
+
+    private boolean isUnderWay(FileRef source, Blob copy, FileTrail trail) {
+        FileHistory history = trail.history(source.path());
+        return copy.writtenAt().plus(MAX_MOVE).isAfter(clock.instant()) && history.endOf(source).isEmpty()
+                && history.current().filter(blob -> blob.etag().equals(copy.provenance().moveSourceEtag())).isPresent();
+    }
+
+    private boolean isLasting(String path, Provenance provenance) {
+        return !TemporaryNames.mayBeTemporary(path) || !TemporaryNames.isTemporary(path)
+                && provenance.createdAt().plus(FileTrail.SAVE_BY_RENAME).isBefore(clock.instant());
+    }
+
+    /** The console and {@code sync restore} bring a deleted file back by copying a version of it to its name. */
+    private Optional<Document> ownerOfCopiedVersion(Site site, Blob blob, FileTrail trail) {
+        return !blob.copySource().contains("versionid=") ? Optional.empty()
+                : trail.history(blob.provenance().file().path()).versions().stream()
+                        .filter(version -> blob.isCopyOf(version, site.container())).findFirst()
+                        .flatMap(version -> documents.ownerOf(site, version.provenance().file(), version.etag()));
+    }
+
+    private Optional<Intent> takeIntent(Site site, Blob blob) {
+        return blob.intent().filter(token -> blob.isWhole())
+                .flatMap(token -> intents.take(BlobPaths.key(site, blob.provenance().file().path()), token));
+    }
+
+    private Actor actorOf(Blob blob, Optional<Intent> intent) {
+        return intent.map(Intent::actor).orElseGet(() -> people.actorOf(blob.provenance().author()));
     }
 }

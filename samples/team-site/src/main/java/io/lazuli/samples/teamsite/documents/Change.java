@@ -1,35 +1,23 @@
 package io.lazuli.samples.teamsite.documents;
 
-import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** How a blob differs from what the catalog knows of it. */
+/** How a document's file differs from what the catalog knows of it. */
 enum Change {
     NONE,
-    /** Only its metadata is another. */
+    /** It has the same bytes, and other metadata or another id. */
     TOUCHED,
-    ADDED,
-    REWRITTEN,
-    /** It has come back from the bin as it was. */
-    RETURNED,
-    DELETED;
+    REWRITTEN;
 
     /** @param replaced whether a version shows that the known content was replaced; it is asked only if nothing else tells */
-    static Change between(Optional<Document> known, Optional<Blob> now, BooleanSupplier replaced) {
-        if (now.isEmpty()) {
-            return known.filter(document -> !document.deleted()).isPresent() ? DELETED : NONE;
-        }
-        if (!now.get().isWhole()) {
+    static Change between(Document known, Blob now, BooleanSupplier replaced) {
+        if (!now.isWhole()) {
             return NONE;
         }
-        if (known.isEmpty()) {
-            return ADDED;
+        if (!hasSameContent(known, now, replaced)) {
+            return REWRITTEN;
         }
-        boolean same = hasSameContent(known.get(), now.get(), replaced);
-        if (known.get().deleted()) {
-            return same ? RETURNED : ADDED;
-        }
-        return !same ? REWRITTEN : known.get().etag().equals(now.get().etag()) ? NONE : TOUCHED;
+        return known.etag().equals(now.etag()) && now.isFileOf(known) ? NONE : TOUCHED;
     }
 
     private static boolean hasSameContent(Document known, Blob now, BooleanSupplier replaced) {

@@ -2,6 +2,7 @@ package io.lazuli.samples.teamsite.documents;
 
 import com.azure.core.util.Context;
 import com.azure.storage.blob.BlobClient;
+import com.azure.storage.blob.models.BlobErrorCode;
 import com.azure.storage.blob.models.BlobRange;
 import com.azure.storage.blob.models.BlobRequestConditions;
 import com.azure.storage.blob.models.BlobStorageException;
@@ -33,20 +34,24 @@ public final class Contents {
     private static final int MAX_RESUMPTIONS = 5;
 
     private final Storage storage;
+    private final Catalog catalog;
 
-    Contents(Storage storage) {
+    Contents(Storage storage, Catalog catalog) {
         this.storage = storage;
+        this.catalog = catalog;
     }
 
     public void download(Site site, Document document, HttpServletRequest request,
             HttpServletResponse response) throws IOException {
-        download(Library.of(storage, site).blob(document.path()), document, request, response);
+        Blob blob = catalog.blobOf(site, document);
+        Downloads.begin(response, document.title(), MediaType.APPLICATION_OCTET_STREAM_VALUE);
+        send(Library.of(storage, site).blob(document.path()), blob, request, response);
     }
 
-    void download(BlobClient blob, Document document, HttpServletRequest request,
+    void download(BlobClient version, Document document, HttpServletRequest request,
             HttpServletResponse response) throws IOException {
         Downloads.begin(response, document.title(), MediaType.APPLICATION_OCTET_STREAM_VALUE);
-        send(blob, request, response);
+        send(version, request, response);
     }
 
     /** Shows a picture or a PDF. Whatever its bytes are, a browser takes it only for what its name says. */
@@ -55,12 +60,13 @@ public final class Contents {
             download(site, document, request, response);
             return;
         }
+        Blob blob = catalog.blobOf(site, document);
         response.setContentType(FileKind.contentType(document.path()));
         response.setHeader(HttpHeaders.CONTENT_DISPOSITION, Downloads.named(ContentDisposition.inline(), document.title()));
         // The viewers of browsers are plugins with styles of their own, and none runs in a sandbox.
         response.setHeader("Content-Security-Policy",
                 "default-src 'none'; img-src 'self'; object-src 'self'; style-src 'unsafe-inline'; frame-ancestors 'self'");
-        send(Library.of(storage, site).blob(document.path()), request, response);
+        send(Library.of(storage, site).blob(document.path()), blob, request, response);
     }
 
     public void thumbnail(Site site, Document document, HttpServletRequest request,
@@ -73,10 +79,30 @@ public final class Contents {
         send(storage.container(site.previewContainer()).getBlobClient(document.thumbnailBlob()), request, response);
     }
 
+    /**
+     * Writes the first bytes of a document.
+     *
+     * @return false if they are archived
+     * @throws Refusal if the document has moved or ended meanwhile
+     */
+    public boolean copyStart(Site site, Document document, long maxBytes, OutputStream out) {
+        Blob blob = catalog.blobOf(site, document);
+        try {
+            read(Library.of(storage, site).blob(document.path()), blob, new ByteRange(0, Math.min(blob.size(), maxBytes)), out);
+            return true;
+        } catch (BlobStorageException e) {
+            if (!BlobErrorCode.BLOB_ARCHIVED.equals(e.getErrorCode())) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
     /** The beginning of a text file. */
     Optional<String> text(Site site, Document document) {
         BlobClient client = Library.of(storage, site).blob(document.path());
-        return Library.find(client).filter(Blob::isWhole).map(blob -> {
+        Optional<Blob> own = Library.find(client).filter(blob -> blob.isFileOf(document) || blob.etag().equals(document.etag()));
+        return own.filter(Blob::isWhole).map(blob -> {
             ByteArrayOutputStream bytes = new ByteArrayOutputStream();
             copy(client, blob, new ByteRange(0, Math.min(blob.size(), MAX_PREVIEW_BYTES)), bytes);
             return PlainText.decode(bytes.toByteArray(), blob.size() > MAX_PREVIEW_BYTES);
@@ -84,7 +110,11 @@ public final class Contents {
     }
 
     private static void send(BlobClient client, HttpServletRequest request, HttpServletResponse response) throws IOException {
-        Blob blob = Library.find(client).orElseThrow(Refusal::notFound);
+        send(client, Library.find(client).orElseThrow(Refusal::notFound), request, response);
+    }
+
+    private static void send(BlobClient client, Blob blob, HttpServletRequest request, HttpServletResponse response)
+            throws IOException {
         if (!blob.isWhole()) {
             throw Refusal.conflict("This document is being replaced by a copy that is not finished.");
         }
@@ -115,13 +145,17 @@ public final class Contents {
 
     private static void copy(BlobClient client, Blob blob, ByteRange range, OutputStream out) {
         try {
-            if (range.length() > 0) {
-                client.downloadStreamWithResponse(out, new BlobRange(range.start(), range.length()),
-                        new DownloadRetryOptions().setMaxRetryRequests(MAX_RESUMPTIONS),
-                        new BlobRequestConditions().setIfMatch(blob.etag()), false, null, Context.NONE);
-            }
+            read(client, blob, range, out);
         } catch (BlobStorageException e) {
             throw Library.explained(e, client.getBlobName());
+        }
+    }
+
+    private static void read(BlobClient client, Blob blob, ByteRange range, OutputStream out) {
+        if (range.length() > 0) {
+            client.downloadStreamWithResponse(out, new BlobRange(range.start(), range.length()),
+                    new DownloadRetryOptions().setMaxRetryRequests(MAX_RESUMPTIONS),
+                    new BlobRequestConditions().setIfMatch(blob.etag()), false, null, Context.NONE);
         }
     }
 }

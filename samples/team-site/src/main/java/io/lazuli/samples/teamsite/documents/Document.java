@@ -8,6 +8,7 @@ import java.util.Locale;
 /**
  * What the catalog knows of a file.
  *
+ * @param fileId the id of its file in the storage; empty if that is not known yet
  * @param md5 empty if its writer has stated none
  * @param writtenAt when the blob was last changed, in whole seconds
  * @param modifiedAt the time of the file, as its writer has stated it
@@ -17,7 +18,7 @@ import java.util.Locale;
 public record Document(
         long id, long siteId, String path, String etag, long size, String md5, OffsetDateTime writtenAt,
         OffsetDateTime modifiedAt, String changedBy, int revision, int deletions, OffsetDateTime deletedAt, String deletedWith,
-        OffsetDateTime readAt, int readAttempts, String textNote, boolean thumbnail) {
+        OffsetDateTime readAt, int readAttempts, String textNote, boolean thumbnail, String fileId) {
 
     public static final String THUMBNAILS = "thumbnails/";
 
@@ -49,6 +50,10 @@ public record Document(
     /** The last part of the address of its picture in a gallery, or empty. */
     public String tile() {
         return thumbnail ? "thumbnail" : kind() == FileKind.WEB_PICTURE && size <= MAX_OWN_TILE_BYTES ? "view" : "";
+    }
+
+    Provenance.FileRef file() {
+        return new Provenance.FileRef(path, fileId);
     }
 
     public boolean deleted() {

@@ -73,10 +73,15 @@ public final class Documents {
                 BlobPaths.key(site, path)).query(Document.class).optional());
     }
 
-    Optional<Document> movedFrom(Site site, String path, String etag) {
+    /** The document that has or had this very file, also one in the bin. Entries without an id are found by the ETag. */
+    Optional<Document> ownerOf(Site site, Provenance.FileRef file, String etag) {
         return db.sql("""
-                select d.* from former_paths f join documents d on d.id = f.document_id
-                where f.etag = ? and f.path = ? and d.site_id = ? limit 1""", etag, path, site.id())
+                select * from documents where id = (select max(id) from (
+                    select id from documents where path_key = ? and deleted_at is not null
+                        and (etag = ? or file_id = nullif(?, ''))
+                    union select d.id from former_paths f join documents d on d.id = f.document_id
+                    where f.path = ? and d.site_id = ? and (f.etag = ? or f.file_id = nullif(?, ''))) as owners)""",
+                BlobPaths.key(site, file.path()), etag, file.id(), file.path(), site.id(), etag, file.id())
                 .query(Document.class).optional();
     }
 

@@ -11,6 +11,7 @@ import io.lazuli.samples.teamsite.sites.Site;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.springframework.stereotype.Service;
 
 /** Writes the entries of the catalog, with their activity and their events for rules. {@link Catalog} has the locks. */
@@ -44,7 +45,16 @@ final class Entries {
         renew(site, id, path, blob, ItemEvents.Kind.ADDED, new Credit(actor, "added"));
     }
 
-    void rewrite(Site site, Document document, Blob blob, Credit credit) {
+    /** Notes what has become of the content of a document's file. */
+    void update(Site site, Document document, Blob blob, Change change, Supplier<Credit> credit) {
+        switch (change) {
+            case NONE -> { }
+            case TOUCHED -> note(document.id(), blob);
+            case REWRITTEN -> rewrite(site, document, blob, credit.get());
+        }
+    }
+
+    private void rewrite(Site site, Document document, Blob blob, Credit credit) {
         if (blob.writtenAt().isBefore(document.writtenAt().toInstant())) {
             // A restore has brought back an earlier content, for which its links may not be meant.
             db.sql("update documents set deletions = deletions + 1 where id = ?", document.id()).update();
@@ -72,18 +82,28 @@ final class Entries {
         tell(site, document.id(), document.path(), new Credit(actor, quiet ? "" : "restored"));
     }
 
-    /** The document was not meant to be deleted, so its links go on. */
-    void pardon(Site site, Document document) {
+    /** The document was not meant to be deleted, so its links go on when it is placed again. */
+    void pardon(Document document) {
         db.sql("update documents set deletions = deletions - 1 where id = ?", document.id()).update();
-        place(site, document.id(), document.path());
     }
 
-    /** @param sourceEtag of the blob that it has left */
-    void move(Site site, Document document, String sourceEtag, String path, Blob blob, Actor actor, boolean quiet) {
+    /**
+     * Remembers a file that the document has had, for its versions and for a restore.
+     *
+     * @param movedEtag of the content that has moved on, and so is no version; else empty
+     */
+    void leave(Document document, Provenance.FileRef file, String movedEtag) {
+        db.sql("insert into former_paths (document_id, path, etag, file_id) values (?, ?, ?, ?)",
+                document.id(), file.path(), movedEtag, file.id()).update();
+    }
+
+    /** Frees the path of a document that is about to get another, so that two can change places. */
+    void vacate(Document document) {
+        db.sql("update documents set path_key = gen_random_uuid() where id = ?", document.id()).update();
+    }
+
+    void move(Site site, Document document, String path, Actor actor, boolean quiet) {
         relocate(site, document, path);
-        note(document.id(), blob);
-        db.sql("insert into former_paths (document_id, path, etag) values (?, ?, ?)", document.id(), document.path(), sourceEtag)
-                .update();
         events.record(site.id(), ItemEvents.LIBRARY, actor,
                 List.of(ItemEvents.Event.moved(document.id(), document.folder() + document.title())));
         boolean renamed = document.folder().equals(BlobPaths.folderOf(path));
@@ -91,25 +111,20 @@ final class Entries {
                 new Credit(actor, quiet ? "" : renamed ? "renamed “" + document.title() + "” to" : "moved"));
     }
 
+    /** Gives a document a file again that it has had. */
     void moveBack(Site site, Document document, String path, Blob blob) {
         relocate(site, document, path);
         db.sql("delete from former_paths where document_id = ? and etag = ?", document.id(), blob.etag()).update();
     }
 
-    private void relocate(Site site, Document document, String path) {
+    /** Gives a document a path, without activity or events. It may be the same, for one from the bin. */
+    void relocate(Site site, Document document, String path) {
         folders.lock(site, true);
         place(site, document.id(), path);
         folders.prune(site, document.folder());
         if (FileKind.of(path) != document.kind()) {
             reread(document.id(), path);
         }
-    }
-
-    /** Forgets what has only been the other half of a move. */
-    void erase(Site site, Document document) {
-        db.sql("delete from documents where id = ?", document.id()).update();
-        db.sql("delete from items where id = ?", document.id()).update();
-        db.sql("delete from activity where site_id = ? and url = ?", site.id(), document.url(site)).update();
     }
 
     void discard(Site site, Document document, Actor actor, String deletedWith) {
@@ -122,9 +137,12 @@ final class Entries {
         tell(site, document.id(), document.path(), new Credit(actor, deletedWith.isEmpty() ? "deleted" : ""));
     }
 
-    void note(long id, Blob blob) {
-        db.sql("update documents set etag = ?, size = ?, md5 = ?, written_at = ?, modified_at = ? where id = ?",
-                blob.etag(), blob.size(), blob.md5(), blob.writtenAt(), blob.modifiedAt(), id).update();
+    private void note(long id, Blob blob) {
+        db.sql("""
+                update documents set etag = ?, size = ?, md5 = ?, written_at = ?, modified_at = ?,
+                    file_id = coalesce(nullif(?, ''), file_id) where id = ?""",
+                blob.etag(), blob.size(), blob.md5(), blob.writtenAt(), blob.modifiedAt(), blob.provenance().file().id(), id)
+                .update();
     }
 
     private void place(Site site, long id, String path) {

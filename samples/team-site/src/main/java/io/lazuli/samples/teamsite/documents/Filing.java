@@ -59,13 +59,21 @@ final class Filing {
             if (documents.alike(site, path).filter(other -> other.id() != document.id()).isPresent()) {
                 throw Writes.taken(path);
             }
+            if (TemporaryNames.isTemporary(path) && !TemporaryNames.isTemporary(document.path())) {
+                throw BlobPaths.temporary(BlobPaths.nameOf(path));
+            }
             Library library = writes.open(site);
+            catalog.reconcile(site, document.path());
+            Document now = documents.requirePresent(site, document.id());
+            if (now.path().equals(path)) {
+                return;
+            }
+            catalog.blobOf(site, document);
             keep(site, library, document.folder());
             moveBlob(request, library, document.path(), path, false);
         }
     }
 
-    /** Only copies a document. The catalog deletes the source when it sees the whole copy, so a crash leaves no twin. */
     private void moveBlob(Request request, Library library, String from, String to, boolean quiet) {
         Site site = request.site();
         Optional<Blob> found = library.find(from);
@@ -86,23 +94,13 @@ final class Filing {
         if (!source.isWhole()) {
             throw Refusal.conflict("“" + BlobPaths.label(from) + "” is a copy that is not finished.");
         }
-        long id = BlobPaths.isListed(from) ? documents.at(site, from).map(Document::id).orElse(0L) : 0;
-        boolean marker = from.endsWith("/") && source.isFolder(from);
-        if (marker) {
+        if (from.endsWith("/") && source.isFolder(from)) {
             keep(site, library, to);
-        } else {
-            writes.once(site, to, request.intent(to, Intent.Deed.MOVE, id, source.etag(), quiet), (there, signed) -> {
-                if (id != 0) {
-                    Writes.requireFree(there, to);
-                }
-                library.copy(library.blob(from), source.etag(), to, there, signed.apply(source.metadata()));
-            });
-        }
-        if (id == 0) {
             deleteBlob(request, from, source.etag(), "");
-        } else if (documents.byId(site, id).filter(document -> document.path().equals(from)).isPresent()) {
-            throw Refusal.conflict("“" + BlobPaths.label(from) + "” was changed or locked meanwhile. It is now in both places.");
+            return;
         }
+        long id = BlobPaths.isListed(from) ? documents.at(site, from).map(Document::id).orElse(0L) : 0;
+        writes.move(site, from, to, request.intent(to, Intent.Deed.MOVE, id, source.etag(), quiet));
     }
 
     /**
@@ -133,8 +131,10 @@ final class Filing {
         if (!document.deleted()) {
             Library library = writes.open(request.site());
             keep(request.site(), library, document.folder());
-            library.find(document.path()).ifPresentOrElse(blob -> deleteBlob(request, document.path(), blob.etag(), ""),
-                    () -> catalog.reconcile(request.site(), document.path()));
+            catalog.reconcile(request.site(), document.path());
+            if (!documents.require(request.site(), document.id()).deleted()) {
+                deleteBlob(request, document.path(), catalog.blobOf(request.site(), document).etag(), "");
+            }
         }
     }
 

@@ -4,7 +4,7 @@ import io.lazuli.samples.teamsite.people.Actor;
 import java.util.UUID;
 
 /**
- * A write that the web role has announced. Whoever reconciles its blob first credits the person, and finishes a move.
+ * A write that the web role has announced. Whoever reconciles its blob first credits the person.
  *
  * @param documentId the document that comes to the path, if that is one from the bin or from elsewhere; else 0
  * @param sourceEtag of the blob that is moved

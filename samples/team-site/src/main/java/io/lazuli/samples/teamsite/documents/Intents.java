@@ -29,6 +29,18 @@ final class Intents {
                 .query(Intent.class).optional();
     }
 
+    /** The move of a document that was announced for the path. A moved blob keeps its metadata, so it has no token. */
+    Optional<Intent> takeMove(UUID pathKey, long documentId) {
+        return db.sql("""
+                update intents set done = true where path_key = ? and deed = 'MOVE' and document_id = ? and not done
+                returning *""", pathKey, documentId).query(Intent.class).list().stream().findFirst();
+    }
+
+    boolean isMoving(UUID pathKey, String sourceEtag) {
+        return db.sql("select exists (select from intents where path_key = ? and deed = 'MOVE' and source_etag = ? and not done)",
+                pathKey, sourceEtag).query(Boolean.class).single();
+    }
+
     boolean isAnnounced(UUID token) {
         return db.sql("select exists (select from intents where token = ?)", token).query(Boolean.class).single();
     }

@@ -4,6 +4,7 @@ import com.azure.core.http.HttpHeaderName;
 import com.azure.core.http.HttpMethod;
 import com.azure.core.http.HttpRequest;
 import com.azure.core.http.HttpResponse;
+import com.azure.core.http.rest.Response;
 import com.azure.core.util.BinaryData;
 import com.azure.core.util.Context;
 import com.azure.storage.blob.BlobClient;
@@ -11,13 +12,14 @@ import com.azure.storage.blob.BlobContainerClient;
 import com.azure.storage.blob.models.BlobBeginCopySourceRequestConditions;
 import com.azure.storage.blob.models.BlobErrorCode;
 import com.azure.storage.blob.models.BlobItem;
-import com.azure.storage.blob.models.BlobListDetails;
+import com.azure.storage.blob.models.BlobProperties;
 import com.azure.storage.blob.models.BlobRequestConditions;
 import com.azure.storage.blob.models.BlobStorageException;
 import com.azure.storage.blob.models.CopyStatusType;
 import com.azure.storage.blob.models.ListBlobsOptions;
 import com.azure.storage.blob.options.BlobBeginCopyOptions;
 import com.azure.storage.blob.options.BlockBlobSimpleUploadOptions;
+import com.azure.storage.common.Utility;
 import io.lazuli.samples.teamsite.base.Refusal;
 import io.lazuli.samples.teamsite.cloud.Storage;
 import io.lazuli.samples.teamsite.sites.Site;
@@ -37,10 +39,12 @@ record Library(BlobContainerClient container) {
     /** So long the cloud keeps what is overwritten or deleted. */
     static final Duration KEPT = Duration.ofDays(30);
 
-    private static final int MAX_VERSIONS = 10_000;
+    /** A list by prefix goes on with other paths, so its pages are short. */
+    private static final int VERSIONS_PAGE_SIZE = 100;
+    private static final HttpHeaderName ERROR_CODE = HttpHeaderName.fromString("x-ms-error-code");
 
     /** A former content. Its id is the time at which it was written. */
-    record Version(String path, String id, String etag, long size) {
+    record Version(String path, String id, String etag, long size, Provenance provenance) {
 
         public Instant writtenAt() {
             return Instant.parse(id);
@@ -51,17 +55,12 @@ record Library(BlobContainerClient container) {
         return new Library(storage.container(site.container()));
     }
 
-    /** From now on, what is overwritten or deleted stays as a version. Azure has no such request, so its SDK has no method. */
+    /** From now on, what is overwritten or deleted stays as a version. */
     void keepVersions() {
-        HttpRequest request =
-                new HttpRequest(HttpMethod.PUT, container.getBlobContainerUrl() + "?restype=container&comp=keepversions")
-                .setHeader(HttpHeaderName.fromString("x-ms-version"), container.getServiceVersion().getVersion())
-                .setHeader(HttpHeaderName.CONTENT_LENGTH, "0");
-        try (HttpResponse answer = container.getHttpPipeline().sendSync(request, Context.NONE)) {
+        try (HttpResponse answer = send(put(container.getBlobContainerUrl() + "?restype=container&comp=keepversions"))) {
             if (answer.getStatusCode() / 100 != 2) {
                 throw Refusal.busy("The library cannot keep versions just now, so nothing is changed. The storage answers "
-                        + answer.getStatusCode() + " " + answer.getHeaderValue(HttpHeaderName.fromString("x-ms-error-code"))
-                        + ".");
+                        + answer.getStatusCode() + " " + answer.getHeaderValue(ERROR_CODE) + ".");
             }
         }
     }
@@ -77,7 +76,9 @@ record Library(BlobContainerClient container) {
 
     static Optional<Blob> find(BlobClient blob) {
         try {
-            return Optional.of(Blob.of(blob.getProperties()));
+            Response<BlobProperties> answer = blob.getPropertiesWithResponse(null, null, Context.NONE);
+            return Optional.of(Blob.of(answer.getValue(), Provenance.of(
+                    blob.getBlobName(), name -> answer.getHeaders().getValue(HttpHeaderName.fromString("x-lazuli-" + name)))));
         } catch (BlobStorageException e) {
             if (BlobErrorCode.BLOB_NOT_FOUND.equals(e.getErrorCode())) {
                 return Optional.empty();
@@ -88,25 +89,54 @@ record Library(BlobContainerClient container) {
 
     /** By name. It asks for further pages as they are needed. */
     Stream<BlobItem> list(String prefix) {
-        return list(prefix, new BlobListDetails());
-    }
-
-    private Stream<BlobItem> list(String prefix, BlobListDetails details) {
-        return container.listBlobs(new ListBlobsOptions().setPrefix(prefix).setDetails(details).setMaxResultsPerPage(PAGE_SIZE),
-                null)
-                .stream();
+        return container.listBlobs(new ListBlobsOptions().setPrefix(prefix).setMaxResultsPerPage(PAGE_SIZE), null).stream();
     }
 
     /** The newest first. */
     List<Version> versions(String path) {
-        return list(path, new BlobListDetails().setRetrieveVersions(true).setRetrieveCopy(true))
-                .takeWhile(item -> item.getName().equals(path)).limit(MAX_VERSIONS)
-                .filter(item -> item.getVersionId() != null && !Boolean.TRUE.equals(item.isCurrentVersion()))
-                .filter(item -> Objects.requireNonNullElse(item.getProperties().getCopyStatus(), CopyStatusType.SUCCESS)
-                        == CopyStatusType.SUCCESS)
-                .map(item -> new Version(path, item.getVersionId(), item.getProperties().getETag(),
-                        item.getProperties().getContentLength()))
-                .sorted(Comparator.comparing(Version::writtenAt).reversed()).toList();
+        return history(path).versions();
+    }
+
+    FileHistory history(String path) {
+        return VersionListing.read(path, marker -> {
+            try (HttpResponse answer = send(new HttpRequest(HttpMethod.GET, container.getBlobContainerUrl()
+                    + "?restype=container&comp=list&include=versions,copy&provenance=true&maxresults=" + VERSIONS_PAGE_SIZE
+                    + "&prefix=" + Utility.urlEncode(path) + "&marker=" + Utility.urlEncode(marker)))) {
+                return requireSuccess(answer).getBodyAsBinaryData().toBytes();
+            }
+        });
+    }
+
+    /**
+     * Has the cloud move a blob to a free path. A repeat goes on with what an earlier request has begun.
+     *
+     * @return false if a large blob is still being copied, so that the request must be repeated
+     */
+    boolean move(String from, String etag, String to) {
+        HttpRequest request = put(blob(to).getBlobUrl() + "?comp=move&source=" + Utility.urlEncode(from))
+                .setHeader(HttpHeaderName.fromString("x-ms-source-if-match"), '"' + etag + '"');
+        try (HttpResponse answer = send(request)) {
+            return requireSuccess(answer).getStatusCode() != 202;
+        }
+    }
+
+    private static HttpRequest put(String url) {
+        return new HttpRequest(HttpMethod.PUT, url).setHeader(HttpHeaderName.CONTENT_LENGTH, "0");
+    }
+
+    /** For the requests that Azure lacks, and for which its SDK has no method. */
+    private HttpResponse send(HttpRequest request) {
+        return container.getHttpPipeline().sendSync(
+                request.setHeader(HttpHeaderName.fromString("x-ms-version"), container.getServiceVersion().getVersion()),
+                Context.NONE);
+    }
+
+    private static HttpResponse requireSuccess(HttpResponse answer) {
+        if (answer.getStatusCode() / 100 != 2) {
+            throw new BlobStorageException(
+                    "The storage answers " + answer.getStatusCode() + " " + answer.getHeaderValue(ERROR_CODE), answer, null);
+        }
+        return answer;
     }
 
     BlobClient blob(Version version) {
@@ -156,6 +186,8 @@ record Library(BlobContainerClient container) {
         return failure.getStatusCode() == 507 ? Refusal.conflict("The storage is full.")
                 : switch (String.valueOf(failure.getErrorCode())) {
             case "LeaseIdMissing" -> locked(path);
+            case "MoveSourceKept" -> Refusal.conflict(name + " was changed or locked meanwhile. It is now in both places.");
+            case "UpgradeNotFinished" -> Refusal.conflict("Nothing can be moved until the upgrade of the cloud is finished.");
             case "ConditionNotMet", "SourceConditionNotMet", "TargetConditionNotMet", "BlobAlreadyExists", "InvalidBlockList",
                     "InvalidBlobOrBlock",
                     "PendingCopyOperation", "CannotVerifyCopySource" ->

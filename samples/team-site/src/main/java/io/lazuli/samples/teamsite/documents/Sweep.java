@@ -75,7 +75,7 @@ public final class Sweep extends SiteChore {
 
     private void compare(Site site, List<BlobItem> page) {
         Set<List<String>> known = Set.copyOf(db.sql(
-                "select path, etag from documents where path_key = any (?::uuid[]) and deleted_at is null",
+                "select path, etag from documents where path_key = any (?::uuid[]) and deleted_at is null and file_id <> ''",
                 (Object) page.stream().map(blob -> BlobPaths.key(site, blob.getName()).toString()).toArray(String[]::new))
                 .query((row, number) -> List.of(row.getString("path"), row.getString("etag"))).list());
         page.stream().filter(blob -> !known.contains(List.of(blob.getName(), blob.getProperties().getETag())))
@@ -111,7 +111,8 @@ public final class Sweep extends SiteChore {
                 where site_id = ? and left_at < ? order by left_at desc limit ?""", site.id(), oldest, MAX_PURGED)
                 .query(Versions.FormerPath.class).list()) {
             if (Versions.before(library, old.path(), old.leftAt()).findAny().isEmpty()) {
-                db.sql("delete from former_paths where etag = ? and left_at = ?", old.etag(), old.leftAt()).update();
+                db.sql("delete from former_paths where file_id = ? and etag = ? and left_at = ?", old.fileId(), old.etag(),
+                        old.leftAt()).update();
             }
         }
         db.sql("delete from intents where created_at < ?", clock.instant().minus(INTENTS)).update();

@@ -10,6 +10,7 @@ import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -21,8 +22,10 @@ import org.springframework.stereotype.Service;
 final class Versions {
 
     private static final int MAX_FORMER_PATHS = 10;
+    /** Each save by rename leaves one. */
+    private static final int MAX_FORMER_FILES = 200;
 
-    record FormerPath(String path, String etag, OffsetDateTime leftAt) {}
+    record FormerPath(String path, String etag, OffsetDateTime leftAt, String fileId) {}
 
     private final Db db;
     private final Storage storage;
@@ -38,20 +41,33 @@ final class Versions {
 
     /**
      * The newest first. Those from before a move are under the former path, and the blob that was moved is none of them. Nor are
-     * those of a namesake in the bin.
+     * those of other files that have had one of these paths.
      */
     List<Library.Version> of(Site site, Document document) {
-        Library library = Library.of(storage, site);
         List<FormerPath> former = db.sql("select * from former_paths where document_id = ? order by left_at desc limit ?",
-                document.id(), MAX_FORMER_PATHS).query(FormerPath.class).list();
+                document.id(), MAX_FORMER_FILES).query(FormerPath.class).list();
         Set<String> moved = former.stream().map(FormerPath::etag).collect(Collectors.toSet());
         Instant since = db.sql("""
                 select coalesce(max(deleted_at), 'epoch') from documents where path_key = ? and deleted_at is not null""",
                 BlobPaths.key(site, document.path())).query(OffsetDateTime.class).single().toInstant();
-        return Stream.concat(library.versions(document.path()).stream().filter(version -> version.writtenAt().isAfter(since)),
-                        former.stream().flatMap(left -> before(library, left.path(), left.leftAt())))
+        Map<String, List<Library.Version>> kept = Stream.concat(Stream.of(document.path()), former.stream().map(FormerPath::path))
+                .distinct().limit(1 + MAX_FORMER_PATHS).collect(Collectors.toMap(path -> path, Library.of(storage, site)::versions));
+        Stream<Library.Version> own = ofFile(kept.get(document.path()).stream(), document.fileId())
+                .filter(version -> version.writtenAt().isAfter(since) || isOf(version, document.fileId()));
+        return Stream.concat(own, former.stream().flatMap(left -> ofFile(kept.getOrDefault(left.path(), List.of()).stream()
+                        .dropWhile(version -> left.fileId().isEmpty() ? !version.writtenAt().isBefore(left.leftAt().toInstant())
+                                : !isOf(version, left.fileId())), left.fileId())))
                 .filter(version -> !moved.contains(version.etag())).distinct()
                 .sorted(Comparator.comparing(Library.Version::writtenAt).reversed()).toList();
+    }
+
+    /** Goes back as far as the end of another file. Contents from before the storage had ids do not have that of their file. */
+    private static Stream<Library.Version> ofFile(Stream<Library.Version> newestFirst, String fileId) {
+        return newestFirst.takeWhile(version -> version.provenance().deletion().isEmpty() || isOf(version, fileId));
+    }
+
+    private static boolean isOf(Library.Version version, String fileId) {
+        return !fileId.isEmpty() && version.provenance().file().id().equals(fileId);
     }
 
     /** What was written to a path after a document has left it belongs to another. */

@@ -1,5 +1,6 @@
 package io.lazuli.samples.teamsite.documents;
 
+import com.azure.storage.blob.models.BlobErrorCode;
 import com.azure.storage.blob.models.BlobStorageException;
 import io.lazuli.samples.teamsite.base.Refusal;
 import io.lazuli.samples.teamsite.cloud.Storage;
@@ -9,6 +10,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.springframework.stereotype.Service;
@@ -66,20 +68,43 @@ final class Writes {
             }
         }
         if (intent.deed() != Intent.Deed.UPLOAD) {
-            awaitCopy(library, path);
+            awaitCopy(() -> isCopied(library, path));
         }
         catalog.reconcile(site, path);
     }
 
-    /** If the person does not wait for the end, the role {@code catalog} sees it. */
-    private static void awaitCopy(Library library, String path) {
-        for (long polls = COPY_WAIT.dividedBy(COPY_POLL); polls > 0; polls--) {
-            Blob.State state = library.find(path).map(Blob::state).orElse(Blob.State.WHOLE);
-            if (state == Blob.State.WHOLE) {
-                return;
+    /** Has the cloud move a blob. The intent has its ETag. */
+    void move(Site site, String from, String to, Intent intent) {
+        Library library = Library.of(storage, site);
+        // Litter such as .DS_Store, and what a failed copy has left, may be replaced.
+        library.find(to).filter(there -> there.state() == Blob.State.COPY_FAILED || !BlobPaths.isListed(to))
+                .ifPresent(there -> library.delete(to, there.etag()));
+        intents.announce(BlobPaths.key(site, to), intent);
+        try {
+            awaitCopy(() -> library.move(from, intent.sourceEtag(), to));
+        } catch (BlobStorageException e) {
+            // The source is missing if an earlier try has moved it, or the role catalog.
+            if (!BlobErrorCode.BLOB_NOT_FOUND.equals(e.getErrorCode())) {
+                throw BlobErrorCode.BLOB_ALREADY_EXISTS.equals(e.getErrorCode()) ? taken(to) : Library.explained(e, from);
             }
-            if (state == Blob.State.COPY_FAILED) {
-                throw Refusal.conflict("The storage could not copy the file. Please try again.");
+        }
+        catalog.reconcile(site, from);
+        catalog.reconcile(site, to);
+    }
+
+    private static boolean isCopied(Library library, String path) {
+        Blob.State state = library.find(path).map(Blob::state).orElse(Blob.State.WHOLE);
+        if (state == Blob.State.COPY_FAILED) {
+            throw Refusal.conflict("The storage could not copy the file. Please try again.");
+        }
+        return state == Blob.State.WHOLE;
+    }
+
+    /** If the person does not wait for the end, the role {@code catalog} sees it. */
+    private static void awaitCopy(BooleanSupplier finished) {
+        for (long polls = COPY_WAIT.dividedBy(COPY_POLL); polls > 0; polls--) {
+            if (finished.getAsBoolean()) {
+                return;
             }
             try {
                 Thread.sleep(COPY_POLL);

@@ -3,7 +3,7 @@ package io.lazuli.samples.teamsite.people;
 /** Who has done something. The id is that of a person, or empty. */
 public record Actor(String id, String name) {
 
-    /** The changes of a container do not tell who has made them. */
+    /** Stands for a writer of a container who is no known person, such as a program with a key. */
     public static final Actor ELSEWHERE = new Actor("", "A synced device");
 
     private static final String RULE_ID = "rule";

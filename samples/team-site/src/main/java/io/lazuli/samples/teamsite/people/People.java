@@ -58,6 +58,12 @@ public final class People {
         return db.sql("select * from people where id = ? and active", id).query(People::read).optional();
     }
 
+    /** @param author as the storage names it, such as {@code user/ada}; may be empty */
+    public Actor actorOf(String author) {
+        return db.sql("select * from people where 'user/' || login = ? and active limit 1", author).query(People::read).optional()
+                .map(Person::actor).orElse(Actor.ELSEWHERE);
+    }
+
     /** Also those who have gone. */
     public Map<String, Person> byId(Collection<String> ids) {
         return ids.isEmpty() ? Map.of() : db.sql("select * from people where id = any (?)", (Object) ids.toArray(String[]::new))

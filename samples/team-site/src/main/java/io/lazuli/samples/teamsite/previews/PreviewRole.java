@@ -1,16 +1,15 @@
 package io.lazuli.samples.teamsite.previews;
 
 import com.azure.core.util.BinaryData;
-import com.azure.core.util.Context;
-import com.azure.storage.blob.models.BlobErrorCode;
-import com.azure.storage.blob.models.BlobRange;
 import com.azure.storage.blob.models.BlobStorageException;
 import io.lazuli.role.QueueRole;
 import io.lazuli.role.RoleContext;
 import io.lazuli.role.RoleMessage;
 import io.lazuli.samples.teamsite.base.Backend;
 import io.lazuli.samples.teamsite.base.Formats;
+import io.lazuli.samples.teamsite.base.Refusal;
 import io.lazuli.samples.teamsite.cloud.Storage;
+import io.lazuli.samples.teamsite.documents.Contents;
 import io.lazuli.samples.teamsite.documents.Document;
 import io.lazuli.samples.teamsite.documents.FileKind;
 import io.lazuli.samples.teamsite.sites.Site;
@@ -65,6 +64,9 @@ public final class PreviewRole implements QueueRole {
                 // As when the blob has changed, and the catalog does not know yet.
                 LOG.info("Document {} is read later: {} {}", next.get().id(), e.getStatusCode(), e.getErrorCode());
                 backlog.giveBack(next.get());
+            } catch (Refusal e) {
+                LOG.info("Document {} is read later: it is being saved or moved", next.get().id());
+                backlog.giveBack(next.get());
             } catch (IOException | InterruptedException | RuntimeException e) {
                 // A text that the database refuses is the file's fault.
                 if (!(e instanceof NonTransientDataAccessException)) {
@@ -105,19 +107,11 @@ public final class PreviewRole implements QueueRole {
         return document.size() == 0 ? Optional.of("it is empty") : Optional.empty();
     }
 
-    /** False if its bytes are archived. New metadata gives a blob another ETag without a message, so that is no condition. */
+    /** False if its bytes are archived. */
     private boolean fetch(Site site, Document document, Path file) throws IOException {
-        long length =
-                Math.min(document.size(), document.kind() == FileKind.TEXT ? Readers.MAX_PLAIN_BYTES : Readers.MAX_FILE_BYTES);
+        long maxBytes = document.kind() == FileKind.TEXT ? Readers.MAX_PLAIN_BYTES : Readers.MAX_FILE_BYTES;
         try (OutputStream out = Files.newOutputStream(file)) {
-            storage.container(site.container()).getBlobClient(document.path())
-                    .downloadStreamWithResponse(out, new BlobRange(0, length), null, null, false, null, Context.NONE);
-            return true;
-        } catch (BlobStorageException e) {
-            if (!BlobErrorCode.BLOB_ARCHIVED.equals(e.getErrorCode())) {
-                throw e;
-            }
-            return false;
+            return backend.get(Contents.class).copyStart(site, document, maxBytes, out);
         }
     }
 

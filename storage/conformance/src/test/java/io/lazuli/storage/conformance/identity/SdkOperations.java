@@ -134,6 +134,9 @@ final class SdkOperations {
                 .forEach(SdkOperations::found));
         add("list changes", NOTHING, at -> send(at.container(), HttpMethod.GET, "changes"));
         add("keep versions", NOTHING, at -> send(at.container(), HttpMethod.PUT, "keepversions"));
+        add("move blob", BLOB, at -> send(at.container(), new HttpRequest(HttpMethod.PUT,
+                at.blob().getBlobUrl() + "-moved?comp=move&source=" + at.blob().getBlobName())
+                .setHeader(HttpHeaderName.fromString("x-ms-source-if-match"), "*")));
         add("get blob", BLOB, at -> at.blob().downloadContent());
         add("blob properties", BLOB, at -> at.blob().getProperties());
         add("get block list", BLOB, at -> at.blocks().listBlocks(BlockListType.ALL));
@@ -172,11 +175,14 @@ final class SdkOperations {
 
     /** A request that the SDK does not know. */
     private static void send(BlobContainerClient container, HttpMethod method, String comp) {
-        HttpRequest request = new HttpRequest(method, container.getBlobContainerUrl() + "?restype=container&comp=" + comp)
-                .setHeader(HttpHeaderName.fromString("x-ms-version"), container.getServiceVersion().getVersion());
+        send(container, new HttpRequest(method, container.getBlobContainerUrl() + "?restype=container&comp=" + comp));
+    }
+
+    private static void send(BlobContainerClient container, HttpRequest request) {
+        request.setHeader(HttpHeaderName.fromString("x-ms-version"), container.getServiceVersion().getVersion());
         try (HttpResponse answer = container.getHttpPipeline().sendSync(request, Context.NONE)) {
-            if (answer.getStatusCode() != 200) {
-                throw new HttpResponseException(comp + " got " + answer.getStatusCode(), answer);
+            if (answer.getStatusCode() / 100 != 2) {
+                throw new HttpResponseException(request.getUrl() + " got " + answer.getStatusCode(), answer);
             }
         }
     }

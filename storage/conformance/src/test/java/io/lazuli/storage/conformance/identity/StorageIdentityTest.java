@@ -61,6 +61,8 @@ import io.lazuli.testing.TestCloud;
 import io.lazuli.testsupport.Area;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Files;
@@ -76,6 +78,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -309,6 +312,24 @@ class StorageIdentityTest {
         cloud.admin().call(IssuerApi.REVOKE_DELEGATIONS, new IssuerApi.OfAccount(ACCOUNT));
         assertEquals("AuthenticationFailed", refusal(lent::downloadContent));
         assertEquals("AuthenticationFailed", refusal(() -> sender.sendMessage("again")));
+    }
+
+    @Test
+    void aTokenNamesTheAuthorAndADelegatedSignatureNeitherNamesNorLearnsOne() {
+        BlobClient blob = almighty.blobs().createBlobContainer("authors").getBlobClient("a");
+        String token = site.token(program);
+        site.send(TokenCloud.get(blob.getContainerClient().getBlobContainerUrl() + "?restype=container&comp=changes", token));
+        BlobClient lent = signed(blob, almighty.blobs().getUserDelegationKey(null, tomorrow()), values("rw"));
+        String sas = blob.generateUserDelegationSas(values("r"), almighty.blobs().getUserDelegationKey(null, tomorrow()));
+        Function<HttpRequest.Builder, Optional<String>> author = request ->
+                site.send(request.HEAD()).headers().firstValue("x-lazuli-Author");
+        String address = blob.getBlobUrl() + "?provenance=true";
+
+        blob.upload(BinaryData.fromString("by the program"));
+        assertEquals(Optional.of("client/almighty"), author.apply(TokenCloud.get(address, token)));
+        assertEquals(Optional.empty(), author.apply(HttpRequest.newBuilder(URI.create(address + "&" + sas))));
+        lent.upload(BinaryData.fromString("by whoever has the link"), true);
+        assertEquals(Optional.empty(), author.apply(TokenCloud.get(address, token)));
     }
 
     private static BlobServiceSasSignatureValues values(String letters) {

@@ -19,16 +19,11 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.Base64;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -76,7 +71,7 @@ abstract class DocumentTests extends OfficeTests {
         library.send(ada, "Plans/big.zip", content, key).succeeded();
         assertEquals("third", ada.read(document + "/download"));
         assertEquals(2, library.versions(document).size());
-        assertEquals(List.of("Ada changed", "Ada changed", "A synced device added"), deeds());
+        assertEquals(List.of("Ada changed", "Ada changed", "A synced device added"), library.deeds());
     }
 
     @Test
@@ -91,7 +86,7 @@ abstract class DocumentTests extends OfficeTests {
                 () -> library.send(ada, "In/" + number / 2, new byte[] {1}, key), Thread::startVirtualThread)).toList();
         List<String> documents =
                 uploads.stream().map(upload -> upload.join().succeeded().json().path("location").asText()).distinct().toList();
-        assertEquals(Collections.nCopies(4, "Ada added"), deeds());
+        assertEquals(Collections.nCopies(4, "Ada added"), library.deeds());
         assertEquals(List.of(), library.versions(documents.getFirst()));
         ada.submit(documents.getFirst() + "/move", "name", "moved");
         ada.submit(documents.getLast() + "/delete");
@@ -99,7 +94,7 @@ abstract class DocumentTests extends OfficeTests {
         library.put("In/1", "\1");
         library.put("In/2", "other");
 
-        Await.until("the change is seen", () -> deeds().contains("A synced device changed"));
+        Await.until("the change is seen", () -> library.deeds().contains("A synced device changed"));
         Supplier<Integer> told = () -> bob.get("/inbox").all("(See " + containerOf(site) + ")").size();
         Await.until("the rule has run", () -> told.get() >= 5);
         assertEquals(5, told.get());
@@ -154,19 +149,17 @@ abstract class DocumentTests extends OfficeTests {
     void aDocumentOutlivesTheWaysInWhichProgramsRenameAndSaveIt() {
         library.awaitFollowed();
         String document = library.upload("a.txt", "first");
-        library.blob("b.txt").beginCopy(library.blob("a.txt").getBlobUrl(), null);
-        library.awaitNames("", "a.txt", "b.txt");
-        library.blob("a.txt").delete();
+        TestDrive drive = new TestDrive(office, site, ada);
+        drive.move("a.txt", "b.txt");
         library.awaitNames("", "b.txt");
         assertEquals(List.of(document), library.documents(""));
 
-        library.blob("b.txt").delete();
+        drive.delete("b.txt");
         library.awaitNames("");
-        library.put("b.txt", "saved again");
+        drive.put("b.txt", "saved again");
         library.awaitNames("", "b.txt");
         assertEquals(List.of("first"), contentsOf(document, library.versions(document)));
-        assertEquals(List.of("A synced device changed", "A synced device deleted", "A synced device renamed “a.txt” to",
-                "Ada added"), deeds());
+        assertEquals(List.of("Ada changed", "Ada deleted", "Ada renamed “a.txt” to", "Ada added"), library.deeds());
 
         ada.submit(document + "/delete");
         String namesake = library.upload("b.txt", "another matter");
@@ -254,7 +247,7 @@ abstract class DocumentTests extends OfficeTests {
         assertEquals("one", library.blob("Final/Taken.txt").downloadContent().toString());
         assertEquals(List.of("two", "one"), contentsOf(document, library.versions(document)));
         assertEquals(List.of("Ada restored a version of", "Ada renamed the folder “Drafts” to", "Ada renamed “offer.txt” to",
-                "Ada commented on", "Ada added", "Ada changed", "Ada added"), deeds());
+                "Ada commented on", "Ada added", "Ada changed", "Ada added"), library.deeds());
     }
 
     @Test
@@ -283,20 +276,11 @@ abstract class DocumentTests extends OfficeTests {
     void aDriveRenamesADocumentAndItsLockIsExplained() {
         library.awaitFollowed();
         String document = library.upload("Shared/draft.xlsx", "open in Excel");
-        String drive = office.cloud().webDavEndpoint(office.cloud().nodeIds().getLast());
-        URI folder = URI.create(drive).resolve("/" + office.account() + "/" + containerOf(site) + "/Shared/");
-        String password = office.cloud().command("device", "add", containerOf(site), "--user", "ada", "--json").json()
-                .path("password").asText();
-        String login = "Basic " + Base64.getEncoder().encodeToString(("ada:" + password).getBytes(StandardCharsets.UTF_8));
-        Await.until("Ada may use the drive",
-                () -> onDrive("HEAD", folder.resolve("draft.xlsx"), "", "Authorization", login) == 200);
-        assertEquals(201, onDrive("MOVE", folder.resolve("draft.xlsx"), "", "Authorization", login, "Destination",
-                folder + "budget.xlsx"));
+        TestDrive drive = new TestDrive(office, site, ada);
+        drive.move("Shared/draft.xlsx", "Shared/budget.xlsx");
         library.awaitNames("Shared/", "budget.xlsx");
         assertEquals(List.of(document), library.documents("Shared/"));
-        assertEquals(200, onDrive("LOCK", folder.resolve("budget.xlsx"),
-                "<lockinfo xmlns='DAV:'><lockscope><exclusive/></lockscope><locktype><write/></locktype></lockinfo>",
-                "Authorization", login));
+        drive.lock("Shared/budget.xlsx");
         for (Visitor.Answer refusal : List.of(ada.post(document + "/delete"), ada.post(document + "/move", "name", "x.xlsx"),
                 ada.post(library.at("/folders/delete", "Shared/")),
                 library.send(ada, "Shared/budget.xlsx", new byte[5 << 20], UUID.randomUUID().toString()))) {
@@ -320,7 +304,7 @@ abstract class DocumentTests extends OfficeTests {
         ada.submit(phantom + "/delete");
         library.awaitNames("", "blocks.bin", "lost.txt", "moved.txt", "photo.png");
         Await.until("the thumbnail is made", () -> ada.read(library.at("", "") + "&gallery=true").contains("/thumbnail"));
-        List<String> before = deeds();
+        List<String> before = library.deeds();
         Stream.of("blocks.bin", "photo.png")
                 .forEach(path -> library.blob(path).setMetadata(Map.of("mtime", "2001-02-03T04:05:06Z")));
         office.cloud().command("database", "query", office.deployment(), "delete from documents where id = " + idOf(lost)
@@ -337,13 +321,13 @@ abstract class DocumentTests extends OfficeTests {
         assertEquals(List.of("blocks.bin", "lost.txt", "moved.txt", "photo.png"), library.names(""));
         assertEquals("moved after the backup", ada.read(moved + "/download"));
         assertEquals(2, ada.get(library.at("", "")).all("(2001-02-03)").size());
-        assertEquals(Set.of("A synced device added", "A synced device deleted"), Set.copyOf(deeds().subList(0, 2)));
-        assertEquals(before, deeds().stream().skip(2).toList());
+        assertEquals(Set.of("A synced device added", "A synced device deleted"), Set.copyOf(library.deeds().subList(0, 2)));
+        assertEquals(before, library.deeds().stream().skip(2).toList());
         Await.until("the thumbnail is made again", () -> ada.get(photo + "/thumbnail").status() == 200);
 
         library.blob("blocks.bin").getBlockBlobClient().stageBlock("AAAA", BinaryData.fromString("same size"));
         library.blob("blocks.bin").getBlockBlobClient().commitBlockList(List.of("AAAA"), true);
-        Await.until("other bytes are a change", () -> deeds().getFirst().equals("A synced device changed"));
+        Await.until("other bytes are a change", () -> library.deeds().getFirst().equals("A synced device changed"));
     }
 
     @Test
@@ -462,14 +446,6 @@ abstract class DocumentTests extends OfficeTests {
         look(page, "documents-bin");
     }
 
-    /** Returns the status. */
-    private static int onDrive(String method, URI file, String body, String... headers) {
-        try (HttpClient drive = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
-            return drive.sendAsync(HttpRequest.newBuilder(file).method(method, HttpRequest.BodyPublishers.ofString(body))
-                    .headers(headers).build(), HttpResponse.BodyHandlers.discarding()).join().statusCode();
-        }
-    }
-
     /** As the system does it. A script cannot make such a drop with a folder. */
     private static void drop(Page page, Path file) {
         CDPSession session = page.context().newCDPSession(page);
@@ -491,12 +467,5 @@ abstract class DocumentTests extends OfficeTests {
 
     private List<String> contentsOf(String document, List<String> versions) {
         return versions.stream().map(version -> ada.read(document + "/download?version=" + version)).toList();
-    }
-
-    /** The site's activity since it was made, the newest first, such as "Ada added". */
-    private List<String> deeds() {
-        return ada.get(site).all("(?s)(<b>[^<]*</b>\\s*<span>[^<]*)</span>").stream()
-                .map(deed -> deed.replaceAll("<[^>]*>| Lovelace", "").replaceAll("\\s+", " "))
-                .filter(deed -> !deed.matches(".* (made the site|made the rule|added the member)")).toList();
     }
 }

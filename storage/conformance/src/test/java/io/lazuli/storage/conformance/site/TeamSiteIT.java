@@ -81,5 +81,9 @@ class TeamSiteIT extends DeployedSite {
 
     @Nested
     @Tag(Area.DOCUMENTS)
+    class Identities extends DocumentIdentityTests {}
+
+    @Nested
+    @Tag(Area.DOCUMENTS)
     class Shares extends ShareTests {}
 }

@@ -81,6 +81,13 @@ final class TestLibrary {
         return office.ada().get(document).succeeded().all("download\\?version=([^\"]*)\"");
     }
 
+    /** The site's activity since it was made, the newest first, such as "Ada added". */
+    List<String> deeds() {
+        return office.ada().get(site).all("(?s)(<b>[^<]*</b>\\s*<span>[^<]*)</span>").stream()
+                .map(deed -> deed.replaceAll("<[^>]*>| Lovelace", "").replaceAll("\\s+", " "))
+                .filter(deed -> !deed.matches(".* (made the site|made the rule|added the member)")).toList();
+    }
+
     BlobClient blob(String path) {
         if (container == null) {
             container = new BlobServiceClientBuilder()
@@ -106,10 +113,14 @@ final class TestLibrary {
 
     /** As the end of their 30 days does. */
     void deleteVersions(String path) {
+        keptVersions(path).forEach(BlobClient::delete);
+    }
+
+    /** Of a blob that is deleted. */
+    List<BlobClient> keptVersions(String path) {
         BlobClient blob = blob(path);
-        container.listBlobs(new ListBlobsOptions().setPrefix(path).setDetails(new BlobListDetails().setRetrieveVersions(true)),
-                null)
-                .forEach(version -> blob.getVersionClient(version.getVersionId()).delete());
+        ListBlobsOptions all = new ListBlobsOptions().setPrefix(path).setDetails(new BlobListDetails().setRetrieveVersions(true));
+        return container.listBlobs(all, null).stream().map(version -> blob.getVersionClient(version.getVersionId())).toList();
     }
 
     /** Writes past the site. */

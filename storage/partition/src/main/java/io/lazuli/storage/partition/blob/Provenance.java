@@ -7,7 +7,7 @@ import io.lazuli.storage.model.RowWriter;
 /**
  * Which file a state of a blob belongs to, who has written it, and how the file has come and gone.
  *
- * @param fileId stays through overwrites. A blob that is created, or replaced by a move, gets one that its name never had
+ * @param fileId the ticks at which the blob was created, or replaced by a move. Overwrites keep it, and it grows for one name
  * @param author of the content; empty if the cloud knows nobody
  * @param moveSource null unless the file began as the copy of a move. Only the source's {@code deletion} proves that move
  * @param deletion null unless this is the version that the file's end has left

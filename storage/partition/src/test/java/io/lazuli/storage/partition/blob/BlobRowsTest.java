@@ -41,6 +41,15 @@ class BlobRowsTest {
             new BlobReply.Done(least(new BlobContent.Inline(10, 5)), TICKS, TICKS + 1, 5, -1, true);
     private static final BlobReply.Done ANSWER_WITHOUT_STATE = new BlobReply.Done(null, 0, 0, -1, 12, false);
 
+    private static final BlobState MOVED = new BlobStateBuilder(least(new BlobContent.Inline(10, 5))).provenance(new Provenance(
+            TICKS, "user/zoë", new MovePeer("from", "\"0x1\"", TICKS - 1),
+            new Provenance.Deletion(TICKS / 10_000, "", new MovePeer("to", "\"0x2\"", TICKS + 1)))).build();
+
+    @Test
+    void provenanceIsReadAsItWasWritten() {
+        assertEquals(MOVED, BlobStateFormat.decode(NAME, BlobStateFormat.encode(MOVED)));
+    }
+
     @Test
     void rowsAreStoredAsEver() {
         new GoldenFile("blob-rows.txt")
@@ -57,6 +66,7 @@ class BlobRowsTest {
                 .add("answer without state", BlobReplyFormat.encode(ANSWER_WITHOUT_STATE))
                 .add("kept version", BlobRows.stateValue(
                         new BlobStateBuilder(least(new BlobContent.Inline(10, 5))).kept(new BlobState.Deleted(TICKS / 10_000, 30)).build()))
+                .add("moved version", BlobRows.stateValue(MOVED))
                 .add("least state", BlobRows.stateValue(least(new BlobContent.Inline(10, 5))))
                 .add("uncommitted state", BlobRows.stateValue(least(new BlobContent.Uncommitted())))
                 .add("absent state", BlobRows.stateValue(least(new BlobContent.Absent())))

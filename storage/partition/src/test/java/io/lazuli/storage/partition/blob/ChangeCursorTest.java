@@ -56,7 +56,9 @@ class ChangeCursorTest {
         RowOp.Put head = (RowOp.Put) ops.getLast();
         new GoldenFile("change-rows.txt").add("entry key", entry.key()).add("entry", entry.value())
                 .add("head key", head.key()).add("head", head.value())
-                .add("cursor", Base64.getUrlDecoder().decode(end(first).text())).check();
+                .add("cursor", Base64.getUrlDecoder().decode(end(first).text()))
+                .add("entry of a move", LogEntry.encode(1, 2, new BlobChange("a", BlobChange.Kind.DELETED, "", 0, 3,
+                        new Attribution("user/ann", null, new MovePeer("b", "\"0x1\"", 4))))).check();
     }
 
     @Test

@@ -44,6 +44,7 @@ record ProvenanceView(Access access) {
         Provenance provenance = Provenance.of(state);
         Map<String, String> facts = new LinkedHashMap<>();
         facts.put("FileId", id(provenance.fileId()));
+        facts.put("CreatedAt", BlobTimes.name(provenance.fileId()));
         visible(provenance.author()).ifPresent(author -> facts.put("Author", encoded(author)));
         visible(provenance.moveSource()).ifPresent(source -> {
             facts.put("MoveSource", encoded(source.name()));

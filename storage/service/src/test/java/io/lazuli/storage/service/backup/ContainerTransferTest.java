@@ -24,6 +24,7 @@ import io.lazuli.storage.model.ChunkRun;
 import io.lazuli.storage.partition.PartitionSettings;
 import io.lazuli.storage.partition.StorageStack;
 import io.lazuli.storage.partition.blob.AccountRules;
+import io.lazuli.storage.partition.blob.Attribution;
 import io.lazuli.storage.partition.blob.BlobCommand;
 import io.lazuli.storage.partition.blob.BlobConditions;
 import io.lazuli.storage.partition.blob.BlobDraft;
@@ -36,7 +37,9 @@ import io.lazuli.storage.partition.blob.ContainerCommand;
 import io.lazuli.storage.partition.blob.ContainerState;
 import io.lazuli.storage.partition.blob.ContainerState.PublicAccess;
 import io.lazuli.storage.partition.blob.CopyOrigin;
+import io.lazuli.storage.partition.blob.MovePeer;
 import io.lazuli.storage.partition.blob.NewContent;
+import io.lazuli.storage.partition.blob.Provenance;
 import io.lazuli.storage.partition.properties.AccessPolicy;
 import io.lazuli.storage.partition.properties.BlobKind;
 import io.lazuli.storage.partition.properties.LifecycleRule;
@@ -157,6 +160,26 @@ class ContainerTransferTest {
         await(blobs.change(TARGET, "synced",
                 new BlobCommand.PutBlockBlob("file", DRAFT, new NewContent.Inline(new byte[1]), NONE, AccountRules.NONE)));
         assertEquals(2, new BlobViews(blobs, TARGET, "synced").states().stream().filter(state -> state.kept() != null).count());
+    }
+
+    @Test
+    void restoredBlobsHaveTheirFileIdsAuthorsAndMoves() throws IOException {
+        create("moves");
+        await(blobs.keepVersions(SOURCE, "moves"));
+        put("moves", "old");
+        BlobState source = await(blobs.find(SOURCE, "moves", new BlobTarget("old"))).orElseThrow();
+        Attribution ann = Attribution.of("user/ann");
+        BlobState copy = await(blobs.attributed(ann.copying(source)).change(SOURCE, "moves",
+                new BlobCommand.PutBlockBlob("new", DRAFT, new NewContent.Inline(new byte[1]), NONE, AccountRules.NONE))).state();
+        await(blobs.attributed(ann.deletingFor(copy)).delete(SOURCE, "moves", new BlobTarget("old"),
+                BlobCommand.Delete.DeleteSnapshots.NONE, false, NONE, AccountRules.NONE));
+
+        restore(TARGET, item(SOURCE, "moves"), entries(SOURCE, "moves"), AT_ONCE);
+
+        List<Provenance> restored = new BlobViews(blobs, TARGET, "moves").states().stream().map(BlobState::provenance).toList();
+        assertEquals(new BlobViews(blobs, SOURCE, "moves").states().stream().map(BlobState::provenance).toList(), restored);
+        assertEquals(List.of(MovePeer.of(source), MovePeer.of(copy)),
+                List.of(restored.getFirst().moveSource(), restored.getLast().deletion().moveTarget()));
     }
 
     @Test

@@ -1,0 +1,167 @@
+package io.lazuli.samples.teamsite.documents;
+
+import io.lazuli.samples.teamsite.documents.Provenance.Deletion;
+import io.lazuli.samples.teamsite.documents.Provenance.FileRef;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * Follows a document's file through the moves and saves that the storage has recorded. It never compares contents. Where the
+ * record ends, the file is gone. An instance reads each path's history once, so it serves one decision.
+ */
+final class FileTrail {
+
+    /** So long a program may take to put the new content in the place of a file that it has renamed, or written ahead for. */
+    static final Duration SAVE_BY_RENAME = Duration.ofMinutes(10);
+
+    /** So long it may take to write a file again that it has deleted. */
+    private static final Duration SAVE_BY_DELETION = Duration.ofMinutes(1);
+    private static final int MAX_STEPS = 64;
+
+    sealed interface Outcome {}
+
+    /** @param steps that have led there, the first one first */
+    record Found(FileRef file, List<Step> steps) implements Outcome {}
+
+    /** The file has a temporary name, and its own is free. */
+    record BeingSaved() implements Outcome {}
+
+    /** @param author who has deleted it; may be empty */
+    record Gone(String author) implements Outcome {}
+
+    /** @param left the last content of the file that the document has left */
+    record Step(Library.Version left, boolean saved) {
+
+        String author() {
+            return left.provenance().deletion().orElseThrow().author();
+        }
+    }
+
+    private final Function<String, FileHistory> storage;
+    private final Map<String, FileHistory> read = new HashMap<>();
+    private final Instant now;
+
+    FileTrail(Function<String, FileHistory> storage, Instant now) {
+        this.storage = storage;
+        this.now = now;
+    }
+
+    FileHistory history(String path) {
+        return read.computeIfAbsent(path, storage);
+    }
+
+    Outcome follow(Document document) {
+        FileRef file = document.fileId().isEmpty() ? fileOfUnidentified(document) : document.file();
+        List<Step> steps = new ArrayList<>();
+        while (!history(file.path()).holds(file)) {
+            Optional<Library.Version> last = history(file.path()).endOf(file);
+            if (last.isEmpty() || steps.size() == MAX_STEPS) {
+                return new Gone("");
+            }
+            Deletion deletion = last.get().provenance().deletion().orElseThrow();
+            String home = file.path();
+            Optional<FileRef> moved = deletion.movedTo().filter(target -> !isAside(target.path(), home));
+            Optional<FileRef> saved = moved.isPresent() ? Optional.empty() : savedAs(last.get().provenance(), deletion);
+            Optional<FileRef> next = moved.or(() -> saved).or(() -> deletion.movedTo().flatMap(aside -> beyond(aside, home)));
+            if (next.isPresent() && saved.isEmpty() && isAside(next.get().path(), home)) {
+                if (history(home).current().isEmpty() && now.isBefore(deletion.at().plus(SAVE_BY_RENAME))) {
+                    return new BeingSaved();
+                }
+                next = next.filter(aside -> !TemporaryNames.isTemporary(aside.path()));
+            }
+            if (next.isEmpty()) {
+                return new Gone(deletion.author());
+            }
+            steps.add(new Step(last.get(), saved.isPresent()));
+            file = next.get();
+        }
+        return new Found(file, steps);
+    }
+
+    /** The files that moves may have made this one of, the latest first. Only {@link #follow} tells whether they have. */
+    List<FileRef> sourcesOf(Provenance start) {
+        List<FileRef> sources = new ArrayList<>();
+        for (Optional<FileRef> source = start.moveSource(); source.isPresent() && sources.size() < MAX_STEPS;
+                source = startOf(source.get()).flatMap(Provenance::moveSource)) {
+            sources.add(source.get());
+        }
+        return sources;
+    }
+
+    private Optional<Provenance> startOf(FileRef file) {
+        return history(file.path()).startOf(file);
+    }
+
+    /** An entry from before the storage had ids is of the first file that has ended since, or else of the present one. */
+    private FileRef fileOfUnidentified(Document document) {
+        FileHistory history = history(document.path());
+        Stream<FileRef> same = history.contents().filter(content -> content.etag().equals(document.etag()))
+                .map(content -> content.provenance().file()).filter(file -> history.holds(file) || history.endOf(file).isPresent());
+        Stream<FileRef> ended = history.versions().reversed().stream().map(Library.Version::provenance)
+                .filter(content -> content.deletion().filter(end -> end.at().isAfter(document.writtenAt().toInstant())).isPresent())
+                .map(Provenance::file);
+        Stream<FileRef> present = history.current().stream().map(blob -> blob.provenance().file());
+        return (document.deleted() ? same : Stream.of(same, ended, present).flatMap(files -> files)).findFirst()
+                .orElse(new FileRef(document.path(), "unknown"));
+    }
+
+    /** A folder may move with a file that has a doubtful name, such as {@code 20300131}. */
+    private static boolean isAside(String path, String home) {
+        return TemporaryNames.isTemporary(path) && !TemporaryNames.isTemporary(home)
+                || TemporaryNames.mayBeTemporary(path) && !TemporaryNames.mayBeTemporary(home);
+    }
+
+    /** Where a file with a temporary name is now, or the first lasting name that it has got. Empty if it is deleted. */
+    private Optional<FileRef> beyond(FileRef aside, String home) {
+        Optional<FileRef> file = Optional.of(aside);
+        for (int step = 0; step < MAX_STEPS && file.isPresent(); step++) {
+            FileHistory history = history(file.get().path());
+            if (!isAside(file.get().path(), home) || history.holds(file.get())) {
+                return file;
+            }
+            file = history.endOf(file.get()).flatMap(last -> last.provenance().deletion()).flatMap(Deletion::movedTo);
+        }
+        return Optional.empty();
+    }
+
+    /** The next file of that name, if the same user's program has saved the document as it. A role acts for many users. */
+    private Optional<FileRef> savedAs(Provenance ended, Deletion deletion) {
+        String home = ended.file().path();
+        if (deletion.author().isEmpty() || deletion.author().startsWith("deployment/")) {
+            return Optional.empty();
+        }
+        // A Mac gives the new content the name in its own Unicode form.
+        return BlobPaths.spellings(home).stream().flatMap(path -> history(path).contents()).map(Library.Version::provenance)
+                .filter(later -> later.createdAt().isAfter(later.file().path().equals(home) ? ended.createdAt() : deletion.at()))
+                .min(Comparator.comparing(Provenance::createdAt)).flatMap(next -> startOf(next.file()))
+                .filter(next -> next.author().equals(deletion.author()) && isNewContent(next, ended, deletion))
+                .map(Provenance::file);
+    }
+
+    /** False if the file has come too late, or if it may have been another document before. */
+    private boolean isNewContent(Provenance next, Provenance ended, Deletion deletion) {
+        String home = ended.file().path();
+        List<FileRef> sources = sourcesOf(next);
+        Optional<FileRef> lasting = sources.stream()
+                .filter(source -> !isAside(source.path(), home) && !source.path().startsWith(home + ".")).findFirst();
+        Optional<Provenance> draft = sources.isEmpty() ? Optional.of(next) : startOf(sources.getLast());
+        boolean own = lasting.map(source -> wasSavedAs(source, ended)).orElse(draft.isPresent());
+        boolean prepared = deletion.movedTo().isPresent() || draft.filter(file -> file.createdAt().isBefore(deletion.at())).isPresent();
+        return own && next.createdAt().isBefore(deletion.at().plus(prepared ? SAVE_BY_RENAME : SAVE_BY_DELETION));
+    }
+
+    /** A program that takes a save back puts the earlier file in its place again. */
+    private boolean wasSavedAs(FileRef earlier, Provenance later) {
+        return history(earlier.path()).endOf(earlier).map(Library.Version::provenance)
+                .filter(last -> last.createdAt().isBefore(later.createdAt()))
+                .flatMap(last -> savedAs(last, last.deletion().orElseThrow())).equals(Optional.of(later.file()));
+    }
+}
