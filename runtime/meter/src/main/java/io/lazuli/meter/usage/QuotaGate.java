@@ -23,9 +23,9 @@ final class QuotaGate implements RequestListener {
     private static final String DEMAND = "r";
     private static final Set<String> GROWING = Set.of(
             "CREATE_CONTAINER", "PUT_BLOB", "PUT_BLOB_FROM_URL", "COPY_BLOB", "COPY_BLOB_FROM_URL", "MOVE_BLOB", "SNAPSHOT_BLOB",
-            "PUT_BLOCK", "PUT_BLOCK_FROM_URL", "PUT_BLOCK_LIST", "APPEND_BLOCK", "APPEND_BLOCK_FROM_URL", "PUT_PAGE", "PUT_PAGE_FROM_URL",
-            "SET_BLOB_METADATA", "SET_BLOB_TAGS", "CREATE_QUEUE", "PUT_MESSAGE", "CREATE_TABLE", "INSERT_ENTITY",
-            "UPDATE_ENTITY", "MERGE_ENTITY", "UPSERT_REPLACE", "UPSERT_MERGE");
+            "PUT_BLOCK", "PUT_BLOCK_FROM_URL", "PUT_BLOCK_LIST", "APPEND_BLOCK", "APPEND_BLOCK_FROM_URL", "PUT_PAGE",
+            "PUT_PAGE_FROM_URL", "SET_BLOB_METADATA", "SET_BLOB_TAGS", "CREATE_QUEUE", "PUT_MESSAGE", "CREATE_TABLE",
+            "INSERT_ENTITY", "UPDATE_ENTITY", "MERGE_ENTITY", "UPSERT_REPLACE", "UPSERT_MERGE");
     /** Refusing these would have finished work done again. */
     private static final Set<String> NEVER_THROTTLED = Set.of("DELETE_MESSAGE", "UPDATE_MESSAGE");
 

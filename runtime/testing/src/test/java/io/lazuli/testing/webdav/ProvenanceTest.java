@@ -171,7 +171,8 @@ class ProvenanceTest {
     }
 
     private HttpResponse<String> anonymous(String method, String resource) {
-        return Dav.send(HttpRequest.newBuilder(URI.create(address + resource)).method(method, HttpRequest.BodyPublishers.noBody()),
+        return Dav.send(HttpRequest.newBuilder(URI.create(address + resource))
+                .method(method, HttpRequest.BodyPublishers.noBody()),
                 HttpResponse.BodyHandlers.ofString());
     }
 
@@ -205,7 +206,8 @@ class ProvenanceTest {
 
     /** The lines without ETags, lengths and times. */
     private List<String> changes(StorageClient client, String parameters) {
-        return text(send(client, StorageRequest.of("GET", "?restype=container&comp=changes&cursor=" + cursor + parameters))).lines()
+        return text(send(client, StorageRequest.of("GET", "?restype=container&comp=changes&cursor=" + cursor + parameters)))
+                .lines()
                 .filter(line -> !line.startsWith("end ")).map(line -> line.replaceFirst(" (0x\\w+|-)( \\d+ \\d+)?", "")).toList();
     }
 

@@ -82,7 +82,8 @@ class WebDavToolsTest {
         String line = Pattern.compile("`(rclone config create [^`]*)`").matcher(Files.readString(Path.of("../docs/webdav.md")))
                 .results().findFirst().orElseThrow().group(1);
 
-        run(Map.of(), line.replace("ADDRESS", dav.base()).replace("USER", dav.user()).replace("PASSWORD", dav.password()).split(" "));
+        run(Map.of(), line.replace("ADDRESS", dav.base()).replace("USER", dav.user()).replace("PASSWORD", dav.password())
+                .split(" "));
 
         assertEquals("hello", run(Map.of(), "rclone", "-q", "cat", "cloud:hello.txt"));
     }

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds a name in the other Unicode form. Macs send {@code ü} as two characters, and most other systems as one. Letter case is never
- * ignored. It blocks.
+ * Finds a name in the other Unicode form. Macs send {@code ü} as two characters, and most other systems as one. Letter case is
+ * never ignored. It blocks.
  */
 final class UnicodeForms {
 

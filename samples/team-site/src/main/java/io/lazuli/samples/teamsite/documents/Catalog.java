@@ -19,9 +19,9 @@ import org.slf4j.LoggerFactory;
 import org.springframework.stereotype.Service;
 
 /**
- * Makes the catalog agree with the container. It holds a lock while it looks at a blob, so the later of two looks is written last.
- * That is the lock of one path, or that of the whole library if documents change their paths. Any role may do this at any time,
- * and as often as it likes.
+ * Makes the catalog agree with the container. It holds a lock while it looks at a blob, so the later of two looks is written
+ * last. That is the lock of one path, or that of the whole library if documents change their paths. Any role may do this at any
+ * time, and as often as it likes.
  */
 @Service
 final class Catalog {
@@ -171,7 +171,8 @@ final class Catalog {
                 .filter(BlobPaths::isStorable).flatMap(near -> documents.lastAt(site, near).stream())
                 .filter(document -> !owner.equals(Optional.of(document))).toList();
         Map<Document, FileTrail.Outcome> plan = relocations.plan(site, candidates, trail);
-        if (!wholeLibrary && !Stream.concat(Relocations.pathsOf(plan), owner.stream().map(Document::path)).allMatch(path::equals)) {
+        if (!wholeLibrary && !Stream.concat(Relocations.pathsOf(plan), owner.stream().map(Document::path))
+                .allMatch(path::equals)) {
             return new NeedsLibraryLock();
         }
         relocations.apply(site, plan, trail);
@@ -185,7 +186,9 @@ final class Catalog {
         return add(site, path, file.get(), trail);
     }
 
-    /** A restore, or the storage's undelete, has brought back the very file that a document had. Links that have ended stay so. */
+    /**
+     * A restore, or the storage's undelete, has brought back the very file that a document had. Links that have ended stay so.
+     */
     private void bringBack(Site site, Document document, Blob blob, FileTrail trail) {
         entries.moveBack(site, document, blob.provenance().file().path(), blob);
         Document placed = documents.require(site, document.id());

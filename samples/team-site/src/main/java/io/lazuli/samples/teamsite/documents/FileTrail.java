@@ -104,9 +104,11 @@ final class FileTrail {
     private FileRef fileOfUnidentified(Document document) {
         FileHistory history = history(document.path());
         Stream<FileRef> same = history.contents().filter(content -> content.etag().equals(document.etag()))
-                .map(content -> content.provenance().file()).filter(file -> history.holds(file) || history.endOf(file).isPresent());
+                .map(content -> content.provenance().file())
+                .filter(file -> history.holds(file) || history.endOf(file).isPresent());
         Stream<FileRef> ended = history.versions().reversed().stream().map(Library.Version::provenance)
-                .filter(content -> content.deletion().filter(end -> end.at().isAfter(document.writtenAt().toInstant())).isPresent())
+                .filter(content -> content.deletion().filter(end -> end.at().isAfter(document.writtenAt().toInstant()))
+                .isPresent())
                 .map(Provenance::file);
         Stream<FileRef> present = history.current().stream().map(blob -> blob.provenance().file());
         return (document.deleted() ? same : Stream.of(same, ended, present).flatMap(files -> files)).findFirst()
@@ -154,7 +156,8 @@ final class FileTrail {
                 .filter(source -> !isAside(source.path(), home) && !source.path().startsWith(home + ".")).findFirst();
         Optional<Provenance> draft = sources.isEmpty() ? Optional.of(next) : startOf(sources.getLast());
         boolean own = lasting.map(source -> wasSavedAs(source, ended)).orElse(draft.isPresent());
-        boolean prepared = deletion.movedTo().isPresent() || draft.filter(file -> file.createdAt().isBefore(deletion.at())).isPresent();
+        boolean prepared = deletion.movedTo().isPresent() || draft.filter(file -> file.createdAt().isBefore(deletion.at()))
+                .isPresent();
         return own && next.createdAt().isBefore(deletion.at().plus(prepared ? SAVE_BY_RENAME : SAVE_BY_DELETION));
     }
 

@@ -82,7 +82,8 @@ final class Relocations {
                     continue;
                 }
                 // A copy that is not finished, and any later change, bring a message of their own.
-                Library.of(storage, site).find(path).filter(blob -> blob.isWhole() && blob.provenance().file().equals(found.file()))
+                Library.of(storage, site).find(path)
+                        .filter(blob -> blob.isWhole() && blob.provenance().file().equals(found.file()))
                         .ifPresent(blob -> {
                             entries.vacate(document);
                             arrivals.put(path, () -> arrive(site, document, found, blob, trail));

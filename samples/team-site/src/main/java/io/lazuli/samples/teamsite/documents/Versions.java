@@ -51,7 +51,8 @@ final class Versions {
                 select coalesce(max(deleted_at), 'epoch') from documents where path_key = ? and deleted_at is not null""",
                 BlobPaths.key(site, document.path())).query(OffsetDateTime.class).single().toInstant();
         Map<String, List<Library.Version>> kept = Stream.concat(Stream.of(document.path()), former.stream().map(FormerPath::path))
-                .distinct().limit(1 + MAX_FORMER_PATHS).collect(Collectors.toMap(path -> path, Library.of(storage, site)::versions));
+                .distinct().limit(1 + MAX_FORMER_PATHS)
+                .collect(Collectors.toMap(path -> path, Library.of(storage, site)::versions));
         Stream<Library.Version> own = ofFile(kept.get(document.path()).stream(), document.fileId())
                 .filter(version -> version.writtenAt().isAfter(since) || isOf(version, document.fileId()));
         return Stream.concat(own, former.stream().flatMap(left -> ofFile(kept.getOrDefault(left.path(), List.of()).stream()

@@ -71,7 +71,8 @@ final class RecordedContainer {
     }
 
     FileTrail.Outcome follow(Document document) {
-        return new FileTrail(path -> new FileHistory(versions.getOrDefault(path, List.of()), Optional.ofNullable(current.get(path))),
+        return new FileTrail(path -> new FileHistory(versions.getOrDefault(path, List.of()),
+                Optional.ofNullable(current.get(path))),
                 now).follow(document);
     }
 

@@ -95,7 +95,8 @@ abstract class DocumentIdentityTests extends OfficeTests {
         assertEquals(404, outsider.get(alpha.download()).status());
         library.awaitNames("", "alpha.txt", "beta.txt");
         assertAreNew(alpha);
-        assertTrue(library.deeds().containsAll(List.of("Ada deleted", "Ada added", "Bob Müller added")), library.deeds()::toString);
+        assertTrue(library.deeds().containsAll(List.of("Ada deleted", "Ada added", "Bob Müller added")),
+                library.deeds()::toString);
     }
 
     @Test
@@ -140,7 +141,8 @@ abstract class DocumentIdentityTests extends OfficeTests {
         library.awaitNames("", "a.txt", "b.txt", "c.txt", "d.txt");
         // A restore of the database loses what the catalog has seen since, and no change comes again.
         office.cloud().command("database", "query", office.deployment(), "delete from items where id = "
-                + idOf(library.documents("").get(2)) + "; update documents d set path = f.path, etag = f.etag, file_id = f.file_id,"
+                + idOf(library.documents("").get(2))
+                + "; update documents d set path = f.path, etag = f.etag, file_id = f.file_id,"
                 + " path_key = gen_random_uuid() from former_paths f where f.document_id = d.id and d.id = " + idOf(third.page())
                 + "; update documents set path_key = encode(substr(sha256(convert_to(site_id || '/' || path, 'UTF8')), 1, 16),"
                 + " 'hex')::uuid where id = " + idOf(third.page()) + "; delete from former_paths where document_id = "

@@ -1,8 +1,8 @@
 package io.lazuli.storage.partition.blob;
 
 /**
- * The {@link Provenance} of the states that a decision makes. A blob gets its first one from an attributed change, which exists only
- * from format level 20 on. From then on every change keeps it.
+ * The {@link Provenance} of the states that a decision makes. A blob gets its first one from an attributed change, which exists
+ * only from format level 20 on. From then on every change keeps it.
  */
 final class ProvenanceDecisions {
 
@@ -41,7 +41,8 @@ final class ProvenanceDecisions {
     static Attribution ofChange(BlobEdit edit, BlobCommand command) {
         BlobState after = edit.visibleAfterwards();
         if (command instanceof BlobCommand.EndCopy && after.provenance() != null) {
-            return new Attribution(after.provenance().author(), after.isCopyOfMove() ? after.provenance().moveSource() : null, null);
+            return new Attribution(after.provenance().author(), after.isCopyOfMove() ? after.provenance().moveSource() : null,
+                    null);
         }
         return edit.attribution();
     }

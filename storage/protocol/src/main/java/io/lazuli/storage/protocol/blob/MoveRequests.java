@@ -26,8 +26,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves a blob to a free name in its container: a copy, and then the deletion of the very state that was copied. Azure has no such
- * request. A node remembers nothing between the two steps. A repeated request finds its copy, and goes on from there.
+ * Moves a blob to a free name in its container: a copy, and then the deletion of the very state that was copied. Azure has no
+ * such request. A node remembers nothing between the two steps. A repeated request finds its copy, and goes on from there.
  */
 final class MoveRequests {
 
@@ -99,7 +99,8 @@ final class MoveRequests {
                 return CompletableFuture.completedStage(own.get());
             }
             BlobDraft draft = new BlobDraft(
-                    source.headers(), source.metadata(), source.tags(), source.tierInferred() ? null : source.tier(), null, false);
+                    source.headers(), source.metadata(), source.tags(), source.tierInferred() ? null : source.tier(), null,
+                            false);
             // The address names no source, because whoever may read the destination can see it.
             return blobs.attributed(call.attribution().copying(source)).beginCopy(call.account(), call.container(), call.name(),
                     draft, new BlobSource(call.account(), call.container(), new BlobTarget(source.name()), source.etag()),
@@ -115,7 +116,8 @@ final class MoveRequests {
                     Reply.empty(202).header("x-ms-copy-id", copy.copy().id()).header("x-ms-copy-status", "pending"));
         }
         return blobs.attributed(call.attribution().deletingFor(copy)).changeUnmetered(call.account(), call.container(),
-                new BlobCommand.Delete(new BlobTarget(source.name()), BlobCommand.Delete.DeleteSnapshots.NONE, List.of(), 0, false,
+                new BlobCommand.Delete(new BlobTarget(source.name()), BlobCommand.Delete.DeleteSnapshots.NONE, List.of(), 0,
+                        false,
                         unchanged(source), rules))
                 .exceptionally(MoveRequests::sourceKept).thenApply(deleted -> StateHeaders.tag(copy, Reply.empty(201)));
     }

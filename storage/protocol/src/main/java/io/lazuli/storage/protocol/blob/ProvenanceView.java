@@ -67,6 +67,6 @@ record ProvenanceView(Access access) {
     }
 
     private static String encoded(String text) {
-        return io.lazuli.security.PercentCoding.encode(text).replace("%2F", "/");
+        return PercentCoding.encode(text).replace("%2F", "/");
     }
 }
