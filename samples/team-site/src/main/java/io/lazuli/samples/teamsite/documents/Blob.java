@@ -64,7 +64,7 @@ record Blob(String etag, long size, String md5, Instant writtenAt, Map<String, S
         return provenance.file().id().isEmpty() || provenance.file().equals(document.file());
     }
 
-    /** Whether the cloud has copied it from that version. */
+    /** Whether the cloud has copied it from that version. @param container with its account, as in an address */
     boolean isCopyOf(Library.Version version, String container) {
         try {
             URI source = URI.create(copySource);

@@ -112,13 +112,9 @@ public final class BlobPaths {
             throw Refusal.invalid("A name can have " + MAX_NAME_BYTES + " plain letters, and fewer of other kinds.").at("name");
         }
         if (!isListed(name)) {
-            throw temporary(name);
+            throw Refusal.invalid("“" + name + "” is the name of a temporary file, which the library does not show.").at("name");
         }
         return name;
-    }
-
-    static Refusal temporary(String name) {
-        return Refusal.invalid("“" + name + "” is the name of a temporary file, which the library does not show.").at("name");
     }
 
     /** New names with slashes between them. */

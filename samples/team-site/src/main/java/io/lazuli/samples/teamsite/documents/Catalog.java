@@ -149,8 +149,8 @@ final class Catalog {
     }
 
     private static boolean isSameFile(Document known, Blob blob, FileTrail trail) {
-        return blob.isFileOf(known) || known.fileId().isEmpty() && (known.etag().equals(blob.etag())
-                || trail.follow(known).equals(new FileTrail.Found(blob.provenance().file(), List.of())));
+        return blob.isFileOf(known) || known.etag().equals(blob.etag())
+                || trail.follow(known).equals(new FileTrail.Found(blob.provenance().file(), List.of()));
     }
 
     private void update(Site site, Document document, Blob blob, FileTrail trail) {
@@ -164,11 +164,13 @@ final class Catalog {
 
     /** The path has lost its document's file, or has a file that the catalog does not know there. */
     private Look identify(Site site, String path, Optional<Blob> file, FileTrail trail, boolean wholeLibrary) {
-        List<FileRef> sources = file.map(blob -> trail.sourcesOf(blob.provenance())).orElse(List.of());
+        List<FileRef> sources = file.map(blob -> trail.sourcesAt(blob.provenance())).orElse(List.of());
         Optional<Document> owner = file.flatMap(blob -> documents.ownerOf(site, blob.provenance().file(), blob.etag()))
                 .filter(former -> former.deleted() || trail.follow(former) instanceof FileTrail.Gone);
-        List<Document> candidates = Stream.concat(BlobPaths.spellings(path).stream(), sources.stream().map(FileRef::path))
-                .filter(BlobPaths::isStorable).flatMap(near -> documents.lastAt(site, near).stream())
+        List<Document> candidates = Stream.concat(
+                BlobPaths.spellings(path).stream().flatMap(spelling -> documents.lastAt(site, spelling).stream()),
+                sources.stream().filter(source -> BlobPaths.isStorable(source.path())).flatMap(source -> Stream.concat(
+                        documents.lastAt(site, source.path()).stream(), documents.ownerOf(site, source, "").stream())))
                 .filter(document -> !owner.equals(Optional.of(document))).toList();
         Map<Document, FileTrail.Outcome> plan = relocations.plan(site, candidates, trail);
         if (!wholeLibrary && !Stream.concat(Relocations.pathsOf(plan), owner.stream().map(Document::path))
@@ -218,7 +220,8 @@ final class Catalog {
 
     private boolean isUnderWay(FileRef source, Blob copy, FileTrail trail) {
         FileHistory history = trail.history(source.path());
-        return copy.writtenAt().plus(MAX_MOVE).isAfter(clock.instant()) && history.endOf(source).isEmpty()
+        return !copy.copySource().isEmpty() && copy.writtenAt().plus(MAX_MOVE).isAfter(clock.instant())
+                && history.endOf(source).isEmpty()
                 && history.current().filter(blob -> blob.etag().equals(copy.provenance().moveSourceEtag())).isPresent();
     }
 
@@ -231,7 +234,7 @@ final class Catalog {
     private Optional<Document> ownerOfCopiedVersion(Site site, Blob blob, FileTrail trail) {
         return !blob.copySource().contains("versionid=") ? Optional.empty()
                 : trail.history(blob.provenance().file().path()).versions().stream()
-                        .filter(version -> blob.isCopyOf(version, site.container())).findFirst()
+                        .filter(version -> blob.isCopyOf(version, storage.account() + "/" + site.container())).findFirst()
                         .flatMap(version -> documents.ownerOf(site, version.provenance().file(), version.etag()));
     }
 

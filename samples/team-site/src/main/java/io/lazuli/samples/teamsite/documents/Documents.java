@@ -78,9 +78,9 @@ public final class Documents {
         return db.sql("""
                 select * from documents where id = (select max(id) from (
                     select id from documents where path_key = ? and deleted_at is not null
-                        and (etag = ? or file_id = nullif(?, ''))
+                        and (etag = nullif(?, '') or file_id = nullif(?, ''))
                     union select d.id from former_paths f join documents d on d.id = f.document_id
-                    where f.path = ? and d.site_id = ? and (f.etag = ? or f.file_id = nullif(?, ''))) as owners)""",
+                    where f.path = ? and d.site_id = ? and (f.etag = nullif(?, '') or f.file_id = nullif(?, ''))) as owners)""",
                 BlobPaths.key(site, file.path()), etag, file.id(), file.path(), site.id(), etag, file.id())
                 .query(Document.class).optional();
     }

@@ -18,7 +18,7 @@ import org.springframework.stereotype.Service;
 @Service
 final class Entries {
 
-    /** @param verb for the activity; empty for no entry */
+    /** @param verb for the activity; empty for no entry and no event */
     record Credit(Actor actor, String verb) {}
 
     private final Db db;
@@ -67,7 +67,10 @@ final class Entries {
         note(id, blob);
         sign(id, credit.actor());
         reread(id, path);
-        events.record(site.id(), ItemEvents.LIBRARY, credit.actor(), List.of(new ItemEvents.Event(id, kind, Map.of(), Map.of())));
+        if (!credit.verb().isEmpty()) {
+            events.record(
+                    site.id(), ItemEvents.LIBRARY, credit.actor(), List.of(new ItemEvents.Event(id, kind, Map.of(), Map.of())));
+        }
         tell(site, id, path, credit);
     }
 

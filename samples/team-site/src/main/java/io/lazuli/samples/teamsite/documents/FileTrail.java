@@ -24,7 +24,10 @@ final class FileTrail {
 
     /** So long it may take to write a file again that it has deleted. */
     private static final Duration SAVE_BY_DELETION = Duration.ofMinutes(1);
-    private static final int MAX_STEPS = 64;
+    /** Moves and saves since the catalog has last seen a document. */
+    private static final int MAX_STEPS = 1_000;
+    /** Names that a file passes on the way back to where it began, or on through temporary ones. */
+    private static final int MAX_NAMES = 64;
 
     sealed interface Outcome {}
 
@@ -59,7 +62,7 @@ final class FileTrail {
     }
 
     Outcome follow(Document document) {
-        FileRef file = document.fileId().isEmpty() ? fileOfUnidentified(document) : document.file();
+        FileRef file = fileOf(document);
         List<Step> steps = new ArrayList<>();
         while (!history(file.path()).holds(file)) {
             Optional<Library.Version> last = history(file.path()).endOf(file);
@@ -68,10 +71,10 @@ final class FileTrail {
             }
             Deletion deletion = last.get().provenance().deletion().orElseThrow();
             String home = file.path();
-            Optional<FileRef> moved = deletion.movedTo().filter(target -> !isAside(target.path(), home));
+            Optional<FileRef> moved = deletion.movedTo().filter(target -> isByRole(deletion) || !isAside(target.path(), home));
             Optional<FileRef> saved = moved.isPresent() ? Optional.empty() : savedAs(last.get().provenance(), deletion);
             Optional<FileRef> next = moved.or(() -> saved).or(() -> deletion.movedTo().flatMap(aside -> beyond(aside, home)));
-            if (next.isPresent() && saved.isEmpty() && isAside(next.get().path(), home)) {
+            if (next.isPresent() && moved.isEmpty() && saved.isEmpty() && isAside(next.get().path(), home)) {
                 if (history(home).current().isEmpty() && now.isBefore(deletion.at().plus(SAVE_BY_RENAME))) {
                     return new BeingSaved();
                 }
@@ -87,32 +90,44 @@ final class FileTrail {
     }
 
     /** The files that moves may have made this one of, the latest first. Only {@link #follow} tells whether they have. */
-    List<FileRef> sourcesOf(Provenance start) {
+    private List<FileRef> sourcesOf(Provenance start) {
         List<FileRef> sources = new ArrayList<>();
-        for (Optional<FileRef> source = start.moveSource(); source.isPresent() && sources.size() < MAX_STEPS;
+        for (Optional<FileRef> source = start.moveSource(); source.isPresent() && sources.size() < MAX_NAMES;
                 source = startOf(source.get()).flatMap(Provenance::moveSource)) {
             sources.add(source.get());
         }
         return sources;
     }
 
+    /** The same, and those of the path's earlier files, since a save may have followed a move. */
+    List<FileRef> sourcesAt(Provenance present) {
+        Stream<Provenance> earlier = present.moveSource().stream()
+                .flatMap(any -> history(present.file().path()).versions().stream())
+                .map(Library.Version::provenance)
+                .filter(file -> file.moveSource().filter(source -> !TemporaryNames.mayBeTemporary(source.path())).isPresent());
+        return Stream.concat(Stream.of(present), earlier.limit(1)).flatMap(file -> sourcesOf(file).stream()).distinct().toList();
+    }
+
     private Optional<Provenance> startOf(FileRef file) {
         return history(file.path()).startOf(file);
     }
 
-    /** An entry from before the storage had ids is of the first file that has ended since, or else of the present one. */
-    private FileRef fileOfUnidentified(Document document) {
+    /**
+     * An ETag names one content under its path, so it goes first. An entry from before the storage had ids may have an outdated
+     * one. It is then of the last file that had begun when the catalog saw it.
+     */
+    private FileRef fileOf(Document document) {
         FileHistory history = history(document.path());
-        Stream<FileRef> same = history.contents().filter(content -> content.etag().equals(document.etag()))
-                .map(content -> content.provenance().file())
-                .filter(file -> history.holds(file) || history.endOf(file).isPresent());
-        Stream<FileRef> ended = history.versions().reversed().stream().map(Library.Version::provenance)
-                .filter(content -> content.deletion().filter(end -> end.at().isAfter(document.writtenAt().toInstant()))
-                .isPresent())
-                .map(Provenance::file);
-        Stream<FileRef> present = history.current().stream().map(blob -> blob.provenance().file());
-        return (document.deleted() ? same : Stream.of(same, ended, present).flatMap(files -> files)).findFirst()
-                .orElse(new FileRef(document.path(), "unknown"));
+        Instant seen = document.writtenAt().toInstant().plusSeconds(1);
+        Stream<Library.Version> same = history.contents().filter(content -> content.etag().equals(document.etag()));
+        Stream<Library.Version> begun = history.contents().filter(content -> content.provenance().createdAt().isBefore(seen))
+                .limit(document.fileId().isEmpty() && !document.deleted() ? 1 : 0);
+        return Stream.concat(same, begun).map(content -> content.provenance().file()).findFirst().orElse(document.file());
+    }
+
+    /** A role, such as the site itself, acts for many users and saves nothing by rename. */
+    private static boolean isByRole(Deletion deletion) {
+        return deletion.author().startsWith("deployment/");
     }
 
     /** A folder may move with a file that has a doubtful name, such as {@code 20300131}. */
@@ -124,7 +139,7 @@ final class FileTrail {
     /** Where a file with a temporary name is now, or the first lasting name that it has got. Empty if it is deleted. */
     private Optional<FileRef> beyond(FileRef aside, String home) {
         Optional<FileRef> file = Optional.of(aside);
-        for (int step = 0; step < MAX_STEPS && file.isPresent(); step++) {
+        for (int step = 0; step < MAX_NAMES && file.isPresent(); step++) {
             FileHistory history = history(file.get().path());
             if (!isAside(file.get().path(), home) || history.holds(file.get())) {
                 return file;
@@ -134,10 +149,10 @@ final class FileTrail {
         return Optional.empty();
     }
 
-    /** The next file of that name, if the same user's program has saved the document as it. A role acts for many users. */
+    /** The next file of that name, if the same user's program has saved the document as it. */
     private Optional<FileRef> savedAs(Provenance ended, Deletion deletion) {
         String home = ended.file().path();
-        if (deletion.author().isEmpty() || deletion.author().startsWith("deployment/")) {
+        if (deletion.author().isEmpty() || isByRole(deletion)) {
             return Optional.empty();
         }
         // A Mac gives the new content the name in its own Unicode form.
@@ -154,10 +169,13 @@ final class FileTrail {
         List<FileRef> sources = sourcesOf(next);
         Optional<FileRef> lasting = sources.stream()
                 .filter(source -> !isAside(source.path(), home) && !source.path().startsWith(home + ".")).findFirst();
-        Optional<Provenance> draft = sources.isEmpty() ? Optional.of(next) : startOf(sources.getLast());
+        Optional<Provenance> draft = (sources.isEmpty() ? Optional.of(next) : startOf(sources.getLast()))
+                .filter(file -> file.author().equals(deletion.author()))
+                .filter(file -> TemporaryNames.isTemporary(file.file().path())
+                        || file.createdAt().isAfter(deletion.at().minus(SAVE_BY_RENAME)));
         boolean own = lasting.map(source -> wasSavedAs(source, ended)).orElse(draft.isPresent());
-        boolean prepared = deletion.movedTo().isPresent() || draft.filter(file -> file.createdAt().isBefore(deletion.at()))
-                .isPresent();
+        boolean prepared = deletion.movedTo().isPresent()
+                || draft.filter(file -> file.createdAt().isBefore(deletion.at())).isPresent();
         return own && next.createdAt().isBefore(deletion.at().plus(prepared ? SAVE_BY_RENAME : SAVE_BY_DELETION));
     }
 

@@ -59,9 +59,6 @@ final class Filing {
             if (documents.alike(site, path).filter(other -> other.id() != document.id()).isPresent()) {
                 throw Writes.taken(path);
             }
-            if (TemporaryNames.isTemporary(path) && !TemporaryNames.isTemporary(document.path())) {
-                throw BlobPaths.temporary(BlobPaths.nameOf(path));
-            }
             Library library = writes.open(site);
             catalog.reconcile(site, document.path());
             Document now = documents.requirePresent(site, document.id());

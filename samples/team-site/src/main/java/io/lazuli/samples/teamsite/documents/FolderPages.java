@@ -84,9 +84,9 @@ public final class FolderPages {
         try {
             folders.require(member.site(), folder);
             Instant time = Optional.of(Instant.ofEpochMilli(modified)).filter(Blob::isPlausible).orElseGet(clock::instant);
-            String path = document.map(id -> documents.requirePresent(member.site(), id).path())
-                    .orElseGet(() -> folder + BlobPaths.names(name));
-            Document stored = uploader.put(Request.of(member, post), path, time, length, request.getInputStream());
+            Optional<Document> renewed = document.map(id -> documents.requirePresent(member.site(), id));
+            String path = renewed.map(Document::path).orElseGet(() -> folder + BlobPaths.names(name));
+            Document stored = uploader.put(Request.of(member, post), path, renewed, time, length, request.getInputStream());
             return ResponseEntity.ok(new Post.Done(stored.url(member.site())));
         } catch (Refusal e) {
             // A browser reads no answer before it has sent all, and would only see a broken connection.

@@ -120,7 +120,9 @@ final class Relocations {
         Change change = Change.between(document, blob, () -> found.steps().stream().anyMatch(FileTrail.Step::saved)
                 || Stream.concat(Stream.of(path), found.steps().stream().map(step -> step.left().path()))
                         .anyMatch(passed -> trail.history(passed).hasOverwritten(document.writtenAt().toInstant())));
+        // Explorer and Finder first create an empty file, and then send its content.
+        String verb = blob.size() == 0 && found.steps().getLast().saved() ? "" : "changed";
         entries.update(site, documents.require(site, document.id()), blob, change,
-                () -> new Entries.Credit(people.actorOf(blob.provenance().author()), "changed"));
+                () -> new Entries.Credit(people.actorOf(blob.provenance().author()), verb));
     }
 }

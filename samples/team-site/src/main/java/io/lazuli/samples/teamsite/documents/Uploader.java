@@ -21,6 +21,7 @@ import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import org.springframework.stereotype.Service;
 
@@ -39,14 +40,21 @@ final class Uploader {
     private final SecureRandom random = new SecureRandom();
     private final Writes writes;
     private final Documents documents;
+    private final Catalog catalog;
 
-    Uploader(Writes writes, Documents documents) {
+    Uploader(Writes writes, Documents documents, Catalog catalog) {
         this.writes = writes;
         this.documents = documents;
+        this.catalog = catalog;
     }
 
-    /** A file of a name that exists becomes the next version of that document, unless it has the same bytes. */
-    Document put(Request request, String wantedPath, Instant modified, long length, InputStream body) throws IOException {
+    /**
+     * A file of a name that exists becomes the next version of that document, unless it has the same bytes.
+     *
+     * @param renewed the document on whose page it is uploaded. No other file is then replaced
+     */
+    Document put(Request request, String wantedPath, Optional<Document> renewed, Instant modified, long length, InputStream body)
+            throws IOException {
         Site site = request.site();
         String path = documents.alike(site, wantedPath).map(Document::path).orElse(wantedPath);
         writes.requireRoom(site, path);
@@ -54,7 +62,7 @@ final class Uploader {
             throw Refusal.busy("This server takes " + MAX_AT_ONCE + " uploads at a time.");
         }
         try {
-            write(request, path, modified, length, body);
+            write(request, path, renewed, modified, length, body);
         } catch (BlobStorageException e) {
             throw Library.explained(e, path);
         } finally {
@@ -63,7 +71,8 @@ final class Uploader {
         return documents.lastAt(site, path).orElseThrow(() -> Refusal.conflict("The file has arrived, and was moved at once."));
     }
 
-    private void write(Request request, String path, Instant modified, long length, InputStream body) throws IOException {
+    private void write(Request request, String path, Optional<Document> renewed, Instant modified, long length, InputStream body)
+            throws IOException {
         Library library = writes.open(request.site());
         BlockBlobClient blob = library.blob(path).getBlockBlobClient();
         MessageDigest digest = md5();
@@ -79,7 +88,8 @@ final class Uploader {
         }
         byte[] md5 = digest.digest();
         BlobHttpHeaders headers = new BlobHttpHeaders().setContentType(FileKind.contentType(path)).setContentMd5(md5);
-        writes.once(request.site(), path, request.intent(path, Intent.Deed.UPLOAD, 0, "", false), (found, signed) -> {
+        writes.once(request.site(), path, request.intent(path, Intent.Deed.UPLOAD, 0, "", false), (atPath, signed) -> {
+            Optional<Blob> found = renewed.map(document -> catalog.blobOf(request.site(), document)).or(() -> atPath);
             if (found.filter(same -> same.isWhole() && same.size() == length && same.md5().equals(HexFormat.of().formatHex(md5)))
                     .isPresent()) {
                 return;

@@ -9,6 +9,7 @@ import java.time.Clock;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,12 +31,14 @@ final class Versions {
     private final Db db;
     private final Storage storage;
     private final Writes writes;
+    private final Catalog catalog;
     private final Clock clock;
 
-    Versions(Db db, Storage storage, Writes writes, Clock clock) {
+    Versions(Db db, Storage storage, Writes writes, Catalog catalog, Clock clock) {
         this.db = db;
         this.storage = storage;
         this.writes = writes;
+        this.catalog = catalog;
         this.clock = clock;
     }
 
@@ -47,19 +50,31 @@ final class Versions {
         List<FormerPath> former = db.sql("select * from former_paths where document_id = ? order by left_at desc limit ?",
                 document.id(), MAX_FORMER_FILES).query(FormerPath.class).list();
         Set<String> moved = former.stream().map(FormerPath::etag).collect(Collectors.toSet());
-        Instant since = db.sql("""
-                select coalesce(max(deleted_at), 'epoch') from documents where path_key = ? and deleted_at is not null""",
-                BlobPaths.key(site, document.path())).query(OffsetDateTime.class).single().toInstant();
-        Map<String, List<Library.Version>> kept = Stream.concat(Stream.of(document.path()), former.stream().map(FormerPath::path))
-                .distinct().limit(1 + MAX_FORMER_PATHS)
-                .collect(Collectors.toMap(path -> path, Library.of(storage, site)::versions));
-        Stream<Library.Version> own = ofFile(kept.get(document.path()).stream(), document.fileId())
-                .filter(version -> version.writtenAt().isAfter(since) || isOf(version, document.fileId()));
-        return Stream.concat(own, former.stream().flatMap(left -> ofFile(kept.getOrDefault(left.path(), List.of()).stream()
-                        .dropWhile(version -> left.fileId().isEmpty() ? !version.writtenAt().isBefore(left.leftAt().toInstant())
-                                : !isOf(version, left.fileId())), left.fileId())))
+        Map<String, List<FormerPath>> byPath = Stream.concat(
+                Stream.of(new FormerPath(document.path(), "", OffsetDateTime.MAX, document.fileId())), former.stream())
+                .collect(Collectors.groupingBy(FormerPath::path, LinkedHashMap::new, Collectors.toList()));
+        return byPath.values().stream().limit(1 + MAX_FORMER_PATHS).flatMap(files -> ofPath(site, files))
                 .filter(version -> !moved.contains(version.etag())).distinct()
                 .sorted(Comparator.comparing(Library.Version::writtenAt).reversed()).toList();
+    }
+
+    /** @param files that the document has had under one path, the latest first */
+    private Stream<Library.Version> ofPath(Site site, List<FormerPath> files) {
+        String path = files.getFirst().path();
+        List<Library.Version> kept = Library.of(storage, site).versions(path);
+        List<OffsetDateTime> namesakes = db.sql("""
+                select deleted_at from documents where path_key = ? and deleted_at is not null
+                order by deleted_at desc limit ?""",
+                BlobPaths.key(site, path), MAX_FORMER_FILES).query(OffsetDateTime.class).list();
+        return files.stream().flatMap(file -> {
+            Instant since = namesakes.stream().filter(file.leftAt()::isAfter).findFirst().map(OffsetDateTime::toInstant)
+                    .orElse(Instant.EPOCH);
+            boolean present = file.leftAt().equals(OffsetDateTime.MAX);
+            Stream<Library.Version> fromItsEnd = kept.stream().dropWhile(version -> !present && (file.fileId().isEmpty()
+                    ? !version.writtenAt().isBefore(file.leftAt().toInstant()) : !isOf(version, file.fileId())));
+            return ofFile(fromItsEnd, file.fileId())
+                    .filter(version -> version.writtenAt().isAfter(since) || isOf(version, file.fileId()));
+        });
     }
 
     /** Goes back as far as the end of another file. Contents from before the storage had ids do not have that of their file. */
@@ -88,7 +103,7 @@ final class Versions {
         Blob content = Library.find(version).orElseThrow(Versions::gone);
         String path = document.path();
         writes.once(request.site(), path, request.intent(path, Intent.Deed.RESTORE_VERSION, 0, "", false), (found, signed) ->
-                library.copy(version, content.etag(), path, found,
+                library.copy(version, content.etag(), path, Optional.of(catalog.blobOf(request.site(), document)),
                         signed.apply(Blob.forNewContent(content.metadata(), clock.instant()))));
     }
 
@@ -101,7 +116,8 @@ final class Versions {
         Library library = writes.open(request.site());
         List<Library.Version> kept = library.versions(path);
         Optional<Library.Version> known = kept.stream().filter(version -> version.etag().equals(document.etag())).findFirst();
-        BlobClient version = library.blob(known.or(() -> before(library, path, document.deletedAt()).findFirst())
+        BlobClient version = library.blob(known.or(() -> before(library, path, document.deletedAt())
+                .filter(other -> document.fileId().isEmpty() || isOf(other, document.fileId())).findFirst())
                 .orElseThrow(Versions::gone));
         Blob content = Library.find(version).orElseThrow(Versions::gone);
         Intent intent = request.intent(path, Intent.Deed.UNDELETE, document.id(), "", quiet);

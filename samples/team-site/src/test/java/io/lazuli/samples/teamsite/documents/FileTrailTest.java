@@ -127,6 +127,24 @@ class FileTrailTest {
     }
 
     @Test
+    void aDocumentWithTheNameOfADraftIsNoneIfItIsOldOrAnotherUsers() {
+        files.put(ADA, OFFER + ".signed");
+        files.pause(Duration.ofDays(30));
+        files.put(BOB, "20300131");
+        for (String other : List.of("20300131", OFFER + ".signed")) {
+            Document replaced = files.document(OFFER, true);
+            files.move(ADA, other, OFFER);
+            assertEquals(new Gone(ADA), files.follow(replaced), other);
+        }
+    }
+
+    @Test
+    void theSitesOwnRenameIsOneWhateverTheName() {
+        files.move("deployment/site", OFFER, "Sales/Offer.tmp");
+        assertIsAt("Sales/Offer.tmp", offer);
+    }
+
+    @Test
     void aMoveCountsOnlyWhenItHasDeletedItsSource() {
         files.copyForMove(ADA, OFFER, "Copy.xlsx");
         assertIsAt(OFFER, offer);
@@ -137,12 +155,15 @@ class FileTrailTest {
     @Test
     void anEntryFromBeforeIdsIsOfTheFileThatItHasSeen() {
         Document old = files.document(OFFER, false);
+        files.pause(Duration.ofMinutes(1));
         files.put(BOB, OFFER);
         files.dropVersions(OFFER);
         assertIsAt(OFFER, old);
         files.move(ADA, OFFER, "Moved.xlsx");
         files.put(ADA, OFFER);
         assertIsAt("Moved.xlsx", old);
+        files.dropVersions(OFFER);
+        assertEquals(new Gone(""), files.follow(old));
     }
 
     /** Bob writes other files, and Ada moves and deletes at random. Nobody saves the document. */

@@ -80,6 +80,20 @@ abstract class DocumentIdentityTests extends OfficeTests {
     }
 
     @Test
+    void theEmptyFileWithWhichExplorerBeginsIsNoChange() {
+        Shared notes = shared("notes.txt", "first");
+        TestDrive drive = new TestDrive(office, site, ada);
+
+        drive.move("notes.txt", "notes.txt~");
+        drive.put("notes.txt", "");
+        assertEquals("", outsider.read(notes.download()));
+        drive.put("notes.txt", "second");
+
+        assertEquals("second", outsider.read(notes.download()));
+        assertEquals(1, Collections.frequency(library.deeds(), "Ada changed"));
+    }
+
+    @Test
     void anEndedLinkStaysEndedWhenTheSameTemplateComesAgain() {
         library.awaitFollowed();
         addMember(site, bob, "EDIT");

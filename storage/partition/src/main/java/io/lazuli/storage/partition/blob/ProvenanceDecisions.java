@@ -41,8 +41,8 @@ final class ProvenanceDecisions {
     static Attribution ofChange(BlobEdit edit, BlobCommand command) {
         BlobState after = edit.visibleAfterwards();
         if (command instanceof BlobCommand.EndCopy && after.provenance() != null) {
-            return new Attribution(after.provenance().author(), after.isCopyOfMove() ? after.provenance().moveSource() : null,
-                    null);
+            MovePeer source = after.isCopyOfMove() ? after.provenance().moveSource() : null;
+            return new Attribution(after.provenance().author(), source, null);
         }
         return edit.attribution();
     }

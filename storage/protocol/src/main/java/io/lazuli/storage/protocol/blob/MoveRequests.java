@@ -98,9 +98,8 @@ final class MoveRequests {
             if (own.filter(blob -> isPending(blob) || !blob.isIncompleteCopy()).isPresent()) {
                 return CompletableFuture.completedStage(own.get());
             }
-            BlobDraft draft = new BlobDraft(
-                    source.headers(), source.metadata(), source.tags(), source.tierInferred() ? null : source.tier(), null,
-                            false);
+            BlobDraft draft = new BlobDraft(source.headers(), source.metadata(), source.tags(),
+                    source.tierInferred() ? null : source.tier(), null, false);
             // The address names no source, because whoever may read the destination can see it.
             return blobs.attributed(call.attribution().copying(source)).beginCopy(call.account(), call.container(), call.name(),
                     draft, new BlobSource(call.account(), call.container(), new BlobTarget(source.name()), source.etag()),
@@ -117,8 +116,7 @@ final class MoveRequests {
         }
         return blobs.attributed(call.attribution().deletingFor(copy)).changeUnmetered(call.account(), call.container(),
                 new BlobCommand.Delete(new BlobTarget(source.name()), BlobCommand.Delete.DeleteSnapshots.NONE, List.of(), 0,
-                        false,
-                        unchanged(source), rules))
+                        false, unchanged(source), rules))
                 .exceptionally(MoveRequests::sourceKept).thenApply(deleted -> StateHeaders.tag(copy, Reply.empty(201)));
     }
 

@@ -179,8 +179,8 @@ public final class ContainerTransfer implements ContainerItems {
         Handle parsed = Handle.parse(handle);
         List<BlobPart> parts = entries.stream().map(BlobEntries::partOf).toList();
         if (!level.hasReached(FormatLevel.PROVENANCE)
-                && parts.stream().anyMatch(part -> part instanceof BlobPart.State stored && stored.state()
-                .provenance() != null)) {
+                && parts.stream().anyMatch(
+                        part -> part instanceof BlobPart.State stored && stored.state().provenance() != null)) {
             throw new BackupException(Reason.BUSY, "not all nodes can store the authors of blobs; finish the upgrade");
         }
         try {
