@@ -5,11 +5,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
+import io.lazuli.net.client.Trust;
 import io.lazuli.storage.client.BlobChangeCalls;
 import io.lazuli.storage.client.BlobChangeCalls.Change;
 import io.lazuli.storage.client.BlobChangeCalls.Page;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Locale;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -35,6 +37,11 @@ final class BlobChanges extends BlobCommand.InAccount {
 
     @Option(names = "--json", description = "Print one line of JSON for each batch of changes, with its cursor.")
     private boolean json;
+
+    @Override
+    BlobClient client(List<String> endpoints, String key, Trust trust) {
+        return provenance ? BlobClient.byKey(endpoints, account, key, trust) : super.client(endpoints, key, trust);
+    }
 
     @Override
     int run(BlobClient client) {

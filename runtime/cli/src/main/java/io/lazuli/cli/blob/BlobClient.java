@@ -61,6 +61,11 @@ final class BlobClient {
                 trust);
     }
 
+    /** Signs each request with the key itself, because a shared access signature learns no authors. */
+    static BlobClient byKey(List<String> endpoints, String account, String key, Trust trust) {
+        return new BlobClient(endpoints, Optional.empty(), "", Credential.blobKey(account, key), trust);
+    }
+
     /** For a caller that may use the account's data, but not read its keys. The management API signs the requests. */
     static BlobClient byProxy(AdminClient admin, List<String> endpoints) {
         return new BlobClient(endpoints, Optional.empty(), "", admin.credential(), admin.trust());

@@ -12,6 +12,7 @@ import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.InputText;
 import io.lazuli.cli.terminal.Progress;
 import io.lazuli.cli.terminal.Table;
+import io.lazuli.net.client.Trust;
 import io.lazuli.storage.client.AccountSignature;
 import io.lazuli.storage.client.BlobPaths;
 import io.lazuli.storage.client.BlobXml;
@@ -94,8 +95,12 @@ public final class BlobCommand implements Runnable {
             BlobRoute route = BlobRoute.find(admin, Optional.ofNullable(account));
             account = route.account();
             keysOff = route.keysOff();
-            return route.key().map(key -> new BlobClient(route.endpoints(), new AccountSignature(account, key), admin.trust()))
+            return route.key().map(key -> client(route.endpoints(), key, admin.trust()))
                     .orElseGet(() -> BlobClient.byProxy(admin, route.endpoints()));
+        }
+
+        BlobClient client(List<String> endpoints, String key, Trust trust) {
+            return new BlobClient(endpoints, new AccountSignature(account, key), trust);
         }
 
         static ExecutorService workers(int parallel) {
