@@ -10,7 +10,7 @@ function fitCell(cell) {
   const operator = cell.querySelector('[name=operator]');
   const value = cell.querySelector('input');
   value.placeholder = type === 'DATE' && !operator ? `${HINTS.DATE}, or today` : HINTS[type] ?? '';
-  Object.assign(value.dataset, { suggest: source ?? '', choices: choices ?? '' });
+  Object.assign(value.dataset, { type: type ?? '', suggest: source ?? '', choices: choices ?? '' });
   if (!operator) return;
   for (const option of operator.options) {
     option.hidden = option.disabled = Boolean(type) && !option.dataset.types.split(' ').includes(type);

@@ -121,8 +121,28 @@ async function submit(form, button) {
   form.removeAttribute('aria-busy');
 }
 
+/** The site takes a point for the decimal one, but somebody who types 1.234 may mean thousands. Gives whether it had to ask. */
+function askAboutNumber(form) {
+  const field = [...form.querySelectorAll('input:is([data-type=NUMBER], [data-type=MONEY])')]
+    .find(one => one.checkVisibility() && one.value !== one.defaultValue && /^\s*[+-]?[1-9]\d{0,2}\.\d{3}\s*$/.test(one.value));
+  if (!field) return false;
+  const text = field.value.trim();
+  const decimal = text.endsWith('0') ? Number(text) : `${text}0`;
+  field.setCustomValidity(`“${text}” can be read in two ways. Write ${text.replace('.', '')} or ${decimal}.`);
+  field.reportValidity();
+  const asked = new AbortController();
+  for (const type of ['input', 'reset']) {
+    form.addEventListener(type, () => {
+      field.setCustomValidity('');
+      asked.abort();
+    }, { signal: asked.signal });
+  }
+  return true;
+}
+
 document.addEventListener('submit', event => {
   const form = event.target;
+  if (askAboutNumber(form)) event.preventDefault();
   const method = event.submitter?.getAttribute('formmethod') ?? form.getAttribute('method');
   if (method !== 'post' || 'plain' in form.dataset || event.defaultPrevented) return;
   event.preventDefault();

@@ -13,7 +13,7 @@ function fitClause(clause) {
   operator.hidden = !type;
   value.hidden = !type || ['IS_EMPTY', 'IS_FILLED'].includes(operator.value);
   value.placeholder = HINTS[type] ?? '';
-  Object.assign(value.dataset, { suggest: source ?? '', choices: choices ?? '' });
+  Object.assign(value.dataset, { type: type ?? '', suggest: source ?? '', choices: choices ?? '' });
 }
 
 const filters = document.getElementById('filters');

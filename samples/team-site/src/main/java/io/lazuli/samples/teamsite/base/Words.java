@@ -1,6 +1,8 @@
 package io.lazuli.samples.teamsite.base;
 
 import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.MatchResult;
@@ -28,6 +30,10 @@ public final class Words {
     private static final Pattern WORD =
             Pattern.compile("[" + UNSPACED + "]\\p{M}*+|[\\p{L}\\p{N}\\p{M}\\x{AD}&&[^" + UNSPACED + "]]++");
     private static final Pattern DIGITS = Pattern.compile("[0-9]+");
+    /** An umlaut that is spelled out. Words such as "Bauer", "neue" and "Quelle" have none. */
+    private static final Pattern SPELLED_UMLAUT = Pattern.compile("[ao]e|(?<![aeq])ue");
+    /** Each of them doubles the spellings of a word. */
+    private static final int MAX_SPELLED_UMLAUTS = 3;
 
     private Words() {}
 
@@ -68,8 +74,12 @@ public final class Words {
     }
 
     private static Stream<String> distinct(String text) {
+        return folded(text).distinct();
+    }
+
+    private static Stream<String> folded(String text) {
         return find(fold(text)).map(MatchResult::group).map(word -> word.codePointCount(0, word.length()) <= MAX_WORD_LENGTH
-                ? word : word.substring(0, word.offsetByCodePoints(0, MAX_WORD_LENGTH))).distinct();
+                ? word : word.substring(0, word.offsetByCodePoints(0, MAX_WORD_LENGTH)));
     }
 
     /** A literal of the type {@code tsvector}. A text with very many different words loses the later ones. */
@@ -80,29 +90,68 @@ public final class Words {
         return vector.toString();
     }
 
-    /** What somebody searches for. All its words must occur, each whole or as the beginning of a word. */
-    public record Query(List<String> words) {
+    /**
+     * What somebody searches for. All its words must occur, each whole or as the beginning of a word. An index has "Müller" as
+     * "muller" and "Mueller" as "mueller", so a query has both spellings.
+     *
+     * @param spellings for each word, with the typed one first
+     */
+    public record Query(List<List<Spelling>> spellings) {
+
+        public record Spelling(String word, boolean prefix) {
+            static Spelling of(String word) {
+                return new Spelling(word, word.length() >= MIN_PREFIX_LENGTH);
+            }
+        }
 
         public static Query of(String typed) {
-            return new Query(distinct(typed).limit(MAX_QUERY_WORDS).toList());
+            String lower = Normalizer.normalize(typed, Normalizer.Form.NFC).toLowerCase(Locale.ROOT);
+            Iterator<String> spelledOut =
+                    folded(lower.replace("ä", "ae").replace("ö", "oe").replace("ø", "oe").replace("ü", "ue")).iterator();
+            List<List<Spelling>> all = new ArrayList<>();
+            folded(typed).forEachOrdered(word -> all.add(spellingsOf(word, spelledOut.hasNext() ? spelledOut.next() : word)));
+            return new Query(all.stream().distinct().limit(MAX_QUERY_WORDS).toList());
+        }
+
+        private static List<Spelling> spellingsOf(String word, String spelledOut) {
+            List<Spelling> all = new ArrayList<>(List.of(Spelling.of(spelledOut)));
+            List<MatchResult> umlauts = SPELLED_UMLAUT.matcher(spelledOut).results().limit(MAX_SPELLED_UMLAUTS).toList();
+            for (MatchResult umlaut : umlauts.reversed()) {
+                for (Spelling longer : List.copyOf(all)) {
+                    String shorter = longer.word().substring(0, umlaut.end() - 1) + longer.word().substring(umlaut.end());
+                    // "Menue" finds "Menü", but "true" must not find "truck".
+                    all.add(longer.prefix() && umlaut.end() < spelledOut.length() ? Spelling.of(shorter)
+                            : new Spelling(shorter, false));
+                }
+            }
+            return Stream.concat(Stream.of(Spelling.of(word)), all.stream().filter(other -> !other.word().equals(word))).toList();
+        }
+
+        /** As they were typed, but folded. */
+        public List<String> words() {
+            return spellings.stream().map(all -> all.getFirst().word()).toList();
+        }
+
+        /** The query without the other spellings. */
+        public Query asTyped() {
+            return new Query(spellings.stream().map(all -> all.subList(0, 1)).toList());
         }
 
         public boolean isEmpty() {
-            return words.isEmpty();
+            return spellings.isEmpty();
         }
 
         /** A literal of the type {@code tsquery}. Words have only letters and digits, so none needs quoting. */
         public String literal() {
-            return words.stream().map(word -> isPrefix(word) ? word + ":*" : word).collect(Collectors.joining(" & "));
+            return spellings.stream().map(all -> all.stream().map(one -> one.prefix() ? one.word() + ":*" : one.word())
+                    .collect(Collectors.joining(" | "))).map(any -> any.contains("|") ? "(" + any + ")" : any)
+                    .collect(Collectors.joining(" & "));
         }
 
         public boolean matches(String word) {
             String folded = fold(word);
-            return words.stream().anyMatch(wanted -> isPrefix(wanted) ? folded.startsWith(wanted) : folded.equals(wanted));
-        }
-
-        private static boolean isPrefix(String word) {
-            return word.length() >= MIN_PREFIX_LENGTH;
+            return spellings.stream().flatMap(List::stream)
+                    .anyMatch(wanted -> wanted.prefix() ? folded.startsWith(wanted.word()) : folded.equals(wanted.word()));
         }
     }
 }

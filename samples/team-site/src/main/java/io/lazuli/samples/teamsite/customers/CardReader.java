@@ -1,6 +1,7 @@
 package io.lazuli.samples.teamsite.customers;
 
 import ezvcard.VCard;
+import ezvcard.io.scribe.ScribeIndex;
 import ezvcard.io.text.VCardReader;
 import ezvcard.parameter.TelephoneType;
 import ezvcard.property.Address;
@@ -17,7 +18,9 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,8 +35,20 @@ public final class CardReader {
     private static final Pattern BEGIN = Pattern.compile("(?im)^(?=BEGIN:VCARD)");
     private static final Pattern END = Pattern.compile("(?im)^END:VCARD");
 
-    /** @param fault what is wrong with the card, or empty */
-    public record Card(Map<Field, String> fields, boolean hasPhoto, String fault) {}
+    /** These are read, or say nothing about the person. */
+    private static final Set<String> HANDLED = Set.of(("FN N ORG TITLE ROLE EMAIL TEL ADR LABEL BDAY URL NICKNAME "
+            + "CATEGORIES NOTE PHOTO PRODID REV UID KIND CLASS X-ABUID X-ABADR X-ABSHOWAS").split(" "));
+    private static final ScribeIndex SCRIBES = new ScribeIndex();
+
+    /**
+     * @param leftOut the names of its properties that are not read
+     * @param fault what is wrong with the card, or empty
+     */
+    public record Card(Map<Field, String> fields, boolean hasPhoto, List<String> leftOut, String fault) {
+        static Card broken(String fault) {
+            return new Card(Map.of(), false, List.of(), fault);
+        }
+    }
 
     private final Map<Field, String> fields = new EnumMap<>(Field.class);
     private final List<String> notes = new ArrayList<>();
@@ -47,20 +62,25 @@ public final class CardReader {
 
     private static Card readOne(String text) {
         if (text.length() > MAX_CARD_LENGTH) {
-            return new Card(Map.of(), false, "The card has more than " + Formats.bytes(MAX_CARD_LENGTH) + ". Remove its photo.");
+            return Card.broken("The card has more than " + Formats.bytes(MAX_CARD_LENGTH) + ". Remove its photo.");
         }
         if (text.chars().filter(character -> ",;\r\n".indexOf(character) >= 0).count() > MAX_CARD_PARTS) {
-            return new Card(Map.of(), false, "The card has more than " + Formats.count(MAX_CARD_PARTS) + " parts.");
+            return Card.broken("The card has more than " + Formats.count(MAX_CARD_PARTS) + " parts.");
         }
         try (VCardReader reader = new VCardReader(text)) {
             reader.setDefaultQuotedPrintableCharset(StandardCharsets.UTF_8);
             VCard card = reader.readNext();
-            return card == null ? new Card(Map.of(), false, "This is no vCard.")
-                    : new Card(new CardReader().fieldsOf(card), !card.getPhotos().isEmpty(),
-                            END.matcher(text).find() ? "" : "The card has no end. The file may be cut off.");
+            return card == null ? Card.broken("This is no vCard.")
+                    : of(card, END.matcher(text).find() ? "" : "The card has no end. The file may be cut off.");
         } catch (IOException | IllegalArgumentException e) {
-            return new Card(Map.of(), false, "The card cannot be read: " + e.getMessage());
+            return Card.broken("The card cannot be read: " + e.getMessage());
         }
+    }
+
+    static Card of(VCard card, String fault) {
+        return new Card(new CardReader().fieldsOf(card), !card.getPhotos().isEmpty(), card.getProperties().stream()
+                .map(property -> SCRIBES.getPropertyScribe(property).getPropertyName().toUpperCase(Locale.ROOT))
+                .filter(name -> !HANDLED.contains(name)).distinct().toList(), fault);
     }
 
     private Map<Field, String> fieldsOf(VCard card) {
@@ -103,7 +123,7 @@ public final class CardReader {
             return;
         }
         LocalDate day = LocalDate.from(birthday.getDate());
-        if (day.getYear() == NO_YEAR) {
+        if (day.getYear() == NO_YEAR || day.getYear() == 0) {
             note("Birthday: ", java.time.MonthDay.from(day).toString());
         } else {
             put(Field.BIRTHDAY, day.toString());

@@ -7,6 +7,7 @@ import io.lazuli.samples.teamsite.lists.TeamList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -48,9 +49,13 @@ public enum Field {
         return Column.draft(label, type).withPurpose(purpose());
     }
 
+    public Optional<Column> columnOf(TeamList list) {
+        return list.columnFor(purpose());
+    }
+
     /** Empty if the row has no such value. */
     String of(TeamList list, Map<Long, String> cells) {
-        return list.columnFor(purpose()).map(column -> cells.get(column.id())).orElse("");
+        return columnOf(list).map(column -> cells.get(column.id())).orElse("");
     }
 
     /** The plain headings that can mean a ready-made column, the best first. */

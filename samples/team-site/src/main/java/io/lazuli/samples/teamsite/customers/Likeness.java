@@ -1,6 +1,8 @@
 package io.lazuli.samples.teamsite.customers;
 
+import io.lazuli.samples.teamsite.base.Typed;
 import io.lazuli.samples.teamsite.base.Words;
+import io.lazuli.samples.teamsite.lists.Column;
 import io.lazuli.samples.teamsite.lists.TeamList;
 import java.util.List;
 import java.util.Locale;
@@ -13,7 +15,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Tells when two rows of a list mean the same. They do if they share a key. */
+/** Tells when two rows of a list mean the same, and when they only may. Such rows share a key. */
 public final class Likeness {
     private static final int MIN_PHONE_DIGITS = 6;
     private static final Set<String> LEGAL_FORMS = Set.of(("gmbh mbh ggmbh ag kg kgaa ohg gbr ug haftungsbeschrankt ev eg ek se "
@@ -30,8 +32,21 @@ public final class Likeness {
             Pattern.compile("^(?:(?:\\+|00)(?:[17]|2[07]|3[0-469]|4[013-9]|5[1-8]|6[0-6]|8[1246]|9[0-58]|\\d{3}))?0?");
     private static final Pattern NO_PHONE_DIGIT = Pattern.compile("[^+\\d]");
 
-    /** @param what the words for it in a sentence, such as "mail address" */
-    public record Key(String what, String value) {}
+    /** Namesakes differ in one of these. */
+    private static final Set<String> TELLING = Set.of(Field.MAIL.purpose(), Field.MOBILE.purpose(), Field.ADDRESS.purpose(),
+            Field.BIRTHDAY.purpose(), Customers.WEBSITE);
+
+    /** What two rows are that share a key. */
+    public enum Certainty {
+        SAME,
+        /** See {@link #contradict}. */
+        SAME_UNLESS_CONTRADICTED,
+        /** Only a person can tell. */
+        SIMILAR
+    }
+
+    /** @param what the words for it in a sentence, such as "the same mail address as" */
+    public record Key(String what, String value, Certainty certainty) {}
 
     private Likeness() {}
 
@@ -42,8 +57,8 @@ public final class Likeness {
 
     public static String description(TeamList list) {
         return switch (list.purpose()) {
-            case Customers.CONTACTS -> "the same mail address, name and phone number, or name and company";
-            case Customers.COMPANIES -> "the same name without its legal form, or the same web domain";
+            case Customers.CONTACTS -> "the same name, and the same mail address, phone number or company";
+            case Customers.COMPANIES -> "the same name";
             default -> "the same “" + list.title().name() + "”";
         };
     }
@@ -52,29 +67,52 @@ public final class Likeness {
     public static List<Key> keys(TeamList list, Map<Long, String> cells) {
         String title = cells.getOrDefault(list.title().id(), "");
         Stream<Key> keys = switch (list.purpose()) {
-            case Customers.CONTACTS -> Stream.concat(
-                    MAIL_ADDRESS.matcher(Field.MAIL.of(list, cells)).results().map(MatchResult::group)
-                            .filter(word -> word.contains("@"))
-                            .map(mail -> new Key("mail address", mail.toLowerCase(Locale.ROOT))),
-                    // Colleagues share a switchboard, so a number alone is no key.
-                    Stream.concat(Stream.of(Field.MOBILE, Field.PHONE).map(field -> phone(field.of(list, cells)))
-                                    .filter(number -> !number.isEmpty())
-                                    .map(number -> new Key("name and phone number", person(title, number))),
-                            Stream.of(new Key("name and company", person(title, Field.COMPANY.of(list, cells))))));
-            case Customers.COMPANIES -> Stream.of(new Key("name", company(title)), new Key("web domain",
-                    domain(list.columnFor(Customers.WEBSITE).map(column -> cells.get(column.id())).orElse(""))));
-            default -> Stream.of(new Key("“" + list.title().name() + "”", Words.fold(title)));
+            case Customers.CONTACTS -> ofContact(list, cells, title);
+            case Customers.COMPANIES -> {
+                String domain = domain(list.columnFor(Customers.WEBSITE).map(column -> cells.get(column.id())).orElse(""));
+                yield Stream.of(new Key("the same name and web domain as", both(exact(title), domain), Certainty.SAME),
+                        new Key("the same name as", exact(title), Certainty.SAME_UNLESS_CONTRADICTED),
+                        new Key("the same web domain as", domain, Certainty.SIMILAR),
+                        new Key("a name like", company(title), Certainty.SIMILAR));
+            }
+            default -> Stream.of(new Key("the same “" + list.title().name() + "” as", exact(title), Certainty.SAME),
+                    new Key("a “" + list.title().name() + "” like", Words.fold(title), Certainty.SIMILAR));
         };
         return keys.filter(key -> !key.value().isEmpty()).toList();
     }
 
-    /** "Lovelace, Ada" is "Ada Lovelace". */
-    private static String person(String name, String detail) {
-        List<String> words = words(name);
-        return words.isEmpty() ? "" : words.stream().sorted().collect(Collectors.joining(" ")) + "@" + detail;
+    /** Colleagues share a switchboard or a mailbox, so neither is sure without the name. "Lovelace, Ada" is "Ada Lovelace". */
+    private static Stream<Key> ofContact(TeamList list, Map<Long, String> cells, String title) {
+        String name = exact(title.replaceFirst("^([^,]+),([^,]+)$", "$2 $1"));
+        List<String> mails = MAIL_ADDRESS.matcher(Field.MAIL.of(list, cells)).results().map(MatchResult::group)
+                .filter(word -> word.contains("@")).map(Likeness::exact).toList();
+        return Stream.of(
+                mails.stream().map(mail -> new Key("the same name and mail address as", both(name, mail), Certainty.SAME)),
+                Stream.of(Field.MOBILE, Field.PHONE).map(field -> new Key("the same name and phone number as",
+                        both(name, phone(field.of(list, cells))), Certainty.SAME_UNLESS_CONTRADICTED)),
+                Stream.of(new Key("the same name and company as", both(name, Field.COMPANY.of(list, cells)),
+                        Certainty.SAME_UNLESS_CONTRADICTED)),
+                mails.stream().map(mail -> new Key("the same mail address as", mail, Certainty.SIMILAR)),
+                Stream.of(new Key("a name like", words(title).stream().sorted().collect(Collectors.joining(" ")),
+                        Certainty.SIMILAR))).flatMap(keys -> keys);
     }
 
-    /** "Müller GmbH &amp; Co. KG" is "Mueller". */
+    private static String both(String name, String detail) {
+        return name.isEmpty() || detail.isEmpty() ? "" : name + "\n" + detail;
+    }
+
+    /** Only letter case and the number of spaces do not count. */
+    public static String exact(String name) {
+        return Typed.oneLine(name).toLowerCase(Locale.ROOT);
+    }
+
+    /** Whether two rows, given as their values or as digests of them, differ where namesakes do. */
+    public static boolean contradict(TeamList list, Map<Long, ?> one, Map<Long, ?> other) {
+        return list.columns().stream().filter(column -> TELLING.contains(column.purpose())).map(Column::id)
+                .anyMatch(id -> one.containsKey(id) && other.containsKey(id) && !one.get(id).equals(other.get(id)));
+    }
+
+    /** What similar names share, such as "Müller GmbH &amp; Co. KG" and "Mueller". */
     public static String company(String name) {
         List<String> words = words(name.replace(".", "").replace("A/S", "AS"));
         int end = words.size();

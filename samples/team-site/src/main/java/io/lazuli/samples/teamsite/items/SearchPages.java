@@ -67,18 +67,20 @@ public final class SearchPages {
                         Passage.of(found.startPage(), query))).toList();
     }
 
-    /** Matches in the title come first, and among those the newest. */
+    /** Matches in the title come first, those in the typed spelling before others, and then the newest. */
     private List<Hit> items(Map<Long, Site> searched, Words.Query query, int offset) {
         return db.inTransaction(() -> {
             // The planner does not count the cost of unpacking long texts, and would rather read them all than the index.
             db.sql("set local enable_seqscan = off").update();
             return db.sql("""
                     select i.id, site_id, kind, title, place, excerpt || ' ' || comment_excerpt as excerpt from (
-                        select id, title_words @@ ?::tsquery as in_title, changed_at from items
+                        select id, (title_words @@ ?::tsquery)::int + (title_words @@ ?::tsquery)::int as in_title, changed_at
+                        from items
                         where (title_words || text_words || comment_words) @@ ?::tsquery and site_id + 0 = any (?) and not deleted
                         order by 2 desc, 3 desc, 1 desc offset ? limit ?) hit join items i on i.id = hit.id
                     order by hit.in_title desc, hit.changed_at desc, hit.id desc""",
-                    query.literal(), query.literal(), ids(searched), offset, PAGE_SIZE + 1).query(Found.class).list();
+                    query.asTyped().literal(), query.literal(), query.literal(), ids(searched), offset, PAGE_SIZE + 1)
+                    .query(Found.class).list();
         }).stream().map(found -> hit(found, searched.get(found.siteId()), query)).toList();
     }
 

@@ -40,8 +40,8 @@ public final class Cells {
     }
 
     /**
-     * Gives the stored form of a value, which is empty for an empty text. Numbers and dates come as browsers send them. A person
-     * is named by login, name or mail address, a row by its title, and a file by its name or path.
+     * Gives the stored form of a value, which is empty for an empty text. Dates come as browsers send them. A person is named by
+     * login, name or mail address, a row by its title, and a file by its name or path.
      *
      * @throws Refusal that names the column and the cause
      */
@@ -77,9 +77,10 @@ public final class Cells {
     /**
      * For each of some different texts of one line, up to two of the files or rows that it can mean.
      *
-     * @param trustIds whether an id counts also beside another title. In a file it may be an id of another installation.
+     * @param typed whether a person has typed it, and sees the result. Only then an id counts beside another title, and a
+     *     title with other accents. In a file it may be an id of another installation, or the name of somebody else.
      */
-    public Map<String, List<Long>> itemsNamed(Site site, Column column, List<String> texts, boolean trustIds) {
+    public Map<String, List<Long>> itemsNamed(Site site, Column column, List<String> texts, boolean typed) {
         List<Name> names = texts.stream().map(text -> Name.of(column, text)).toList();
         // The search must begin at the item. Without statistics of a new list, a join would read all its rows for each text.
         String fitting = "select i.id, i.title from items i where i.site_id = ? and not i.deleted and "
@@ -95,7 +96,7 @@ public final class Cells {
                 site.id(), site.id()).query((row, number) -> new Match(row.getInt(1), row.getLong(2), row.getString(3))).list()
                 .stream().collect(Collectors.groupingBy(Match::number));
         return IntStream.range(0, texts.size()).boxed().collect(Collectors.toMap(texts::get,
-                index -> names.get(index).best(matches.getOrDefault(index + 1, List.of()), trustIds)));
+                index -> names.get(index).best(matches.getOrDefault(index + 1, List.of()), typed)));
     }
 
     public static boolean hasId(String text) {
@@ -113,11 +114,12 @@ public final class Cells {
                     start == 0 ? null : text.substring(0, start).replaceFirst("^/", ""), text.substring(start));
         }
 
-        List<Long> best(List<Match> matches, boolean trustId) {
+        List<Long> best(List<Match> matches, boolean typed) {
             Predicate<Match> byId = match -> match.id() == id
-                    && (trustId || Words.fold(Typed.oneLine(match.title()) + " (#" + id + ")").equals(Words.fold(title)));
+                    && (typed || Words.fold(Typed.oneLine(match.title()) + " (#" + id + ")").equals(Words.fold(title)));
             return Stream.<Predicate<Match>>of(byId, match -> match.title().equals(title),
-                            match -> Words.fold(match.title()).equals(Words.fold(title)))
+                            match -> match.title().equalsIgnoreCase(title),
+                            match -> typed && Words.fold(match.title()).equals(Words.fold(title)))
                     .map(fits -> matches.stream().filter(fits).map(Match::id).distinct().toList())
                     .filter(ids -> !ids.isEmpty()).findFirst().orElse(List.of());
         }

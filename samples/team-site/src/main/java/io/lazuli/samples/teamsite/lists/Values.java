@@ -6,7 +6,9 @@ import io.lazuli.samples.teamsite.base.Words;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.format.DateTimeParseException;
+import java.util.Comparator;
 import java.util.Currency;
+import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -27,18 +29,19 @@ public final class Values {
     private static final int MAX_FRACTION_DIGITS = 15;
     private static final int MAX_YEAR = 9_999;
     private static final int QUOTED_LENGTH = 60;
-    /** What a browser's field for numbers sends. */
+    /** The form of programs, and that of stored values. */
     private static final Pattern NUMBER = Pattern.compile("[+-]?(\\d{1,40}(\\.\\d{0,40})?|\\.\\d{1,40})([eE][+-]?\\d{1,2})?");
+    /** Its point may part the thousands. */
+    private static final Pattern THREE_DECIMALS = Pattern.compile("[+-]?[1-9]\\d{0,2}\\.\\d{3}");
 
     private Values() {}
 
     static String number(Column column, String text) {
-        if (!NUMBER.matcher(text).matches()) {
-            throw wrong(column, text, "is no number");
-        }
-        BigDecimal number = new BigDecimal(text).stripTrailingZeros();
         int decimals = column.type() == ColumnType.MONEY ? Currency.getInstance(column.currency()).getDefaultFractionDigits()
                 : MAX_FRACTION_DIGITS;
+        // Where 1.234 can be a stored value, addresses of views have it. So the page asks about it, in site.js.
+        boolean plain = NUMBER.matcher(text).matches() && (decimals >= 3 || !THREE_DECIMALS.matcher(text).matches());
+        BigDecimal number = plain ? new BigDecimal(text).stripTrailingZeros() : onlyReading(column, text);
         if (number.scale() > decimals) {
             throw wrong(column, text, "has more than " + decimals + " decimals");
         }
@@ -46,6 +49,25 @@ public final class Values {
             throw wrong(column, text, "has more than " + MAX_INTEGER_DIGITS + " digits");
         }
         return number.toPlainString();
+    }
+
+    /** Takes a decimal point or a decimal comma, but no text to which they give two values. */
+    private static BigDecimal onlyReading(Column column, String text) {
+        List<Amount> readings = Stream.of(false, true).flatMap(comma -> Amount.read(text, comma).stream()).distinct()
+                .sorted(Comparator.comparing(amount -> amount.value().abs())).toList();
+        if (readings.isEmpty()) {
+            throw wrong(column, text, "is no number");
+        }
+        Amount amount = readings.getFirst();
+        if (!amount.sign().isEmpty() && !Amount.currencies(amount.sign()).contains(column.currency())) {
+            throw wrong(column, text, "has the sign " + amount.sign() + ", but the column "
+                    + (column.currency().isEmpty() ? "holds plain numbers" : "is in " + column.currency()));
+        }
+        if (readings.size() > 1) {
+            throw wrong(column, text, "can be read in two ways. Write " + readings.getLast().value().toPlainString() + " or "
+                    + amount.value().toPlainString() + (amount.value().scale() == 3 ? "0" : ""));
+        }
+        return amount.value();
     }
 
     /** Years have four digits, so that the texts sort as the dates do. */

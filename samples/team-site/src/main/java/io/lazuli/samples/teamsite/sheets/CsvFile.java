@@ -5,6 +5,7 @@ import de.siegmar.fastcsv.reader.CsvReader;
 import de.siegmar.fastcsv.reader.CsvRecord;
 import io.lazuli.samples.teamsite.base.Formats;
 import io.lazuli.samples.teamsite.base.Refusal;
+import io.lazuli.samples.teamsite.lists.Amount;
 import io.lazuli.samples.teamsite.lists.Values;
 import java.nio.charset.Charset;
 import java.util.ArrayList;
@@ -89,10 +90,10 @@ final class CsvFile {
         return chance ? 0 : (several + Collections.max(counts)) / (double) widths.size();
     }
 
-    /** Such as "Lovelace, Ada" below the heading "Name". */
+    /** Such as "Lovelace, Ada" below the heading "Name", or "112,50" below "Price". */
     private static boolean isOneColumn(String text) {
         List<String> lines = text.lines().limit(SAMPLE_RECORDS).toList();
         return !lines.getFirst().contains(",") && !lines.get(1).isBlank()
-                && lines.stream().noneMatch(line -> TIGHT_COMMA.matcher(line).find());
+                && lines.stream().noneMatch(line -> TIGHT_COMMA.matcher(line).find() && Amount.read(line, true).isEmpty());
     }
 }

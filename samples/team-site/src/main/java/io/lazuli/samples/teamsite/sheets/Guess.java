@@ -2,9 +2,11 @@ package io.lazuli.samples.teamsite.sheets;
 
 import io.lazuli.samples.teamsite.base.Typed;
 import io.lazuli.samples.teamsite.customers.Field;
+import io.lazuli.samples.teamsite.lists.Amount;
 import io.lazuli.samples.teamsite.lists.ColumnType;
 import io.lazuli.samples.teamsite.lists.Lists;
 import io.lazuli.samples.teamsite.lists.Values;
+import java.util.Currency;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -17,15 +19,21 @@ final class Guess {
     /** So often a choice occurs on average, at least. */
     private static final int MIN_REPEATS = 3;
     private static final int MAX_DIGITS = 15;
-    private static final Pattern CODE = Pattern.compile("[+]\\d.*|0\\d.*|\\d+[eE]\\d+");
+    /** A spreadsheet writes 4.00638E+12 for a long code whose digits it has dropped. */
+    private static final Pattern CODE = Pattern.compile("[+]\\d.*|0\\d.*|\\d+[eE]\\d+|\\d[.,]\\d+E\\+[1-9]\\d");
     private static final Pattern TENTH_POSITION = Pattern.compile("\\d+\\.\\d*[1-9]0");
+    private static final Pattern POSITION = Pattern.compile("\\d+(\\.\\d{1,2})?");
+    private static final Pattern FIRST_POSITIONS = Pattern.compile("\\d+\\.\\d");
+    private static final Pattern VERSION_HEADING = Pattern.compile("(?!.*(date|datum)).*((?<![ck]on)version|release|revision).*");
+    private static final Pattern AMOUNT_HEADING = Pattern.compile(".*(price|amount|cost|total|preis|betrag|kosten|summe).*");
+    private static final Pattern DOTTED = Pattern.compile("\\d+(\\.\\d{1,3}){1,2}");
     private static final Pattern CODE_HEADING =
             Pattern.compile(".*(phone|telefon|mobil|postcode|postalcode|zipcode|postleitzahl).*|tel|fax|zip|plz|iban|ean|isbn");
 
     private Guess() {}
 
     static ColumnType type(String heading, List<Cell> values, Dates dates) {
-        if (values.isEmpty()) {
+        if (values.isEmpty() || areVersions(heading, values)) {
             return ColumnType.TEXT;
         }
         if (Notation.of(ColumnType.DATE).stream().anyMatch(way -> values.stream()
@@ -33,16 +41,12 @@ final class Guess {
             return ColumnType.DATE;
         }
         if (CODE_HEADING.matcher(Field.plain(heading)).matches() || values.stream().anyMatch(Guess::isCode)
-                || arePositions(values)) {
+                || arePositions(heading, values)) {
             return isLong(values) ? ColumnType.LONG_TEXT : ColumnType.TEXT;
         }
-        if (Notation.of(ColumnType.NUMBER).stream().anyMatch(way -> values.stream().allMatch(cell -> Numbers.read(cell, way)
-                .filter(amount -> amount.value().precision() - amount.value().scale() <= MAX_DIGITS
-                        && amount.value().scale() <= MAX_DIGITS).isPresent()))) {
-            List<String> signs = signs(values);
-            return signs.isEmpty() ? ColumnType.NUMBER : signs.stream().allMatch(Numbers::isCurrency)
-                    && signs.stream().map(sign -> Numbers.currencies(sign).getFirst()).distinct().count() == 1
-                    ? ColumnType.MONEY : ColumnType.TEXT;
+        List<Notation> ways = Notation.of(ColumnType.NUMBER).stream().filter(way -> fit(values, way, MAX_DIGITS)).toList();
+        if (!ways.isEmpty()) {
+            return ofNumbers(values, ways);
         }
         List<String> choices = choices(values);
         return isLong(values) ? ColumnType.LONG_TEXT
@@ -51,15 +55,54 @@ final class Guess {
                 ? ColumnType.CHOICE : ColumnType.TEXT;
     }
 
-    private static boolean isCode(Cell cell) {
+    private static boolean fit(List<Cell> values, Notation way, int decimals) {
+        return values.stream().allMatch(cell -> cell.amount(way).map(Amount::value)
+                .filter(value -> value.precision() - value.scale() <= MAX_DIGITS && value.scale() <= decimals).isPresent());
+    }
+
+    /** Money has one currency, and no more decimals than that. A number keeps its only sign in the name of its column. */
+    private static ColumnType ofNumbers(List<Cell> values, List<Notation> ways) {
+        List<String> signs = signs(values);
+        List<String> currencies = currencies(signs);
+        if (currencies.isEmpty()) {
+            return signs.isEmpty() || signs.size() == 1 && !signs.contains("%") ? ColumnType.NUMBER : ColumnType.TEXT;
+        }
+        int decimals = Currency.getInstance(currencies.getFirst()).getDefaultFractionDigits();
+        return ways.stream().anyMatch(way -> fit(values, way, decimals)) ? ColumnType.MONEY
+                : signs.size() == 1 ? ColumnType.NUMBER : ColumnType.TEXT;
+    }
+
+    /** The currencies that all these signs can stand for, the likeliest first. "$" beside "CA$" is another dollar. */
+    static List<String> currencies(List<String> signs) {
+        boolean same = !signs.isEmpty() && signs.stream().allMatch(Amount::isCurrency)
+                && signs.stream().map(sign -> Amount.currencies(sign).getFirst()).distinct().count() == 1;
+        return !same ? List.of() : Amount.currencies(signs.getFirst()).stream()
+                .filter(code -> signs.stream().allMatch(sign -> Amount.currencies(sign).contains(code))).toList();
+    }
+
+    static boolean isCode(Cell cell) {
         return CODE.matcher(cell.text()).matches();
     }
 
-    /** Such as 1.1 and 1.10, which would become the same number. */
-    private static boolean arePositions(List<Cell> values) {
-        Set<String> texts = values.stream().map(Cell::text).collect(Collectors.toSet());
+    /** Whether it is like 1.10, and nothing says that it is an amount. */
+    static boolean mayBePosition(String heading, Cell cell) {
+        return TENTH_POSITION.matcher(cell.written()).matches() && !AMOUNT_HEADING.matcher(Field.plain(heading)).matches();
+    }
+
+    private static boolean areVersions(String heading, List<Cell> values) {
+        String plain = Field.plain(heading);
+        return VERSION_HEADING.matcher(plain).matches() && !AMOUNT_HEADING.matcher(plain).matches()
+                && values.stream().anyMatch(cell -> DOTTED.matcher(cell.written()).matches()) && !isLong(values);
+    }
+
+    /** Amounts have equally many decimals, and positions go from 1.9 to 1.10. As numbers, 1.1 and 1.10 would be the same. */
+    private static boolean arePositions(String heading, List<Cell> values) {
+        Set<String> texts = values.stream().map(Cell::written).collect(Collectors.toSet());
         return texts.stream()
-                .anyMatch(text -> TENTH_POSITION.matcher(text).matches() && texts.contains(text.substring(0, text.length() - 1)));
+                .anyMatch(text -> TENTH_POSITION.matcher(text).matches() && texts.contains(text.substring(0, text.length() - 1)))
+                || texts.stream().allMatch(POSITION.asMatchPredicate())
+                        && texts.stream().anyMatch(FIRST_POSITIONS.asMatchPredicate())
+                        && values.stream().anyMatch(cell -> mayBePosition(heading, cell));
     }
 
     private static boolean isLong(List<Cell> values) {
@@ -69,12 +112,12 @@ final class Guess {
     /** One more than a column can have, at most. */
     static List<String> choices(List<Cell> values) {
         Set<String> seen = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-        return values.stream().map(cell -> Typed.oneLine(cell.text())).filter(seen::add).limit(Lists.MAX_CHOICES + 1).toList();
+        return values.stream().map(cell -> Typed.oneLine(cell.written())).filter(seen::add).limit(Lists.MAX_CHOICES + 1).toList();
     }
 
-    /** The signs of currencies and percent that the numbers have. */
+    /** The currencies, units and percent signs that the numbers have. */
     static List<String> signs(List<Cell> values) {
-        return values.stream().flatMap(cell -> Numbers.read(cell, Notation.POINT).or(() -> Numbers.read(cell, Notation.COMMA))
-                .stream()).map(Numbers.Amount::sign).filter(sign -> !sign.isEmpty()).distinct().toList();
+        return values.stream().flatMap(cell -> cell.amount(Notation.POINT).or(() -> cell.amount(Notation.COMMA)).stream())
+                .map(Amount::sign).filter(sign -> !sign.isEmpty()).distinct().toList();
     }
 }

@@ -97,7 +97,9 @@ public final class ImportPages {
                         .distinct().toList()).addAttribute("separators", Separator.values())
                 .addAttribute("name", list.name()).addAttribute("columns", Preview.columns(table, mapping))
                 .addAttribute("types", Mapping.NEW_TYPES).addAttribute("notes", notes)
-                .addAttribute("handlings", Duplicates.values()).addAttribute("handling", Imports.handling(list, options))
+                .addAttribute("handlings", Stream.of(Duplicates.values())
+                        .filter(one -> one != Duplicates.KEEP || Likeness.knows(list)).toList())
+                .addAttribute("handling", ImportPlanner.handling(list, options))
                 .addAttribute("likeness", list.id() == 0 ? "the same title" : Likeness.description(list));
         try {
             mapping.check(table);

@@ -3,7 +3,7 @@ package io.lazuli.samples.teamsite.sheets;
 import io.lazuli.samples.teamsite.base.Formats;
 import io.lazuli.samples.teamsite.base.Refusal;
 import io.lazuli.samples.teamsite.base.Typed;
-import io.lazuli.samples.teamsite.customers.Likeness;
+import io.lazuli.samples.teamsite.customers.Customers;
 import io.lazuli.samples.teamsite.lists.Cells;
 import io.lazuli.samples.teamsite.lists.Column;
 import io.lazuli.samples.teamsite.lists.Lists;
@@ -20,13 +20,10 @@ import java.time.Clock;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.springframework.stereotype.Service;
@@ -34,8 +31,13 @@ import org.springframework.stereotype.Service;
 /** Prepares an import for its preview, and carries it out. */
 @Service
 public final class Imports {
-    /** @param notes how values are changed to fit their columns */
-    record Prepared(Plan plan, Names names, Set<String> notes) {}
+    /** @param notes how values are spelled differently in their columns @param losses what these cannot keep */
+    record Prepared(Plan plan, Names names, List<String> notes, List<String> losses) {
+        /** What the form sends if the person agrees to just these losses. */
+        String consent() {
+            return Long.toHexString(ImportPlanner.digest(String.join("\n", losses)));
+        }
+    }
 
     private final Lists lists;
     private final Rows rows;
@@ -56,8 +58,13 @@ public final class Imports {
     }
 
     Table table(Site site, Uploads.Upload upload, Options options) {
-        return Table.of(SheetFile.read(uploads.content(upload), options), options, upload.listId() == 0 ? List.of()
-                : lists.require(site, upload.listId()).columns().stream().map(Column::name).toList());
+        Sheet sheet = SheetFile.read(uploads.content(upload), options);
+        if (upload.listId() == 0) {
+            return Table.of(sheet, options, List.of());
+        }
+        TeamList list = lists.require(site, upload.listId());
+        return Table.of(list.purpose().equals(Customers.CONTACTS) ? CardSheet.ifOfGoogle(sheet) : sheet, options,
+                list.columns().stream().map(Column::name).toList());
     }
 
     Mapping mapping(Site site, Uploads.Upload upload, Table table, Options options) {
@@ -70,36 +77,20 @@ public final class Imports {
         return new Dates(LocalDate.now(clock).getYear());
     }
 
-    static Duplicates handling(TeamList list, Options options) {
-        return options.choice("duplicates", Duplicates.class).orElse(Likeness.knows(list) ? Duplicates.SKIP : Duplicates.ADD);
-    }
-
     /** Changes nothing. The mapping must have passed its check. */
     Prepared prepare(Table table, Mapping mapping, Options options) {
         TeamList list = mapping.list();
-        Names names = new Names(cells, views, lists, table, mapping);
+        Names names = new Names(cells, views, lists, table, mapping, options);
         RowReader reader = new RowReader(table, mapping, dates(), names::parse);
         List<RowReader.Entry> entries = table.rows().stream().map(reader::read).toList();
-        Duplicates handling = handling(list, options);
-        Function<Map<Long, String>, List<Likeness.Key>> keys =
-                values -> Likeness.knows(list) || handling != Duplicates.ADD ? Likeness.keys(list, values) : List.of();
-        Set<Likeness.Key> wanted = entries.stream().flatMap(entry -> keys.apply(entry.values()).stream())
-                .collect(Collectors.toSet());
-        Map<Likeness.Key, Plan.Existing> existing = new HashMap<>();
-        Set<Likeness.Key> ofSeveral = new HashSet<>();
-        if (!wanted.isEmpty()) {
-            // The oldest row comes last, and so counts as the original.
-            views.forEachBatch(RowQuery.all(list), batch -> batch.forEach(row -> keys.apply(row.cells()).stream()
-                    .filter(wanted::contains).distinct().forEach(key -> {
-                        if (existing.put(key, new Plan.Existing(row.id(), row.value(list.title()))) != null) {
-                            ofSeveral.add(key);
-                        }
-                    })));
+        ImportPlanner planner = new ImportPlanner(list, entries, options);
+        if (planner.needsRows()) {
+            views.forEachBatch(RowQuery.all(list), batch -> batch.forEach(row -> planner.see(row.id(), row.cells())));
         }
-        return new Prepared(Plan.of(list, entries, keys, existing, ofSeveral, handling), names, reader.notes());
+        return new Prepared(planner.plan(), names, reader.notes(), reader.losses());
     }
 
-    /** Call it in a transaction. It leaves out no more rows with faults than the person has agreed to. */
+    /** Call it in a transaction. It leaves out no more rows with faults, and loses no more, than the person has agreed to. */
     void run(Membership member, long uploadId, Options options) {
         Uploads.Upload upload = uploads.lock(member, uploadId);
         if (upload.isDone()) {
@@ -120,6 +111,10 @@ public final class Imports {
             throw Refusal.conflict("Nothing was imported, because " + Formats.count(plan.faults().size(), "row")
                     + " cannot be read. Update the preview, and agree there to leave them out. Line " + first.line().number()
                     + ": " + first.cause());
+        }
+        if (!prepared.losses().isEmpty() && !options.text("acceptLosses").equals(Optional.of(prepared.consent()))) {
+            throw Refusal.conflict("Nothing was imported, because values would change. Update the preview, and agree there. "
+                    + prepared.losses().getFirst());
         }
         String report = new Writing(list, prepared.names(), member.actor()).carryOut(plan);
         List<Plan.Remark> leftOut = plan.leftOut();
@@ -160,8 +155,7 @@ public final class Imports {
             for (int start = 0; start < ids.length; start += Names.BATCH_SIZE) {
                 long[] batch = Arrays.copyOfRange(ids, start, Math.min(ids.length, start + Names.BATCH_SIZE));
                 List<Rows.Edit> edits = rows.lockAll(list, batch).stream()
-                        .map(row -> new Rows.Edit(row, plan.handling().taken(row.cells(), plan.changes().get(row.id()))))
-                        .toList();
+                        .map(row -> new Rows.Edit(row, plan.changes().get(row.id()).valuesFor(row.cells()))).toList();
                 if (edits.size() < batch.length) {
                     throw Refusal.conflict("Nothing was imported, because a row was deleted meanwhile. Please import again.");
                 }

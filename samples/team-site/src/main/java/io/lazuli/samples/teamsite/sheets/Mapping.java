@@ -4,6 +4,7 @@ import io.lazuli.samples.teamsite.base.Refusal;
 import io.lazuli.samples.teamsite.base.Typed;
 import io.lazuli.samples.teamsite.customers.Customers;
 import io.lazuli.samples.teamsite.customers.Field;
+import io.lazuli.samples.teamsite.lists.Amount;
 import io.lazuli.samples.teamsite.lists.Column;
 import io.lazuli.samples.teamsite.lists.ColumnType;
 import io.lazuli.samples.teamsite.lists.Lists;
@@ -113,7 +114,8 @@ record Mapping(TeamList list, List<Feed> feeds) {
             if (!NEW_TYPES.contains(type)) {
                 throw Options.wrong("to" + index);
             }
-            String columnName = freeName(options.text("name" + index).orElse(table.name(index)), names);
+            String columnName = freeName(options.text("name" + index)
+                    .orElseGet(() -> table.name(index) + (type == ColumnType.NUMBER ? unit(table.values(index)) : "")), names);
             columns.put(index, index == title ? new Column(index + 1, columnName, ColumnType.TEXT, true, List.of(), "", 0, "")
                     : new Column(index + 1, columnName, type, false,
                             type == ColumnType.CHOICE ? Guess.choices(table.values(index)) : List.of(),
@@ -122,6 +124,12 @@ record Mapping(TeamList list, List<Feed> feeds) {
         return new Mapping(new TeamList(0, site, options.text("name").orElse(name), "",
                 columns.values().stream().sorted(Comparator.comparing(column -> !column.required())).toList()),
                 feeds(table, columns, options, dates));
+    }
+
+    /** Such as " (kg)", if all numbers that have a sign have that one. */
+    private static String unit(List<Cell> values) {
+        List<String> signs = Guess.signs(values);
+        return signs.size() == 1 ? " (" + signs.getFirst() + ")" : "";
     }
 
     private static String freeName(String wanted, Set<String> taken) {
@@ -135,7 +143,9 @@ record Mapping(TeamList list, List<Feed> feeds) {
     /** That of the amounts' sign. The person's choice decides for amounts without one, and between the dollars. */
     private static String currency(List<Cell> values, Options options) {
         String chosen = options.text("currency").orElse(DEFAULT_CURRENCY).toUpperCase(Locale.ROOT);
-        List<String> possible = Guess.signs(values).stream().flatMap(sign -> Numbers.currencies(sign).stream()).toList();
+        List<String> signs = Guess.signs(values);
+        List<String> possible = Guess.currencies(signs).isEmpty()
+                ? signs.stream().flatMap(sign -> Amount.currencies(sign).stream()).toList() : Guess.currencies(signs);
         return possible.isEmpty() || possible.contains(chosen) ? chosen : possible.getFirst();
     }
 
@@ -146,7 +156,7 @@ record Mapping(TeamList list, List<Feed> feeds) {
         columns.forEach((index, column) -> {
             List<Notation> ways = Notation.of(column.type());
             if (!ways.isEmpty()) {
-                votes.put(index, column.type().isNumeric() ? Notation.Votes.of(table.values(index), ways, Numbers::read)
+                votes.put(index, column.type().isNumeric() ? Notation.Votes.of(table.values(index), ways, Cell::amount)
                         : Notation.Votes.of(table.values(index), ways, dates::read));
                 ofFile.merge(ways, votes.get(index), Notation.Votes::plus);
             }
@@ -172,7 +182,7 @@ record Mapping(TeamList list, List<Feed> feeds) {
         if (column.type() == ColumnType.DATE) {
             return !semicolons && has.test("/") ? Notation.MONTH_FIRST : Notation.DAY_FIRST;
         }
-        boolean cents = Numbers.currencies(column.currency()).contains(column.currency())
+        boolean cents = Amount.currencies(column.currency()).contains(column.currency())
                 && Currency.getInstance(column.currency()).getDefaultFractionDigits() < 3;
         return (cents ? has.test(".") : semicolons) ? Notation.COMMA : Notation.POINT;
     }

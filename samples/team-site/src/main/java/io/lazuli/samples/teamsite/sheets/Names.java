@@ -15,12 +15,11 @@ import io.lazuli.samples.teamsite.lists.Views;
 import io.lazuli.samples.teamsite.sites.Site;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** Finds the people, files and rows that a file names, each once. A company that does not exist gets a negative id for now. */
 final class Names {
@@ -28,6 +27,10 @@ final class Names {
 
     /** Each takes a query. */
     private static final int MAX_PEOPLE = 1_000;
+    private static final int MAX_CANDIDATES = 5;
+
+    /** @param id negative if the company is new too */
+    private record Candidate(String id, String name) {}
 
     /** A stored value, or why there is none. */
     private record Found(String value, Refusal refusal) {
@@ -40,15 +43,25 @@ final class Names {
         }
     }
 
+    /**
+     * A company of the file that does not exist, while similar ones do.
+     *
+     * @param candidates their names, by what the field sends for them
+     */
+    record Question(String field, String name, Map<String, String> candidates) {}
+
+    private final Options options;
+    private final Map<String, Question> questions = new LinkedHashMap<>();
     private final Cells cells;
     private final Views views;
     private final Site site;
     private final Optional<TeamList> companies;
     private final Map<Long, Map<String, Found>> found = new HashMap<>();
-    private final Map<String, String> newIdsByKey = new HashMap<>();
+    private final Map<String, String> companyIdsByName = new HashMap<>();
     private final Map<String, String> newNamesById = new HashMap<>();
 
-    Names(Cells cells, Views views, Lists lists, Table table, Mapping mapping) {
+    Names(Cells cells, Views views, Lists lists, Table table, Mapping mapping, Options options) {
+        this.options = options;
         this.cells = cells;
         this.views = views;
         site = mapping.list().site();
@@ -56,7 +69,7 @@ final class Names {
         mapping.feeds().forEach(feed -> feed.column()
                 .filter(column -> column.type().isItem() || column.type() == ColumnType.PERSON)
                 .ifPresent(column -> found.put(column.id(), find(column,
-                        table.values(feed.index()).stream().map(cell -> Typed.oneLine(cell.text())).distinct().toList()))));
+                        table.values(feed.index()).stream().map(cell -> Typed.oneLine(cell.written())).distinct().toList()))));
     }
 
     /** As {@link Cells#parse}, but without a query. */
@@ -87,9 +100,8 @@ final class Names {
                     .forEach(unknown::add);
         }
         if (!unknown.isEmpty() && isCompany(column)) {
-            Map<String, List<Long>> alike = companiesLike(unknown);
-            unknown.forEach(name -> results.put(name, Found.of(() -> alike.containsKey(Likeness.company(name))
-                    ? Cells.onlyItem(column, name, alike.get(Likeness.company(name))) : newCompany(column, name))));
+            Map<String, Map<String, Candidate>> alike = companiesLike(unknown);
+            unknown.forEach(name -> results.put(name, Found.of(() -> company(column, name, alike.get(Likeness.company(name))))));
         }
         return results;
     }
@@ -98,17 +110,41 @@ final class Names {
         return companies.filter(list -> list.id() == column.targetListId()).isPresent();
     }
 
-    private Map<String, List<Long>> companiesLike(List<String> names) {
+    /** For what similar names share, the candidates by what a field sends for them. */
+    private Map<String, Map<String, Candidate>> companiesLike(List<String> names) {
         TeamList list = companies.orElseThrow();
-        Set<String> wanted = names.stream().map(Likeness::company).collect(Collectors.toSet());
-        Map<String, List<Long>> alike = new HashMap<>();
+        Map<String, Map<String, Candidate>> alike = new HashMap<>();
+        names.forEach(name -> alike.putIfAbsent(Likeness.company(name), new LinkedHashMap<>()));
         views.forEachBatch(RowQuery.all(list), rows -> rows.forEach(row -> {
-            String key = Likeness.company(row.value(list.title()));
-            if (wanted.contains(key)) {
-                alike.computeIfAbsent(key, any -> new ArrayList<>()).add(row.id());
+            Map<String, Candidate> candidates = alike.get(Likeness.company(row.value(list.title())));
+            if (candidates != null && candidates.size() < MAX_CANDIDATES) {
+                candidates.put(Long.toString(row.id()), new Candidate(Long.toString(row.id()), row.value(list.title())));
             }
         }));
         return alike;
+    }
+
+    /** It is a new company, unless the person has chosen a similar one. */
+    private String company(Column column, String name, Map<String, Candidate> candidates) {
+        String exact = Likeness.exact(name);
+        if (!companyIdsByName.containsKey(exact)) {
+            String field = "company" + Long.toHexString(ImportPlanner.digest(exact));
+            if (!candidates.isEmpty()) {
+                Map<String, String> labels = new LinkedHashMap<>();
+                candidates.forEach((value, one) -> labels.put(value, one.name() + (one.id().startsWith("-") ? " (new)" : "")));
+                questions.put(field, new Question(field, name, labels));
+            }
+            Optional<String> answer = options.text(field);
+            if (answer.isPresent() && !candidates.containsKey(answer.get())) {
+                throw Values.wrong(column, name, "was to become a company that is no longer offered. Choose again");
+            }
+            String id = answer.isPresent() ? candidates.get(answer.get()).id() : newCompany(column, name);
+            if (answer.isEmpty() && candidates.size() < MAX_CANDIDATES) {
+                candidates.put(field, new Candidate(id, name));
+            }
+            companyIdsByName.put(exact, id);
+        }
+        return companyIdsByName.get(exact);
     }
 
     private String newCompany(Column column, String name) {
@@ -116,14 +152,18 @@ final class Names {
         companies.orElseThrow().columns().stream().skip(1).filter(Column::required).findFirst().ifPresent(required -> {
             throw Refusal.invalid("The company “" + name + "” does not exist, and a new one needs “" + required.name() + "”.");
         });
-        String id = newIdsByKey.computeIfAbsent(Likeness.company(name), key -> Integer.toString(-1 - newIdsByKey.size()));
-        newNamesById.putIfAbsent(id, name);
+        String id = Integer.toString(-1 - newNamesById.size());
+        newNamesById.put(id, name);
         return id;
     }
 
     /** The name, if the value stands for a company that is still to be made. */
     Optional<String> newCompanyIn(Column column, String value) {
         return isCompany(column) ? Optional.ofNullable(newNamesById.get(value)) : Optional.empty();
+    }
+
+    List<Question> questions() {
+        return List.copyOf(questions.values());
     }
 
     Optional<TeamList> companies() {

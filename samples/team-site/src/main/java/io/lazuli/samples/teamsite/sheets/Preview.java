@@ -12,15 +12,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** What the page shows of a prepared import. It holds nothing large, so the page can be sent after the import's turn. */
-public record Preview(int additions, int changes, Remarks faults, Remarks duplicates, long newCompanies, List<String> headings,
+public record Preview(int additions, int changes, int skipped, Remarks faults, Remarks duplicates, Remarks similar,
+        long newCompanies, Companies similarCompanies, List<String> losses, String consent, List<String> headings,
         List<List<String>> sample) {
     private static final int MAX_REMARKS = 100;
     private static final int SAMPLE_ROWS = 8;
     private static final int SAMPLE_VALUES = 3;
     private static final int QUOTED_LENGTH = 80;
 
-    /** @param url of the list's row that it is about, or empty */
-    public record Remark(int line, String start, String cause, String url) {}
+    /** @param url of the list's row that it is about, or empty @param field see {@link Plan.Remark} */
+    public record Remark(int line, String start, String cause, String url, String field) {}
+
+    /** See {@link Names.Question}. */
+    public record Company(String field, String name, Map<String, String> candidates) {}
+
+    public record Companies(int count, List<Company> first) {}
 
     public record Remarks(int count, List<Remark> first) {}
 
@@ -36,14 +42,20 @@ public record Preview(int additions, int changes, Remarks faults, Remarks duplic
     static Preview of(Table table, Mapping mapping, Imports.Prepared prepared, Cells cells) {
         TeamList list = mapping.list();
         Plan plan = prepared.plan();
-        List<Map<Long, String>> written = Stream.concat(plan.additions().stream(), plan.changes().values().stream()).toList();
+        List<Map<Long, String>> written =
+                Stream.concat(plan.additions().stream(), plan.changes().values().stream().map(Plan.Change::fills)).toList();
         List<Map<Long, String>> sample = written.stream().limit(SAMPLE_ROWS).toList();
         List<Column> columns = list.columns().stream().filter(column -> !mapping.feedsOf(column, table).isEmpty()).toList();
         Labels labels = cells.labels(list, sample);
-        return new Preview(plan.additions().size(), plan.changes().size(), remarks(list, plan.faults()),
-                remarks(list, plan.duplicates()), columns.stream().flatMap(column -> written.stream()
+        List<Names.Question> questions = prepared.names().questions();
+        return new Preview(plan.additions().size(), plan.changes().size(), plan.skipped().size(), remarks(list, plan.faults()),
+                remarks(list, plan.duplicates().stream().filter(remark -> remark.field().isEmpty()).toList()),
+                remarks(list, plan.similar()), columns.stream().flatMap(column -> written.stream()
                         .flatMap(values -> prepared.names().newCompanyIn(column, values.get(column.id())).stream())).distinct()
                         .count(),
+                new Companies(questions.size(), questions.stream().limit(MAX_REMARKS)
+                        .map(one -> new Company(one.field(), one.name(), one.candidates())).toList()),
+                prepared.losses(), prepared.consent(),
                 columns.stream().map(Column::name).toList(), sample.stream().map(values -> columns.stream().map(column -> {
                     String value = values.getOrDefault(column.id(), "");
                     return quoted(prepared.names().newCompanyIn(column, value).map(name -> name + " (new)")
@@ -54,7 +66,7 @@ public record Preview(int additions, int changes, Remarks faults, Remarks duplic
     private static Remarks remarks(TeamList list, List<Plan.Remark> remarks) {
         return new Remarks(remarks.size(), remarks.stream().limit(MAX_REMARKS).map(remark -> new Remark(remark.line().number(),
                 examples(remark.line().cells().stream().filter(cell -> cell.kind() != Cell.Kind.FAULT)), remark.cause(),
-                remark.rowId() == 0 ? "" : Item.Kind.ROW.url(list.site(), remark.rowId()))).toList());
+                remark.rowId() == 0 ? "" : Item.Kind.ROW.url(list.site(), remark.rowId()), remark.field())).toList());
     }
 
     static List<FileColumn> columns(Table table, Mapping mapping) {
@@ -74,11 +86,12 @@ public record Preview(int additions, int changes, Remarks faults, Remarks duplic
         return Stream.concat(Stream.of(leftOut).filter(names -> !names.isEmpty())
                         .map(names -> "These columns have values, but are left out: " + names + "."),
                 mapping.feeds().stream().filter(Mapping.Feed::ambiguous).map(feed -> "“" + quoted(table.name(feed.index()))
-                        + "” can be read in two ways. It is read like " + feed.notation().orElseThrow().label() + "."));
+                        + "” can be read in two ways. The rows below show it like " + feed.notation().orElseThrow().label()
+                        + "."));
     }
 
     private static String examples(Stream<Cell> cells) {
-        return quoted(cells.filter(cell -> !cell.isEmpty()).map(Cell::text).distinct().limit(SAMPLE_VALUES)
+        return quoted(cells.filter(cell -> !cell.isEmpty()).map(Cell::written).distinct().limit(SAMPLE_VALUES)
                 .collect(Collectors.joining(" · ")));
     }
 

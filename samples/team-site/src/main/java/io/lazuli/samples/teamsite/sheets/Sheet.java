@@ -16,8 +16,12 @@ final class Sheet {
 
     enum Format { CSV, XLSX, VCARD }
 
-    /** @param number as an editor or a spreadsheet counts it @param cells without the empty ones at the end */
-    record Line(int number, List<Cell> cells) {
+    /**
+     * @param number as an editor or a spreadsheet counts it
+     * @param cells without the empty ones at the end
+     * @param width with those
+     */
+    record Line(int number, List<Cell> cells, int width) {
         Cell cell(int index) {
             return index < cells.size() ? cells.get(index) : Cell.EMPTY;
         }
@@ -53,16 +57,20 @@ final class Sheet {
             width--;
         }
         if (width > 0) {
-            if (width > MAX_COLUMNS) {
-                throw Refusal.tooLarge("Line " + number + " has more than " + MAX_COLUMNS + " columns. Remove some.");
-            }
-            Line line = new Line(number, List.copyOf(cells.subList(0, width)));
+            requireWidth(number, width);
+            Line line = new Line(number, List.copyOf(cells.subList(0, width)), cells.size());
             lines.add(line);
             cellCount += (int) line.filled();
-            characters += line.cells().stream().mapToLong(cell -> cell.text().length()).sum();
+            characters += line.cells().stream().mapToLong(cell -> cell.text().length() + cell.link().length()).sum();
             require(lines.size() - MAX_HEAD_LINES, MAX_ROWS, "rows");
             require(cellCount, MAX_CELLS, "filled cells");
             require(characters, MAX_CHARACTERS, "characters");
+        }
+    }
+
+    static void requireWidth(int line, int width) {
+        if (width > MAX_COLUMNS) {
+            throw Refusal.tooLarge("Line " + line + " has more than " + MAX_COLUMNS + " columns. Remove some.");
         }
     }
 
@@ -75,6 +83,13 @@ final class Sheet {
     /** Adds a sentence for the preview. */
     void note(String note) {
         notes.add(note);
+    }
+
+    /** Tells of so many things, if there are any. */
+    void note(int count, String noun, String rest) {
+        if (count > 0) {
+            note("The sheet has " + Formats.count(count, noun) + " " + rest);
+        }
     }
 
     Source source() {

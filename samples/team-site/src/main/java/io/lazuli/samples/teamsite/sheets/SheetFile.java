@@ -1,10 +1,8 @@
 package io.lazuli.samples.teamsite.sheets;
 
-import io.lazuli.samples.teamsite.base.Formats;
 import io.lazuli.samples.teamsite.base.PlainText;
 import io.lazuli.samples.teamsite.base.Refusal;
 import io.lazuli.samples.teamsite.customers.CardReader;
-import io.lazuli.samples.teamsite.customers.Field;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
@@ -69,20 +67,11 @@ final class SheetFile {
 
     /** Each card is a line, below a line of headings that has the number 0. */
     private static Sheet cards(String text, Charset charset) {
-        Sheet sheet = new Sheet(new Sheet.Source(Sheet.Format.VCARD, List.of(), 0, charset.name(), Separator.COMMA));
-        sheet.add(0, Stream.of(Field.values()).map(field -> Cell.of(field.label())).toList());
+        CardSheet cards = new CardSheet(new Sheet.Source(Sheet.Format.VCARD, List.of(), 0, charset.name(), Separator.COMMA), 0);
         int number = 0;
-        int photos = 0;
-        for (Iterator<CardReader.Card> cards = CardReader.read(text).iterator(); cards.hasNext();) {
-            CardReader.Card card = cards.next();
-            String fault = card.fault().isEmpty() && card.fields().isEmpty() ? "The card is empty." : card.fault();
-            sheet.add(++number, Stream.of(Field.values()).map(field -> field == Field.NAME && !fault.isEmpty() ? Cell.fault(fault)
-                    : Cell.of(card.fields().getOrDefault(field, ""))).toList());
-            photos += card.hasPhoto() ? 1 : 0;
+        for (Iterator<CardReader.Card> read = CardReader.read(text).iterator(); read.hasNext();) {
+            cards.add(++number, read.next());
         }
-        if (photos > 0) {
-            sheet.note("The file has " + Formats.count(photos, "photo") + ". Photos are not imported.");
-        }
-        return sheet;
+        return cards.finish();
     }
 }

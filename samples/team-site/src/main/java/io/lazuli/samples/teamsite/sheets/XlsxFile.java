@@ -1,86 +1,43 @@
 package io.lazuli.samples.teamsite.sheets;
 
-import io.lazuli.samples.teamsite.base.Formats;
 import io.lazuli.samples.teamsite.base.Refusal;
 import io.lazuli.samples.teamsite.base.Typed;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.math.BigDecimal;
-import java.math.MathContext;
-import java.math.RoundingMode;
-import java.time.Duration;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
-import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import org.dhatim.fastexcel.reader.CellType;
-import org.dhatim.fastexcel.reader.ReadableWorkbook;
-import org.dhatim.fastexcel.reader.ReadingOptions;
-import org.dhatim.fastexcel.reader.SheetVisibility;
+import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads one sheet of a workbook. A formula gives the result that was saved with it. */
+/**
+ * Reads a workbook, and one of its sheets. The libraries for that do not serve: those that stream read no strict workbook, and
+ * believe each size and index in a file.
+ */
 final class XlsxFile {
     private static final Logger LOG = LoggerFactory.getLogger(XlsxFile.class);
-    /** A spreadsheet shows 15 digits. Those after them are noise. */
-    private static final MathContext SHOWN_DIGITS = new MathContext(15);
-    private static final int MAX_DECIMALS = 15;
-    /** A difference such as 100.1 - 100 has its noise earlier. */
-    private static final int MAX_RESULT_DECIMALS = 10;
-    /** Also the empty cells, which the library makes room for. */
-    private static final long MAX_AREA = 100_000_000;
-    private static final int MAX_FORMAT_LENGTH = 255;
-    /** That of 31 December 9999. */
-    private static final int LAST_DAY = 2_958_465;
-    private static final Pattern ERROR = Pattern.compile("#[A-Z/0_]+[!?]|#N/A");
-    /** How a workbook spells a character that XML lacks. */
-    private static final Pattern ESCAPE = Pattern.compile("_x(\\p{XDigit}{4})_");
 
-    private enum Look { NUMBER, DATE, TIME, DURATION, PERCENT, PADDED }
+    /** A sheet of cells. Those with only a chart do not count. */
+    private record Tab(String name, String part, boolean visible) {}
 
-    /** @param digits how many a padded number has */
-    private record Format(Look look, String sign, int digits) {
-        private static final Pattern LITERAL = Pattern.compile("\"[^\"]*\"|\\[[^]]*]|[\\\\_*].|(?i:general)");
-        private static final Pattern SIGN = Pattern.compile("\\[\\$([^-\\]]+)|\"([^\"]+)\"|(?<!\\[)(\\p{Sc})");
+    private final XlsxPackage parts;
+    private final List<Tab> tabs = new ArrayList<>();
+    private final List<Cell> sharedStrings = new ArrayList<>();
+    private final List<XlsxFormat> styles = new ArrayList<>();
+    private boolean from1904;
+    private boolean hasChartSheet;
 
-        static Format of(int id, String code) {
-            String bare = LITERAL.matcher(code).replaceAll("").toLowerCase(Locale.ROOT);
-            // The formats with these ids are dates in East Asia, and a file does not spell them out.
-            boolean eastern = code.isEmpty() && (id >= 27 && id <= 36 || id >= 50 && id <= 58);
-            Look look = code.startsWith("[h") ? Look.DURATION : eastern || bare.matches(".*([dy]|mmm).*") ? Look.DATE
-                    : bare.matches(".*[hs].*") ? Look.TIME : bare.contains("%") ? Look.PERCENT
-                    : bare.matches("0[0 -]*0") ? Look.PADDED : Look.NUMBER;
-            return new Format(look, SIGN.matcher(code).results().flatMap(found -> Stream.of(1, 2, 3).map(found::group))
-                    .filter(Objects::nonNull).map(String::strip).filter(Numbers::isCurrency).findFirst().orElse(""),
-                    bare.replaceAll("[^0]", "").length());
-        }
+    private XlsxFile(XlsxPackage parts) {
+        this.parts = parts;
     }
 
-    private final Map<Integer, Format> formats = new HashMap<>();
-
-    private XlsxFile() {}
-
     static Sheet read(byte[] file, Options options) {
-        try {
-            XlsxCheck check = XlsxCheck.of(file);
-            try (ReadableWorkbook book =
-                    new ReadableWorkbook(new ByteArrayInputStream(file), new ReadingOptions(check.hasStyles(), true))) {
-                Sheet sheet = new XlsxFile().choose(book, options);
-                if (check.formulasWithoutResult() > 0) {
-                    sheet.note("The workbook has " + Formats.count(check.formulasWithoutResult(), "formula") + " without a saved "
-                            + "result, and such cells are empty here. Open the file in a spreadsheet and save it again.");
-                }
-                return sheet;
-            }
+        try (XlsxPackage parts = new XlsxPackage(file)) {
+            XlsxFile book = new XlsxFile(parts);
+            book.readWorkbook();
+            return book.choose(options);
         } catch (Refusal e) {
             throw e;
         } catch (IOException | RuntimeException e) {
@@ -93,22 +50,103 @@ final class XlsxFile {
         return Refusal.invalid("The workbook is damaged, or of a rare kind. Open it in a spreadsheet." + SheetFile.ADVICE);
     }
 
+    private void readWorkbook() throws IOException {
+        if (parts.has("content.xml")) {
+            throw Refusal.invalid("This is an OpenDocument file (.ods)." + SheetFile.ADVICE);
+        }
+        String main = target(parts.relationships(""), "officeDocument").orElse("xl/workbook.xml");
+        if (main.endsWith(".bin")) {
+            throw Refusal.invalid("This is a binary workbook (.xlsb)." + SheetFile.ADVICE);
+        }
+        Map<String, XlsxPackage.Relationship> related = parts.relationships(main);
+        if (parts.has(main)) {
+            parts.walk(main, (name, attribute) -> {
+                from1904 |= name.equals("workbookPr") && isTrue(attribute.apply("date1904"));
+                if (name.equals("sheet") && related.containsKey(attribute.apply("id"))) {
+                    XlsxPackage.Relationship sheet = related.get(attribute.apply("id"));
+                    hasChartSheet |= sheet.type().equals("chartsheet");
+                    if (sheet.type().equals("worksheet")) {
+                        tabs.add(new Tab(parts.keep(Typed.oneLine(attribute.apply("name"))), sheet.target(),
+                                !attribute.apply("state").matches("hidden|veryHidden")));
+                    }
+                }
+            });
+        }
+        if (tabs.isEmpty()) {
+            throw Refusal.invalid(hasChartSheet ? "The workbook has only charts, and no sheet with cells."
+                    : "This archive is no xlsx workbook. Unpack it, or open it in its program." + SheetFile.ADVICE);
+        }
+        for (String part : target(related, "sharedStrings").filter(parts::has).stream().toList()) {
+            readSharedStrings(part);
+        }
+        for (String part : target(related, "styles").filter(parts::has).stream().toList()) {
+            readStyles(part);
+        }
+    }
+
+    static boolean isTrue(String attribute) {
+        return attribute.equals("1") || attribute.equalsIgnoreCase("true");
+    }
+
+    static Optional<String> target(Map<String, XlsxPackage.Relationship> related, String type) {
+        return related.values().stream().filter(one -> one.type().equals(type)).map(XlsxPackage.Relationship::target).findFirst();
+    }
+
+    private void readSharedStrings(String part) throws IOException {
+        XlsxText runs = new XlsxText();
+        parts.walk(part, new XlsxPackage.Visitor() {
+            @Override
+            public void start(String name, UnaryOperator<String> attribute) {}
+
+            @Override
+            public void end(String name, String text) {
+                runs.end(name, text);
+                if (name.equals("si")) {
+                    sharedStrings.add(runs.take());
+                    parts.keep(sharedStrings.getLast().text());
+                }
+            }
+        });
+    }
+
+    private void readStyles(String part) throws IOException {
+        Map<String, String> codes = new HashMap<>();
+        Map<String, XlsxFormat> formats = new HashMap<>();
+        parts.walk(part, new XlsxPackage.Visitor() {
+            private boolean ofCells;
+
+            @Override
+            public void start(String name, UnaryOperator<String> attribute) {
+                ofCells |= name.equals("cellXfs");
+                if (name.equals("numFmt")) {
+                    codes.put(parts.keep(attribute.apply("numFmtId")), parts.keep(attribute.apply("formatCode")));
+                } else if (ofCells && name.equals("xf")) {
+                    styles.add(formats.computeIfAbsent(parts.keep(attribute.apply("numFmtId")),
+                            id -> XlsxFormat.of(id.isEmpty() ? 0 : Integer.parseInt(id), codes.getOrDefault(id, ""))));
+                }
+            }
+
+            @Override
+            public void end(String name, String text) {
+                ofCells &= !name.equals("cellXfs");
+            }
+        });
+    }
+
     /** Without a wish, it is the first visible sheet that has a table. */
-    private Sheet choose(ReadableWorkbook book, Options options) throws IOException {
-        List<String> names = book.getSheets().map(sheet -> Typed.oneLine(sheet.getName())).toList();
+    private Sheet choose(Options options) throws IOException {
         Optional<Long> wanted = options.number("sheet");
         if (wanted.isPresent()) {
-            return read(book, names, (int) (long) wanted.filter(index -> index < names.size())
-                    .orElseThrow(() -> Options.wrong("sheet")));
+            return sheet((int) (long) wanted.filter(index -> index < tabs.size()).orElseThrow(() -> Options.wrong("sheet")));
         }
         Sheet best = null;
-        for (int index = 0; index < Math.min(names.size(), Sheet.MAX_HEAD_LINES) && (best == null || !isTable(best)); index++) {
-            if (book.getSheet(index).orElseThrow().getVisibility() == SheetVisibility.VISIBLE) {
-                Sheet sheet = read(book, names, index);
+        for (int index = 0; index < Math.min(tabs.size(), Sheet.MAX_HEAD_LINES) && (best == null || !isTable(best)); index++) {
+            if (tabs.get(index).visible()) {
+                Sheet sheet = sheet(index);
                 best = best == null || isTable(sheet) || sheet.lines().size() > best.lines().size() ? sheet : best;
             }
         }
-        return best == null ? read(book, names, 0) : best;
+        return best == null ? sheet(0) : best;
     }
 
     private static boolean isTable(Sheet sheet) {
@@ -116,74 +154,16 @@ final class XlsxFile {
                 || sheet.lines().stream().filter(line -> line.filled() > 1).count() > 1;
     }
 
-    private Sheet read(ReadableWorkbook book, List<String> names, int index) throws IOException {
-        Sheet sheet = new Sheet(new Sheet.Source(Sheet.Format.XLSX, names, index, "", Separator.COMMA));
-        if (names.size() > 1) {
-            sheet.note("The workbook has " + names.size() + " sheets. Only “" + names.get(index) + "” is imported.");
+    private Sheet sheet(int index) throws IOException {
+        Sheet.Source source =
+                new Sheet.Source(Sheet.Format.XLSX, tabs.stream().map(Tab::name).toList(), index, "", Separator.COMMA);
+        Sheet sheet = new XlsxSheet(parts, sharedStrings, styles, from1904, source).read(tabs.get(index).part());
+        if (tabs.size() > 1) {
+            sheet.note("The workbook has " + tabs.size() + " sheets. Only “" + tabs.get(index).name() + "” is imported.");
         }
-        int number = 0;
-        int width = 1;
-        long area = 0;
-        try (var rows = book.getSheet(index).orElseThrow().openStream()) {
-            for (var iterator = rows.iterator(); iterator.hasNext();) {
-                var row = iterator.next();
-                // Rows need not have numbers.
-                number = Math.max(number + 1, row.getRowNum());
-                width = Math.max(width, row.getCellCount());
-                area += width;
-                Sheet.require(area, MAX_AREA, "cells, with the empty ones that have a style");
-                sheet.add(number, row.stream().map(this::cell).toList());
-            }
+        if (hasChartSheet) {
+            sheet.note("Sheets with only a chart are not imported.");
         }
         return sheet;
-    }
-
-    private Cell cell(org.dhatim.fastexcel.reader.Cell cell) {
-        return switch (cell == null ? null : cell.getValue()) {
-            case null -> cell != null && cell.getType() == CellType.ERROR ? error(cell.getRawValue()) : Cell.EMPTY;
-            case BigDecimal number -> number(cell, number.doubleValue());
-            case Boolean truth -> Cell.of(truth ? "TRUE" : "FALSE");
-            case String text when cell.getType() != CellType.STRING && ERROR.matcher(text).matches() -> error(text);
-            case Object text -> Cell.of(ESCAPE.matcher(text.toString()).replaceAll(
-                    escape -> Matcher.quoteReplacement(Character.toString(Integer.parseInt(escape.group(1), 16)))));
-        };
-    }
-
-    private static Cell error(String text) {
-        return Cell.fault("The cell has the error " + Typed.shortened(Typed.oneLine(text), MAX_FORMAT_LENGTH) + ".");
-    }
-
-    private Cell number(org.dhatim.fastexcel.reader.Cell cell, double value) {
-        if (!Double.isFinite(value)) {
-            return error("#NUM!");
-        }
-        Format format = formats.computeIfAbsent(Objects.requireNonNullElse(cell.getDataFormatId(), 0),
-                id -> Format.of(id, Typed.shortened(Objects.toString(cell.getDataFormatString(), ""), MAX_FORMAT_LENGTH)));
-        BigDecimal number = new BigDecimal(value, SHOWN_DIGITS)
-                .setScale(cell.getType() == CellType.FORMULA ? MAX_RESULT_DECIMALS : MAX_DECIMALS, RoundingMode.HALF_UP);
-        String plain = Formats.number(number);
-        return switch (value < 0 && format.look() != Look.PERCENT || value > LAST_DAY && format.look() != Look.PADDED
-                ? Look.NUMBER : format.look()) {
-            case NUMBER -> new Cell(Cell.Kind.NUMBER, plain, format.sign());
-            case PERCENT -> Cell.of(Formats.number(number.movePointRight(2)) + "%");
-            case PADDED -> plain.length() < format.digits() && !plain.contains(".")
-                    ? Cell.of("0".repeat(format.digits() - plain.length()) + plain) : new Cell(Cell.Kind.NUMBER, plain, "");
-            case DATE -> {
-                LocalDateTime moment = moment(cell);
-                yield Cell.of(moment.toLocalDate() + (moment.toLocalTime().equals(LocalTime.MIDNIGHT) ? ""
-                        : " " + moment.toLocalTime()));
-            }
-            case TIME -> Cell.of(moment(cell).toLocalTime().toString());
-            case DURATION -> {
-                Duration time = Duration.ofSeconds(Math.round(value * Duration.ofDays(1).toSeconds()));
-                yield Cell.of(String.format(Locale.ROOT, "%d:%02d:%02d", time.toHours(), time.toMinutesPart(),
-                        time.toSecondsPart()));
-            }
-        };
-    }
-
-    /** To the nearest second. The library knows whether the workbook counts from 1900 or 1904. */
-    private static LocalDateTime moment(org.dhatim.fastexcel.reader.Cell cell) {
-        return cell.asDate().plus(500, ChronoUnit.MILLIS).truncatedTo(ChronoUnit.SECONDS);
     }
 }

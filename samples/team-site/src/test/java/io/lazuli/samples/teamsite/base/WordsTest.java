@@ -1,6 +1,7 @@
 package io.lazuli.samples.teamsite.base;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
@@ -30,7 +31,7 @@ class WordsTest {
 
     @Test
     void aQueryHasPrefixesOnlyOfLongerWords() {
-        assertEquals("muller:* & 42 & 東 & 京", Words.Query.of("'Müller' | !42 東京").literal());
+        assertEquals("(muller:* | mueller:*) & 42 & 東 & 京", Words.Query.of("'Müller' | !42 東京").literal());
     }
 
     @Test
@@ -59,5 +60,19 @@ class WordsTest {
             assertEquals(cleaned, Typed.clean(cleaned));
             assertEquals(1, (Typed.oneLine(cleaned) + ".").lines().count());
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Mueller,Müller", "Muller,Müller", "MÜLLER,Mueller", "Mu\u0308ller,Mueller", "muell,Müller", "Groesse,Größe",
+        "Größe,GROESSE", "Menue,Menü", "Oel,Öl", "Baeuerle,Bäuerle", "Goethestrasse,Goethestraße", "Soeren,Søren",
+        "Poesiebuecher,Poesiebücher", "Rueckuebertragungsgebuehr,Rückübertragungsgebühr"})
+    void anUmlautIsFoundInEachSpelling(String typed, String written) {
+        assertTrue(Words.Query.of(typed).matches(written));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"Bauer,Baur", "true,truck", "Quelle,Qulle", "Muller,Mueller"})
+    void otherVowelsAreNoUmlauts(String typed, String written) {
+        assertFalse(Words.Query.of(typed).matches(written));
     }
 }

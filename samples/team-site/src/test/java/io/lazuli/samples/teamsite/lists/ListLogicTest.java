@@ -7,7 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.samples.teamsite.base.Refusal;
 import io.lazuli.samples.teamsite.base.Seeded;
 import io.lazuli.samples.teamsite.base.Typed;
+import java.math.BigDecimal;
+import java.text.NumberFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -27,9 +30,38 @@ class ListLogicTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"1,5", "NaN", "1.005", "1e99", "1e999999999", "٣"})
+    @ValueSource(strings = {"1,5,0", "12 34", "10²", "5 CHF", "5%", "1,0055", "NaN", "1.005", "1e99", "1e999999999", "٣"})
     void whatIsNoAmountIsRefusedWithItsColumn(String typed) {
         assertTrue(assertThrows(Refusal.class, () -> Values.number(SUM, typed)).getMessage().startsWith("Sum: "));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"112,50|112.5", "1.234,50 €|1234.5", "1,234.50|1234.5", "1 234|1234", "-0,5|-0.5",
+        "EUR 12,-|12", "1.234.567|1234567", "0,500|0.5", "1.5000|1.5"})
+    void anAmountIsReadWithAPointOrAComma(String typed, String stored) {
+        assertEquals(stored, Values.number(SUM, typed));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"1.000|1000 or 1", "1,500|1500 or 1.5", "-12,345 €|-12345 or -12.3450"})
+    void anAmountWithTwoReadingsIsRefusedWithBoth(String typed, String readings) {
+        assertEquals("Sum: “" + typed + "” can be read in two ways. Write " + readings + ".",
+                assertThrows(Refusal.class, () -> Values.number(SUM, typed)).getMessage());
+    }
+
+    @Test
+    void noSpellingOfANumberGivesAnotherValue() {
+        Random random = Seeded.random();
+        for (int round = 0; round < 2_000; round++) {
+            BigDecimal number = BigDecimal.valueOf(random.nextLong() >> random.nextInt(18, 64), random.nextInt(3));
+            String typed = NumberFormat.getInstance(List.of(Locale.US, Locale.GERMANY, Locale.FRANCE, Locale.of("de", "CH"))
+                    .get(round % 4)).format(number);
+            try {
+                assertEquals(0, number.compareTo(new BigDecimal(Values.number(SUM, typed))), typed);
+            } catch (Refusal e) {
+                assertTrue(typed.matches("-?\\d{1,3}[.,]\\d{3}"), e.getMessage());
+            }
+        }
     }
 
     @Test

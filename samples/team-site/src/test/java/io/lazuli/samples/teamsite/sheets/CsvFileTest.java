@@ -77,7 +77,11 @@ class CsvFileTest {
             assertColumn("TEXT", text, text);
         }
         assertColumn("TEXT", "1.1 1.10", "1.1", "1.10");
-        assertColumn("NUMBER", "1.2 1.1", "1.2", "1.10");
+        assertColumn("TEXT", "1.2 1.10", "1.2", "1.10");
+        assertColumn("TEXT", "4.00638E+12", "4.00638E+12");
+        assertColumn("TEXT", "10²", "10²");
+        assertEquals(List.of("a|1.10|1.13.10|1.1", "b|2.25|1.2.10|1.2"),
+                Reading.of("T,Version,Release,Price\na,1.10,1.13.10,1.10\nb,2.25,1.2.10,1.2").rows());
         assertColumn("TEXT", "1203 12E3", "1203", "12E3");
         assertColumn("TEXT", "$1 €1", "$1", "€1");
         assertColumn("TEXT", "01067 10115", "=\"01067\"", "10115");
@@ -96,6 +100,40 @@ class CsvFileTest {
         assertEquals(List.of("t|2030-01-02|1234"), Reading.of("T;D;N\nt;2/1/2030;1.234").rows());
         assertEquals(List.of("t|2030-02-01|1.234"),
                 Reading.of("T;D;N\nt;2/1/2030;1.234", "read1", "MONTH_FIRST", "read2", "POINT").rows());
+    }
+
+    @Test
+    void aNewColumnLosesNothingAndAChosenTypeTellsWhatItLoses() {
+        String file = "T;Price;Code;At;Rate\nt;0,1799 €;007;2030-01-31 10:30;19%";
+        Reading guessed = Reading.of(file);
+        assertEquals("T TEXT|Price (€) NUMBER|Code TEXT|At TEXT|Rate TEXT", guessed.columns());
+        assertEquals(List.of("t|0.1799|007|2030-01-31 10:30|19%"), guessed.rows());
+        assertEquals(List.of(), guessed.reader().losses());
+        assertEquals(List.of("“Price” rounds its amounts to 2 decimals: “0,1799 €” becomes 0.18.",
+                "“Code” drops leading zeros: “007” becomes 7.",
+                "“At” keeps its dates without the time of the day: “2030-01-31 10:30” becomes 2030-01-31.",
+                "“Rate” keeps its numbers without their sign or unit: “19%” becomes 19."),
+                Reading.of(file, "to1", "MONEY", "to2", "NUMBER", "to3", "DATE", "to4", "NUMBER", "name4", "Rate").reader()
+                        .losses());
+    }
+
+    @Test
+    void anotherSpellingOfAValueIsNamed() {
+        assertEquals(List.of("“T” has one line, so line breaks become spaces: “a b”.",
+                "“V” holds numbers, so it drops zeros at the end. A version needs a column of text: “1.10” becomes 1.1.",
+                "“D” gives a century to years of two digits: “31.01.30” becomes 2030-01-31.",
+                "“M” takes the sign $ for USD: “$5”."),
+                Reading.of("T,V,D,M\n\"a\nb\",1.10,31.01.30,$5", "title", "0").reader().notes());
+    }
+
+    @Test
+    void aCommaWithoutQuotesNeverSplitsANumberInSilence() {
+        String fault = "2: The row has more cells than there are headings. "
+                + "A number with a comma must stand between quotation marks.";
+        assertEquals(List.of(fault), Reading.of("T,Price\na,112,50").rows());
+        assertEquals(List.of(fault, "b|7|"), Reading.of("T,Price,Note\na,112,50,\nb,7,").rows());
+        assertEquals(List.of("a|112|50"), Reading.of("T,X,Y\na,112,50,").rows());
+        assertEquals(List.of("112,50", "3,20"), Reading.of("Price\n112,50\n3,20").rows());
     }
 
     @Test

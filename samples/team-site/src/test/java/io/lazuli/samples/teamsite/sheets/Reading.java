@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Reads a file as for a new list, without a database. */
-record Reading(Table table, Mapping mapping, List<String> rows) {
+record Reading(Table table, Mapping mapping, List<String> rows, RowReader reader) {
     static final Dates DATES = new Dates(2030);
 
     /** @param options names and values in turn */
@@ -28,7 +28,8 @@ record Reading(Table table, Mapping mapping, List<String> rows) {
         RowReader reader = new RowReader(table, mapping, DATES, (column, text) -> cells.parse(site, column, text));
         return new Reading(table, mapping, table.rows().stream().map(reader::read).map(entry -> !entry.fault().isEmpty()
                 ? entry.line().number() + ": " + entry.fault() : mapping.feeds().stream().flatMap(feed -> feed.column().stream())
-                        .map(column -> entry.values().getOrDefault(column.id(), "")).collect(Collectors.joining("|"))).toList());
+                        .map(column -> entry.values().getOrDefault(column.id(), "")).collect(Collectors.joining("|"))).toList(),
+                reader);
     }
 
     static Reading of(String text, String... options) {

@@ -3,32 +3,50 @@ package io.lazuli.samples.teamsite.sheets;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.samples.teamsite.base.Seeded;
 import io.lazuli.samples.teamsite.lists.Column;
 import io.lazuli.samples.teamsite.lists.ColumnType;
 import io.lazuli.samples.teamsite.lists.TeamList;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Random;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+import org.apache.poi.common.usermodel.HyperlinkType;
 import org.apache.poi.ss.usermodel.CellType;
 import org.apache.poi.ss.usermodel.DataFormatter;
+import org.apache.poi.ss.util.CellAddress;
+import org.apache.poi.ss.util.CellRangeAddress;
+import org.apache.poi.xddf.usermodel.chart.AxisPosition;
+import org.apache.poi.xddf.usermodel.chart.ChartTypes;
+import org.apache.poi.xddf.usermodel.chart.XDDFChartData;
+import org.apache.poi.xddf.usermodel.chart.XDDFDataSourcesFactory;
 import org.apache.poi.xssf.usermodel.XSSFCell;
 import org.apache.poi.xssf.usermodel.XSSFCellStyle;
+import org.apache.poi.xssf.usermodel.XSSFChart;
+import org.apache.poi.xssf.usermodel.XSSFClientAnchor;
+import org.apache.poi.xssf.usermodel.XSSFHyperlink;
 import org.apache.poi.xssf.usermodel.XSSFRow;
 import org.apache.poi.xssf.usermodel.XSSFSheet;
 import org.apache.poi.xssf.usermodel.XSSFWorkbook;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Apache POI writes and reads the workbooks here, as a second opinion. */
 class XlsxFileTest {
@@ -67,13 +85,18 @@ class XlsxFileTest {
     }
 
     private static byte[] changed(String part, UnaryOperator<String> change) throws IOException {
+        return changed(workbook(false), part, change);
+    }
+
+    /** @param part a pattern of names */
+    private static byte[] changed(byte[] workbook, String part, UnaryOperator<String> change) throws IOException {
         ByteArrayOutputStream file = new ByteArrayOutputStream();
-        try (ZipInputStream in = new ZipInputStream(new ByteArrayInputStream(workbook(false)));
+        try (ZipInputStream in = new ZipInputStream(new ByteArrayInputStream(workbook));
                 ZipOutputStream out = new ZipOutputStream(file)) {
             for (ZipEntry entry = in.getNextEntry(); entry != null; entry = in.getNextEntry()) {
                 String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
                 out.putNextEntry(new ZipEntry(entry.getName()));
-                out.write((entry.getName().equals(part) ? change.apply(text) : text).getBytes(StandardCharsets.UTF_8));
+                out.write((entry.getName().matches(part) ? change.apply(text) : text).getBytes(StandardCharsets.UTF_8));
             }
         }
         return file.toByteArray();
@@ -83,12 +106,149 @@ class XlsxFileTest {
     void cellsHaveTheValuesThatASpreadsheetShows() throws IOException {
         for (boolean from1904 : List.of(false, true)) {
             Reading read = Reading.of(workbook(from1904));
-            assertEquals("Name TEXT|Day DATE|Long DATE|Noise NUMBER|Result NUMBER|Price MONEYEUR|Code TEXT|Rate TEXT|Time TEXT",
-                    read.columns());
-            assertEquals(List.of("Ada|2030-01-02|2030-01-31|0.3|0.1|23.79|01067|19%|10:30"), read.rows());
+            assertEquals("Name TEXT|Day DATE|Long DATE|Noise NUMBER|Result (days) NUMBER|Price (€) NUMBER|Code TEXT|Rate TEXT|"
+                    + "Time TEXT", read.columns());
+            assertEquals(List.of("Ada|2030-01-02|2030-01-31|0.3|0.1|23.7881|01067|19%|10:30"), read.rows());
             assertEquals("The workbook has 2 sheets. Only “Data” is imported.", read.notes());
         }
         assertEquals(List.of("Orders"), Reading.of(workbook(false), "sheet", "0", "headings", "0").rows());
+    }
+
+    /** @param rows with texts, numbers, and for an empty cell null */
+    private static byte[] sheet(Consumer<XSSFSheet> change, Object[]... rows) throws IOException {
+        try (XSSFWorkbook book = new XSSFWorkbook()) {
+            XSSFSheet sheet = book.createSheet("Data");
+            for (int line = 0; line < rows.length; line++) {
+                XSSFRow row = sheet.createRow(line);
+                for (int index = 0; index < rows[line].length; index++) {
+                    switch (rows[line][index]) {
+                        case null -> row.createCell(index);
+                        case Number number -> row.createCell(index).setCellValue(number.doubleValue());
+                        case Object text -> row.createCell(index).setCellValue(text.toString());
+                    }
+                }
+            }
+            change.accept(sheet);
+            ByteArrayOutputStream file = new ByteArrayOutputStream();
+            book.write(file);
+            return file.toByteArray();
+        }
+    }
+
+    private static Object[] row(Object... values) {
+        return values;
+    }
+
+    private static XSSFCell at(XSSFSheet sheet, String address) {
+        CellAddress place = new CellAddress(address);
+        return sheet.getRow(place.getRow()).getCell(place.getColumn());
+    }
+
+    private static void format(XSSFSheet sheet, String address, String code) {
+        XSSFCellStyle style = sheet.getWorkbook().createCellStyle();
+        style.setDataFormat(sheet.getWorkbook().createDataFormat().getFormat(code));
+        at(sheet, address).setCellStyle(style);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '\'', textBlock = """
+            100    | #,##0.00\\ [$EUR]   | 200.5   | "CHF"\\ #,##0.00    | V TEXT        | 100.00 EUR | 200.50 CHF
+            5      | [$$-1009]0          | 6       | [$$-409]0           | V TEXT        | 5 CAD      | 6 USD
+            5      | 0\\ \\C\\H\\F       | 6       | _-* 0\\ "CHF"_-;0   | V MONEYCHF    | 5          | 6
+            5      | 0 "kg"              | 6       | 0 "lb"              | V TEXT        | 5 kg       | 6 lb
+            5000   | 0,"k"               | 6       | 0                   | V NUMBER      | 5000       | 6
+            1.9    | General             | 1.1     | 0.00                | V TEXT        | 1.9        | 1.10
+            1.1    | 0.00                | 1.2345  | 0.00                | V NUMBER      | 1.1        | 1.2345
+            17     | "INV-"0000          | 123456  | 000-00              | V TEXT        | INV-0017   | 1234-56
+            1e-20  | 0.00E+00            | 1       | General             | V TEXT        | 0.00000000000000000001 | 1
+            47485.5| h:mm                | 0.0625  | [mm]:ss             | V TEXT        | 2030-01-02 12:00 | 1:30:00
+            """)
+    void whatAFormatAddsToANumberIsKept(double one, String oneFormat, double other, String otherFormat, String column,
+            String oneValue, String otherValue) throws IOException {
+        Reading read = Reading.of(sheet(sheet -> {
+            format(sheet, "B2", oneFormat);
+            format(sheet, "B3", otherFormat);
+        }, row("T", "V"), row("a", one), row("b", other)));
+        assertEquals("T TEXT|" + column, read.columns());
+        assertEquals(List.of("a|" + oneValue, "b|" + otherValue), read.rows());
+    }
+
+    @Test
+    void anyFormatGivesACell() {
+        Random random = Seeded.random();
+        List<String> pieces = List.of("0", "0", "#", ".", ",", ";", "\"", "\\", "[", "]", "[$$-", "409", "h", "d", "%", "€", "E+",
+                "-", " ", "_", "*", "\0", "General");
+        for (int round = 0; round < 3_000; round++) {
+            String code = random.ints(random.nextInt(8), 0, pieces.size()).mapToObj(pieces::get).collect(Collectors.joining());
+            BigDecimal number = BigDecimal.valueOf(random.nextInt() >> random.nextInt(32), random.nextInt(4));
+            Cell cell = XlsxFormat.of(164, code).cell(number, random.nextBoolean());
+            assertTrue(cell.kind() == Cell.Kind.NUMBER ? new BigDecimal(cell.text()).compareTo(number) == 0 : !cell.isEmpty(),
+                    code);
+        }
+    }
+
+    @Test
+    void longDigitsAndTheDecimalsOfAResultAreKept() throws IOException {
+        assertEquals(List.of("a|12345678901234567|0.333333333333333"), Reading.of(changed(
+                sheet(sheet -> { }, row("T", "Id", "Third"), row("a", 7, 8)), ".*sheet1.xml", xml -> xml
+                        .replace("<v>7.0<", "<v>12345678901234567<").replace("<v>8.0<", "<f>1/3</f><v>0.33333333333333331<")))
+                .rows());
+    }
+
+    @Test
+    void mergedCellsAndLinksAreKeptAndTheRestIsNamed() throws IOException {
+        Reading read = Reading.of(sheet(sheet -> {
+            Stream.of("A1:C1", "A2:A3", "B2:C2", "B4:B5", "A6:A7").map(CellRangeAddress::valueOf).forEach(sheet::addMergedRegion);
+            Map.of("C4", "https://example.org/17", "C6", "http://example.org/").forEach((address, target) -> {
+                XSSFHyperlink link = sheet.getWorkbook().getCreationHelper().createHyperlink(HyperlinkType.URL);
+                link.setAddress(target);
+                at(sheet, address).setHyperlink(link);
+            });
+            at(sheet, "C5").setCellFormula("HYPERLINK(\"https://example.org/18\",\"Open\")");
+            sheet.getRow(4).setZeroHeight(true);
+            sheet.createDrawingPatriarch().createCellComment(new XSSFClientAnchor());
+        }, row("Report"), row("Name", "Deal"), row(null, "Region", "Contract"), row("Anna", "North", "Open"),
+                row("Ben", null, "Open"), row("Cleo", "South", "example.org"), row()));
+        assertEquals("Name TEXT|Region TEXT|Contract TEXT|Contract link TEXT", read.columns());
+        assertEquals(List.of("Anna|North|Open|https://example.org/17", "Ben|North|Open|https://example.org/18",
+                "Cleo|South|example.org|"), read.rows());
+        for (String note : List.of("2 cells merged over several rows", "1 row hidden", "Comments on cells", "2 lines above")) {
+            assertTrue(read.notes().contains(note), read.notes());
+        }
+    }
+
+    @Test
+    void chartsDoNotKeepAWorkbookFromBeingRead() throws IOException {
+        byte[] file = sheet(sheet -> {
+            XSSFChart chart = sheet.createDrawingPatriarch().createChart(new XSSFClientAnchor(0, 0, 0, 0, 3, 3, 9, 9));
+            XDDFChartData bars = chart.createData(ChartTypes.BAR, chart.createCategoryAxis(AxisPosition.BOTTOM),
+                    chart.createValueAxis(AxisPosition.LEFT));
+            bars.addSeries(XDDFDataSourcesFactory.fromStringCellRange(sheet, CellRangeAddress.valueOf("B2:B2")),
+                    XDDFDataSourcesFactory.fromNumericCellRange(sheet, CellRangeAddress.valueOf("A2:A2")));
+            chart.plot(bars);
+            sheet.getWorkbook().createSheet("Chart");
+            sheet.getWorkbook().setSheetOrder("Chart", 0);
+        }, row("Price", "Name"), row(100.5, "Anna"));
+        Reading read = Reading.of(changed(file, ".*workbook.xml.rels",
+                xml -> xml.replaceFirst("(sheet2.xml\" Type=\"[^\"]*/)worksheet", "$1chartsheet")));
+        assertEquals(List.of("100.5|Anna"), read.rows());
+        assertEquals("Charts and pictures are not imported. Sheets with only a chart are not imported.", read.notes());
+    }
+
+    @Test
+    void aStrictWorkbookGivesTheSameValues() throws IOException {
+        byte[] strict = changed(".*", xml -> xml
+                .replaceAll("schemas.openxmlformats.org/(spreadsheetml|officeDocument)/2006/", "purl.oclc.org/ooxml/$1/")
+                .replaceFirst("(<c r=\"C4\" s=\"\\d+\").*?</c>", "$1 t=\"d\"><v>2030-01-02</v></c>")
+                .replaceFirst("(<c r=\"J4\" s=\"\\d+\").*?</c>", "$1 t=\"d\"><v>10:29:59.99999999999680250</v></c>"));
+        assertTrue(new String(part(strict), StandardCharsets.UTF_8).matches("(?s).*purl.oclc.*t=\"d\".*t=\"d\".*"));
+        assertEquals(Reading.of(workbook(false)).rows(), Reading.of(strict).rows());
+    }
+
+    private static byte[] part(byte[] workbook) throws IOException {
+        try (ZipFile zip = ZipFile.builder().setByteArray(workbook).get()) {
+            return zip.getInputStream(zip.getEntry(SHEET)).readAllBytes();
+        }
     }
 
     @Test
@@ -107,6 +267,9 @@ class XlsxFileTest {
         Reading.assertRefused("damaged", changed(SHEET, xml -> xml.replaceFirst("t=\"s\"><v>\\d+", "t=\"s\"><v>2000000000")));
         Reading.assertRefused("damaged", changed(SHEET, xml -> xml.replace("\"B4\"", "\"ZZZZZZ4\"")));
         Reading.assertRefused("damaged", changed(SHEET, xml -> xml.substring(0, xml.indexOf("<c r=\"C4\""))));
+        Reading.assertRefused("200 columns", changed(SHEET, xml -> xml.replace("\"J4\"", "\"XFD4\"")));
+        Reading.assertRefused("merged", changed(SHEET, xml -> xml.replace("</sheetData>",
+                "</sheetData>" + "<mergeCell ref='B3:XFD9'/>".repeat(20_000))));
         Reading.assertRefused("damaged", Arrays.copyOf(workbook(false), 1_000));
     }
 

@@ -6,12 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.options.SelectOption;
 import io.lazuli.testing.Await;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -64,24 +67,71 @@ abstract class CustomerTests extends ImportingTests {
                 Hopper,Grace,Navy Inc.,,,
                 Hopper,Grace,NAVY,Admiral,,
                 """;
-        String preview = upload(contacts, file);
-        Page page = ada.open(preview);
-        assertThat(page.locator("#duplicates a"))
-                .hasText(new String[] {"It has the same mail address as “Ada Byron” in the list.",
+        Function<String, Page> confirmed = handling -> {
+            Page page = ada.open(upload(contacts, file));
+            page.selectOption("[name=duplicates]", handling);
+            page.getByLabel("Company for Mueller").selectOption("It is Müller GmbH & Co. KG");
+            page.getByLabel("Company for NAVY").selectOption(new SelectOption().setIndex(1));
+            button(page, "Preview these choices").click();
+            page.waitForURL(Pattern.compile("duplicates="));
+            return page;
+        };
+        Page page = confirmed.apply("SKIP");
+        assertThat(page.locator("#similar a")).hasText("It has the same mail address as “Ada Byron” in the list.");
+        assertThat(page.locator("#duplicates a")).hasText(new String[] {
             "It has the same name and phone number as “Bob Meier” in the list.",
             "It has the same name and company as “Grace Hopper” earlier in the file."});
         look(page, "duplicates");
-        assertEquals("Added 1 row. Found 3 duplicates. Left out 3 rows. Added 1 row to “Companies”.", run(preview));
+        assertEquals("Added 1 row. Found 3 duplicates. Left out 3 rows. Added 1 row to “Companies”.", importWith(page, "SKIP"));
         assertEquals(List.of("Navy Inc.", "Müller GmbH &amp; Co. KG"), titlesIn(ada, companies));
 
-        run(upload(contacts, file), "duplicates", "FILL");
+        importWith(confirmed.apply("FILL"), "FILL");
         assertEquals(List.of("Grace Hopper,Navy Inc.,Admiral,,,,,,", "Bob Meier,Unused Ltd,Cook,,'+49 (0)30 123456,,,,",
                 "Ada Byron,Müller GmbH & Co. KG,,ada@example.org,,,,,"), exported(contacts).subList(1, 4));
-        run(upload(contacts, file), "duplicates", "UPDATE");
+        importWith(confirmed.apply("UPDATE"), "UPDATE");
         assertEquals("Bob Meier,Unused Ltd,Chef,,030 / 12 34 56,,,,", exported(contacts).get(2));
-        assertEquals("Added 4 rows. Found 4 duplicates.", run(upload(contacts, file), "duplicates", "ADD"));
+        assertEquals("Added 4 rows. Found 4 duplicates.", importWith(confirmed.apply("ADD"), "ADD"));
         assertEquals("Added 1 row. Found 2 duplicates. Left out 2 rows.",
-                run(upload(companies, "Firma;Homepage\nNavy Corp;\nMill;mueller.example\nNew;new.example")));
+                run(upload(companies, "Firma;Homepage\nNavy Corp;\nMill;mueller.example\nNew;new.example"), "similar", "SKIP"));
+    }
+
+    /** Answers for the first row, if it is only similar. Returns the report. */
+    private static String importWith(Page page, String answer) {
+        page.locator("#similar li select").all().forEach(select -> select.selectOption(answer));
+        button(page, "Import").click();
+        return page.locator("#report").textContent();
+    }
+
+    @Test
+    void anUntouchedPreviewMergesNoCompanyAndDropsNoNamesake() {
+        add(companies, "Bäuer GmbH");
+        String file = """
+                Name,Company,Mail,Address
+                Eva Lang,Bauer GmbH,eva@example.org,
+                Udo Kurz,Baur AG,udo@example.net,
+                Udo Kurz,Baur AG,kurz@example.net,
+                Michael Bauer,,,Bonn
+                Michael Bauer,,,Kiel
+                """;
+        Page page = ada.open(upload(contacts, file));
+        assertThat(page.locator("#companies b")).hasText(new String[] {"Bauer GmbH", "Baur AG"});
+        button(page, "Import").click();
+        assertThat(page.locator("#report")).hasText("Added 5 rows. Added 2 rows to “Companies”.");
+        assertEquals(List.of("Eva Lang,Bauer GmbH,,eva@example.org,,,,,", "Udo Kurz,Baur AG,,udo@example.net,,,,,",
+                "Udo Kurz,Baur AG,,kurz@example.net,,,,,", "Michael Bauer,,,,,,Bonn,,", "Michael Bauer,,,,,,Kiel,,"),
+                exported(contacts).subList(1, 6).reversed());
+        assertEquals("Added 0 rows. Found 5 duplicates. Left out 5 rows.", run(upload(contacts, file)));
+    }
+
+    @Test
+    void aBirthdayWithoutAYearKeepsNoContactOut() {
+        assertEquals("Added 1 row.", run(upload(contacts, """
+                First Name,Middle Name,Last Name,Birthday,Labels,Phone 1 - Label,Phone 1 - Value
+                Ada,King,Byron,--12-10,* myContacts,Mobile,0171 1234567
+                """)));
+        assertEquals("Added 1 row.", run(upload(contacts, "Name;Geburtstag\nBob;12.03.")));
+        assertEquals(List.of("Bob,,,,,,,,Birthday: 12.03.", "Ada King Byron,,,,,0171 1234567,,,Birthday: --12-10"),
+                exported(contacts).subList(1, 3));
     }
 
     @Test

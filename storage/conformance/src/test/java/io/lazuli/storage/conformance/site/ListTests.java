@@ -1,9 +1,12 @@
 package io.lazuli.storage.conformance.site;
 
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Page;
 import io.lazuli.testing.Await;
 import java.util.List;
 import java.util.UUID;
@@ -79,6 +82,44 @@ abstract class ListTests extends OfficeTests {
         assertTrue(ada.post(list + "/rows", title, "x".repeat(501), count, "1").message().contains("500 characters"));
         ada.submit(list + "/rows", title, " One\0\n two ", count, "1");
         assertEquals(List.of("One two"), titlesIn(ada, list));
+    }
+
+    @Test
+    void aTypedNumberKeepsItsValueOrThePageAsks() {
+        String sum = addColumn(list, "Sum", "MONEY", "currency", "EUR");
+        String weight = addColumn(list, "Weight", "NUMBER");
+        String row = ada.submit(list + "/rows", title, "Roof", weight, "0,5");
+        Page page = ada.open(row);
+        page.getByLabel("Sum").pressSequentially("112,50");
+        page.getByLabel("Weight").fill("1.234");
+        page.getByLabel("Weight").press("Enter");
+        assertThat(page.getByLabel("Weight"))
+                .hasJSProperty("validationMessage", "“1.234” can be read in two ways. Write 1234 or 1.2340.");
+        page.getByLabel("Weight").fill("1.2340");
+        page.getByLabel("Weight").press("Enter");
+        assertThat(page.getByLabel("Sum")).hasValue("112.5");
+        assertEquals(List.of("Roof"), titlesIn(ada, filter(sum, "IS", "112,50 €")));
+        assertEquals(List.of("Roof"), titlesIn(ada, filter(weight, "IS", "1.234")));
+        assertEquals("Sum: “1.000” can be read in two ways. Write 1000 or 1.",
+                ada.post(row, sum, "1.000", "was-" + sum, "112.5").message());
+
+        Page view = ada.open(list);
+        button(view, "Filter and sort").click();
+        view.locator(".clause [name=column]").first().selectOption("Weight");
+        Locator value = view.locator(".clause [name=value]").first();
+        value.fill("1.000");
+        value.press("Enter");
+        assertThat(value).hasJSProperty("validationMessage", "“1.000” can be read in two ways. Write 1000 or 1.");
+    }
+
+    @Test
+    void theSearchFindsAnUmlautInEachSpelling() {
+        List<String> names = List.of("Mueller", "Müller", "Muller");
+        names.forEach(name -> ada.submit(list + "/rows", title, name));
+        assertEquals(names.reversed(), titlesIn(ada, list + "?q=Mueller"));
+        assertEquals(names.reversed(), titlesIn(ada, list + "?q=" + Visitor.encoded("Müller")));
+        assertEquals(List.of("Mueller", "Muller", "Müller"),
+                ada.get("/search?q=Mueller&in=" + idOf(site)).all("/rows/\\d+\"[^M]*(M[^<]*ller)<"));
     }
 
     @Test

@@ -248,7 +248,7 @@ abstract class OfficeDayTests extends OfficeTests {
         assertThat(bobs.locator("#comments")).containsText("Wants it before the frost");
         go(bobs, "Add to Deals", "New row");
         bobs.locator("#row input").first().fill("Greenhouse");
-        bobs.locator("#row [type=number]").fill("48000");
+        bobs.locator("#row [data-type=MONEY]").fill("48000");
         bobs.locator("#row select").selectOption(new SelectOption().setIndex(1));
         button(bobs, "Save").click();
         awaitHeading(bobs, "Greenhouse");

@@ -129,6 +129,24 @@ abstract class SheetTests extends ImportingTests {
     }
 
     @Test
+    void aValueIsRoundedOrReadOneOfTwoWaysOnlyIfThePersonSaysSo() {
+        String list = newList(site, "Orders");
+        addColumn(list, "Price", "MONEY", "currency", "EUR");
+        addColumn(list, "Weight", "NUMBER");
+        String preview = upload(list, "Title;Price;Weight\nFuel;0,1799;1.500");
+        assertTrue(ada.post(preview, "read2", "COMMA").message().contains("“0,1799” becomes 0.18"));
+        Page page = ada.open(preview);
+        assertThat(page.locator("#import :invalid")).hasCount(2);
+        assertThat(page.locator("#losses")).containsText("“Price” rounds its amounts to 2 decimals");
+        look(page, "losses");
+        page.getByLabel("How to read Weight").selectOption("COMMA");
+        page.getByLabel("Import with these changes").check();
+        button(page, "Import").click();
+        assertThat(page.locator("#report")).hasText("Added 1 row.");
+        assertEquals("Fuel,0.18,1500", exported(list).getLast());
+    }
+
+    @Test
     void aRepeatBesideTheFirstTryEndsWithTheReportAndAddsNothing() {
         String list = newList(site, "Orders");
         String preview = upload(list, "Title\n" + "Row\n".repeat(500));
