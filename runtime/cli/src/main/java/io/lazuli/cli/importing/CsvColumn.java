@@ -15,6 +15,11 @@ final class CsvColumn {
     private static final Pattern FRACTION_TYPE = Pattern.compile("(?i)\\b(numeric|dec(imal)?|real|float[48]?|double|money)\\b");
     /** The server reads it the same in each order of day and month: the year is first, or it is a word such as infinity. */
     private static final Pattern ONE_READING = Pattern.compile("\\W*\\d{4}|\\D*$");
+    private static final Pattern MONEY_TYPE = Pattern.compile("(?i)\\bmoney\\b");
+    /** The type money skips each comma, also a decimal one. */
+    private static final Pattern DECIMAL_COMMA = Pattern.compile(",(?!\\d{3}(?!\\d))|\\..*,");
+    private static final Pattern VERSION_HEADER =
+            Pattern.compile("(?i)(?!.*(date|price|amount|cost|total)).*((?<![ck]on)version|release|revision).*");
 
     private final Set<CellForm> forms = EnumSet.allOf(CellForm.class);
     private final boolean partedByCommas;
@@ -22,13 +27,16 @@ final class CsvColumn {
     /** The lines of the first such cells; 0 if there is none. */
     private long notIsoLine;
     private long notCommaLine;
+    private long decimalCommaLine;
     private boolean hasValue;
+    private boolean ofVersions;
     private long figures;
     private long words;
     private long firstWordLine;
     private boolean hasComma;
     private String example = "";
     private String givenType = "";
+    private CsvLosses losses = new CsvLosses("");
 
     CsvColumn(CsvOptions options, char delimiter) {
         this.options = options;
@@ -52,6 +60,9 @@ final class CsvColumn {
         if (notIsoLine == 0 && !ONE_READING.matcher(value).lookingAt()) {
             notIsoLine = line;
         }
+        if (decimalCommaLine == 0 && value.indexOf(',') >= 0 && DECIMAL_COMMA.matcher(value).find()) {
+            decimalCommaLine = line;
+        }
         if (forms.isEmpty()) {
             return;
         }
@@ -69,8 +80,31 @@ final class CsvColumn {
         return value.chars().allMatch(c -> c >= ',' && c <= ':') && Character.isDigit(value.charAt(value.length() - 1));
     }
 
+    /** As numbers, the versions 1.1 and 1.10 would be equal. Call it after the last cell, for a column without a given type. */
+    void considerHeader(String header) {
+        ofVersions = form().equals(Optional.of(CellForm.POINT)) && VERSION_HEADER.matcher(header).matches();
+        if (ofVersions) {
+            forms.clear();
+        }
+    }
+
+    /** What it takes for granted about the values. */
+    Optional<String> assumption() {
+        return forms.equals(EnumSet.of(CellForm.POINT, CellForm.COMMA)) && doubt().isEmpty()
+                ? Optional.of("reads the point of " + example + " as a decimal point; --decimal comma reads it as thousands")
+                : Optional.empty();
+    }
+
+    /** Complete when all its values are written. */
+    CsvLosses losses() {
+        return losses;
+    }
+
     /** Why it is text although it looks like numbers or dates. That is often a total, a unit, or a word for nothing. */
     Optional<String> whyText() {
+        if (ofVersions) {
+            return Optional.of("its header speaks of versions");
+        }
         return doubt().or(() -> forms.isEmpty() && words > 0 && figures >= words * MIN_FIGURES_PER_WORD
                 ? Optional.of("its cell in line " + firstWordLine + " is no number or date") : Optional.empty());
     }
@@ -95,6 +129,7 @@ final class CsvColumn {
             throw new CliException("'" + type + "' is no type");
         }
         givenType = type;
+        losses = new CsvLosses(type);
         if (isText()) {
             forms.clear();
         }
@@ -108,6 +143,10 @@ final class CsvColumn {
         if (DATE_TYPE.matcher(givenType).find() && notIsoLine > 0 && options.dates.isEmpty()
                 && form().filter(form -> form.type.equals("date")).isEmpty()) {
             return Optional.of("the cell in line " + notIsoLine + " is no ISO date, so it needs --dates dmy or --dates mdy");
+        }
+        if (MONEY_TYPE.matcher(givenType).find() && decimalCommaLine > 0 && form().isEmpty()) {
+            return Optional.of("the cell in line " + decimalCommaLine
+                    + " has a decimal comma, but not all cells are like -1.234,5");
         }
         return FRACTION_TYPE.matcher(givenType).find() && notCommaLine > 0
                 && options.decimal.equals(Optional.of(CsvOptions.DecimalMark.COMMA))

@@ -41,6 +41,7 @@ public record CsvLoad(Target target, Console console, CsvOptions options) {
             throw new CliException(Target.explain(e).replaceFirst("COPY .*?, line (\\d+)", "in row $1"));
         }
         List<String> notes = new ArrayList<>(table.notes());
+        notes.addAll(table.losses());
         if (charset.isEmpty() && layout.charset().equals(ImportText.WINDOWS)) {
             notes.add("The file is not UTF-8, and is read as Windows-1252. --encoding names another character set.");
         }

@@ -33,6 +33,8 @@ record CsvTable(List<String> headers, List<String> names, List<CsvColumn> column
         long lastLine = 0;
         long shortRows = 0;
         long firstShortLine = 0;
+        long movedLine = 0;
+        boolean hasFittingRow = false;
         for (Optional<CsvRow> next = options.noHeader ? Optional.of(first) : records.next(); next.isPresent();
                 next = records.next()) {
             CsvRow row = next.get();
@@ -45,10 +47,19 @@ record CsvTable(List<String> headers, List<String> names, List<CsvColumn> column
             for (int i = 0; i < row.width(); i++) {
                 columns.get(i).see(options.unlessNull(row.cell(i)), row.line());
             }
+            // If each row has more cells than the header, they all end with a comma.
+            hasFittingRow |= !isEmpty(row) && row.cells().size() == first.cells().size();
+            if (movedLine == 0 && delimiter == ',' && row.cells().size() > first.cells().size() && row.hasHalves()) {
+                movedLine = row.line();
+            }
             lastLine = isEmpty(row) ? lastLine : row.line();
             if (!isEmpty(row) && row.cells().size() < named && shortRows++ == 0) {
                 firstShortLine = row.line();
             }
+        }
+        if (movedLine > 0 && hasFittingRow && !options.extraColumns) {
+            throw new CliException("line " + movedLine + " has more cells than line " + first.line()
+                    + "; put quotes around a number with a comma, or give --extra-columns if it has none");
         }
         widen(columns, options.noHeader ? first.width() : named, options, delimiter);
         List<String> headers = IntStream.range(0, columns.size())
@@ -89,9 +100,18 @@ record CsvTable(List<String> headers, List<String> names, List<CsvColumn> column
             if (options.allText) {
                 column.setType(name, "text");
             } else {
+                column.considerHeader(headers.get(columns.indexOf(column)));
                 column.whyText().ifPresent(why -> notes.add("The column " + name + " is text, because " + why + "."));
             }
         }
+        IntStream.range(0, columns.size()).forEach(
+                i -> columns.get(i).assumption().ifPresent(what -> notes.add("The column " + names.get(i) + " " + what + ".")));
+    }
+
+    /** What the types from {@code --type} have changed. Call it after the last of the {@link #values}. */
+    List<String> losses() {
+        return IntStream.range(0, columns.size()).boxed().flatMap(i -> columns.get(i).losses().first().stream()
+                .map(what -> "The type " + columns.get(i).type() + " of the column " + names.get(i) + " " + what + ".")).toList();
     }
 
     /** @param records the same again, from their beginning */
@@ -105,8 +125,11 @@ record CsvTable(List<String> headers, List<String> names, List<CsvColumn> column
             while (next.isPresent() && !takes(next.get())) {
                 next = records.next();
             }
-            return next.map(row -> IntStream.range(0, writers.size())
-                    .mapToObj(i -> writers.get(i).apply(options.unlessNull(row.cell(i)))).toList());
+            return next.map(row -> IntStream.range(0, writers.size()).mapToObj(i -> {
+                String value = writers.get(i).apply(options.unlessNull(row.cell(i)));
+                columns.get(i).losses().see(value, row.line());
+                return value;
+            }).toList());
         };
     }
 

@@ -43,9 +43,12 @@ public record ImportFile(Path path, Format format) {
             "\4\42\115\30", "compressed with lz4; unpack it with 'lz4 -d'",
             "\3757zXZ", "compressed with xz; unpack it with 'xz -d'",
             "BZh91AY", "compressed with bzip2; unpack it with 'bzip2 -d'",
+            "%PDF-", "a PDF document; save its table as CSV",
+            "{\\rtf", "an RTF document; save its table as CSV",
             "SQLite format 3", "a database of SQLite; save its tables as CSV",
             "-- MySQL dump", "a dump of MySQL; save its tables as CSV");
-    private static final Pattern MARKUP = Pattern.compile("(?i)\\s*(<\\?xml|<!doctype|<html|(\\[\\s*)?\\{\\s*\")");
+    private static final Pattern CARD = Pattern.compile("(?i)\\s*BEGIN:VCARD");
+    private static final Pattern MARKUP = Pattern.compile("(?i)\\s*(<\\?xml|<!doctype|<html|<table|(\\[\\s*)?\\{\\s*\")");
 
     /** @throws CliException if it is nothing that can be imported */
     public static ImportFile of(Path path) throws IOException {
@@ -79,6 +82,9 @@ public record ImportFile(Path path, Format format) {
         String text = TextEncoding.decode(head);
         if (text.isBlank() || MARKUP.matcher(text).lookingAt()) {
             throw new CliException(text.isBlank() ? "it is empty" : "it is JSON, XML or HTML, and neither a dump nor CSV");
+        }
+        if (CARD.matcher(text).lookingAt()) {
+            throw new CliException("it has vCards; export the contacts as CSV");
         }
         boolean script = name.matches("(?i).*\\.sql(\\.gz)?")
                 || !name.matches("(?i).*\\.[ct]sv(\\.gz)?") && (SCRIPT.matcher(text).lookingAt() || DUMP.matcher(text).find());

@@ -13,6 +13,8 @@ import java.io.StringReader;
 import java.math.BigDecimal;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.text.DecimalFormat;
 import java.text.DecimalFormatSymbols;
 import java.util.ArrayList;
@@ -25,6 +27,9 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /** How a CSV file becomes names, types and values. */
@@ -141,6 +146,43 @@ class CsvTextTest {
     }
 
     @Test
+    void aCommaWithinANumberNeverChangesIt() throws IOException {
+        assertRefused("line 2 has more cells than line 1", () -> read("a,price,note\nx,112,50,\ny,7,"));
+        assertEquals(List.of("x", "112", "50"), read("a,b,c\nx,112,50,\ny,7,8,").get(1));
+        assertRefused("line 2 has a decimal comma", () -> read("a;b\n112,50;x\n$3;y", "--type=a=money"));
+        assertEquals("112.50", read("a;b\n112,50;x\n3;y", "--type=a=money").get(1).getFirst());
+        assertEquals(List.of("The column a reads the point of 1.234 as a decimal point; --decimal comma reads it as thousands."),
+                notes("a,b\n1.234,0.5"));
+    }
+
+    @Test
+    void versionsAndSeveralCurrenciesStayText() throws IOException {
+        String file = "Version,Release,Conversion,Price\n1.9,1,0.5,1 €\n1.10,2,0.25,CHF 2";
+        assertEquals(List.of("version text", "release bigint", "conversion numeric", "price text"), read(file).getFirst());
+        assertEquals(List.of("The column version is text, because its header speaks of versions."), notes(file));
+        assertEquals("version numeric", read(file, "--type=version=numeric").getFirst().getFirst());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', value = {"numeric(8,2)|1.500|1.0055|rounds numbers", "numeric(8)|7.0|0.5|rounds numbers",
+        "money|$1.50|$1.005|rounds numbers", "real|1234.567|16777217|rounds numbers", "bigint|0|007|drops leading zeros",
+        "double precision|0.30000000000000004|9007199254740993|rounds numbers",
+        "date|2030-01-02 00:00|2030-01-02 10:30|drops the time of the day",
+        "timestamp|2030-01-02 10:30+00|2030-01-02 10:30+01:00|ignores the offset from UTC",
+        "timestamp(0) with time zone|2030-01-02 10:30:00.00+01|2030-01-02 10:30:00.05+01|rounds seconds"})
+    void whatAGivenTypeChangesIsNamed(String type, String kept, String changed, String what) throws IOException {
+        assertEquals(List.of("The type " + type + " of the column a " + what + ", first in line 3."),
+                notes("a,b\n" + kept + ",x\n" + changed + ",y", "--type=a=" + type));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"BEGIN:VCARD,vCards", "\uFEFFbegin:vcard,vCards", "%PDF-1.7,PDF", "{\\rtf1,RTF", "<table>,HTML"})
+    void anotherFormatIsNamed(String start, String cause, @TempDir Path folder) throws IOException {
+        Path file = Files.writeString(folder.resolve("data.csv"), start + "\nFN:Ada\n");
+        assertRefused(cause, () -> ImportFile.of(file));
+    }
+
+    @Test
     void anyHeadersGiveDifferentNamesThatFit() {
         assertEquals(List.of("unit_price", "id", "id_3", "id_2", "column_5", "xmin_2", "_2024", "größe"),
                 Names.ofColumns(List.of("Unit Price (€)", "id", "ID", "id_2", "", "xmin", "2024", "Größe")));
@@ -156,8 +198,12 @@ class CsvTextTest {
         return read(text.getBytes(StandardCharsets.UTF_8), arguments);
     }
 
-    /** The names with their types, and then the values for the server. */
     private static List<List<String>> read(byte[] file, String... arguments) throws IOException {
+        return read(file, new ArrayList<>(), arguments);
+    }
+
+    /** The names with their types, and then the values for the server. */
+    private static List<List<String>> read(byte[] file, List<String> notes, String... arguments) throws IOException {
         CsvOptions options = arguments.length == 0 ? new CsvOptions() : CommandLine.populateCommand(new CsvOptions(), arguments);
         Charset charset = ImportText.guess(new ByteArrayInputStream(file));
         CsvLayout layout = CsvLayout.of(ImportText.of(new ByteArrayInputStream(file), charset), options);
@@ -169,6 +215,14 @@ class CsvTextTest {
         for (Optional<List<String>> row = values.next(); row.isPresent(); row = values.next()) {
             rows.add(row.get());
         }
+        notes.addAll(table.notes());
+        notes.addAll(table.losses());
         return rows;
+    }
+
+    private static List<String> notes(String text, String... arguments) throws IOException {
+        List<String> notes = new ArrayList<>();
+        read(text.getBytes(StandardCharsets.UTF_8), notes, arguments);
+        return notes;
     }
 }

@@ -3,7 +3,7 @@ async seed => {
   const { TYPES, doubleText, fromJson, toJson } = await import('/console/views/tables/values.js');
   const { CsvError, RecordParser, detectEncoding } = await import('/console/views/tables/csv/records.js');
   const { detectLayout } = await import('/console/views/tables/csv/layout.js');
-  const { answered, guessReadings, isOpen, readEntities } = await import('/console/views/tables/csv/read.js');
+  const { answered, guessReadings, isOpen, readEntities, survey } = await import('/console/views/tables/csv/read.js');
   const { CsvWriter } = await import('/console/views/tables/csv/write.js');
 
   let state = seed | 1;
@@ -140,6 +140,9 @@ async seed => {
     [['13/02/2026', '02/13/2026'], 'String 13/02/2026, String 02/13/2026'],
     [['25-Dec-2026', '2026-12-25 01:00:00+01'], 'DateTime 2026-12-25T00:00:00Z, DateTime 2026-12-25T00:00:00Z'],
     [['25.12.26'], 'String 25.12.26'],
+    [['112,50', '3'], 'Double 112.5, Double 3.0'],
+    [['100 €', 'CHF 200'], 'String 100 €, String CHF 200', { heading: 'Price' }],
+    [['--03-12', '1970-01-02'], 'String --03-12, String 1970-01-02'],
   ]) {
     expect(cells.join(' and '), await column(cells, options), expected);
   }
@@ -154,6 +157,23 @@ async seed => {
     const answer = asked && `The number ${numbers[cells.indexOf(asked)]}`;
     const values = await column(cells, { answer });
     expect(cells.join(' and '), values.split(', ').map(value => Number(value.replace(/^(Int\d+|Double) /, ''))), numbers);
+  }
+  const MOVED = 'The header has 4 cells, this row has 5. Put quotes around a cell that holds the delimiter.';
+  expect('a comma moves a row', await read(new Blob(['PartitionKey,RowKey,n,note\np,a,112,50,\np,b,7,\n'])),
+    [`2: ${MOVED}`, ['p', 'b', 'n Int32 7']]);
+  expect('each row ends in a comma', await read(new Blob(['PartitionKey,RowKey,n,m\np,a,112,50,\n'])),
+    [['p', 'a', 'm Int32 50', 'n Int32 112']]);
+  expect('commas move all rows', (await detectLayout(new Blob(['Name,Price\nA,112,50\nB,3,20\n']), 'UTF-8')).header,
+    ['Name', 'Price']);
+  const typed = new Blob(['sep=,\nReport\nPartitionKey,RowKey,a,a@type,b,b@type,c,c@type\n'
+    + 'p,1,007,Int32,9007199254740993,Double,0.30000000000000004,Double']);
+  const layout = await detectLayout(typed, 'UTF-8');
+  layout.readings = await guessReadings(typed, layout);
+  expect('what is not kept', [layout.title, ...(await survey(typed, layout)).losses], ['Report',
+    ['a', 'in line 4, “007” becomes 7'], ['b', 'in line 4, “9007199254740993” becomes 9007199254740992.0']]);
+  for (const [start, cause] of [['\ufeffBEGIN:VCARD\r\nFN:Ada', 'vCards'], [units(true, '\ufeffBEGIN:VCARD\r\n'), 'vCards'],
+    ['%PDF-1.7\n', 'PDF'], ['[{"a": 1}]', 'JSON'], ['<html><table>', 'HTML'], ['PK\x03\x04', 'workbook']]) {
+    expect(cause, String(await read(new Blob([start])).catch(refusal)).includes(cause), true);
   }
   expect('an open quote', await read(new Blob(['PartitionKey,RowKey\np,1\np,"2\n'])).catch(refusal),
     'Line 3: A quote begins here and is never closed.');

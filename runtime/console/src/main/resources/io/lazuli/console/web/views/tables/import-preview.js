@@ -72,6 +72,8 @@ export function preview(layout, found, existing, { onlayout, onready }) {
     found.entities === 0 && found.problemCount === 0 && notice({ tone: 'warn' }, 'The file has no rows below its header.'),
     found.entities > 0 && [
       overwriting(found.keys.size, existing),
+      found.losses.size > 0 && notice({ tone: 'warn', title: 'Some values lose digits. The type String keeps them' },
+        [...found.losses].map(([name, example]) => h('p', userText(name), ': ', userText(example), '.'))),
       unchecked > 0 && notice({ tone: 'warn' }, `That is true of the first ${countText(found.keys.size)}. The other `
         + `${formatNumber(unchecked)} were not compared with the table or each other, and overwrite what has their keys.`),
       found.emptyKeyLine > 0 && notice({},
@@ -128,9 +130,10 @@ function typeChoice(columns, onreading) {
     })));
 }
 
-function remarks({ header, partitionKey, rowKey }, columns) {
+function remarks({ title, headerLine, header, partitionKey, rowKey }, columns) {
   const renamed = columns.filter(({ heading, name }) => heading && heading !== name);
   const texts = [
+    title && `What stands above line ${headerLine} is left out: ${quoted(title)}.`,
     ...columns.map(({ name, reading }) => reading.remark && `${name} ${reading.remark}`),
     ...renamed.slice(0, MAX_RENAMINGS_SHOWN).map(({ heading, name }) => `“${heading}” becomes ${name}.`),
     renamed.length > MAX_RENAMINGS_SHOWN && `${formatNumber(renamed.length - MAX_RENAMINGS_SHOWN)} more are renamed likewise.`,

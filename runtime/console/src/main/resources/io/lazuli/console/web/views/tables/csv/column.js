@@ -26,7 +26,7 @@ function fits(type, text, form) {
 }
 
 /** Whether a Double gives back all digits of this plain number. A long id would lose some. */
-const isExact = plain => plain.replace(/e.*|\D/gi, '').replace(/^0+/, '').length <= SAFE_DIGITS
+export const isExact = plain => plain.replace(/e.*|\D/gi, '').replace(/^0+/, '').length <= SAFE_DIGITS
   || doubleText(Number(plain)) === plain.toLowerCase();
 
 /** The narrowest type for a plain number. It is an index of NUMBER_TYPES, or Infinity for none. */

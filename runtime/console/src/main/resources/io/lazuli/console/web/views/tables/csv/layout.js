@@ -9,17 +9,23 @@ const TYPE_SUFFIX = /@(odata\.)?type$/i;
 const trimmed = cell => cell.replace(/^[ \t\u00a0]+|[ \t\u00a0]+$/g, '');
 const loose = cell => cell.toLowerCase().replace(/[\s_-]/g, '');
 export const isBlank = cells => cells.every(cell => cell.trim() === '');
+/** Whether two of these cells may be the halves of a number such as 112,50 that stands without quotes. */
+export const hasHalves = cells =>
+  cells.some((cell, index) => /^-?\d[\d.]*$/.test(cell) && /^\d{1,3}(\.\d+)?$/.test(cells[index + 1]));
 
 /**
- * The layout of a Blob: {encoding, delimiter, padded, headerLine, header, partitionKey, rowKey, guarded, readings}.
+ * The layout of a Blob: {encoding, delimiter, padded, title, mayHaveHalves, headerLine, header, partitionKey, rowKey, guarded,
+ * readings}. `title` is the first line above the header, or ''. `mayHaveHalves` says whether empty cells beyond the header can
+ * mean that a comma within a number has moved the row.
  * The caller may change the last four. The keys are indexes of cells, -1 if the header does not name them. `guarded` says
  * whether apostrophes before formulas are taken off. `readings` has, by the index of a column, how its cells are read.
  */
 export async function detectLayout(file, encoding) {
   let best;
   for (const delimiter of DELIMITERS.keys()) {
-    const found = findHeader(await headOf(file, encoding, delimiter));
-    if (found && (!best || found.score > best.score)) best = { ...found, delimiter };
+    const records = await headOf(file, encoding, delimiter);
+    const found = findHeader(records, delimiter);
+    if (found && (!best || found.score > best.score)) best = { ...found, delimiter, records };
   }
   if (!best) throw new CsvError('The file has no header. Its first row must name the columns, such as PartitionKey,RowKey,Name.');
   if (best.cells.some(cell => cell.includes('\0'))) throw new CsvError('This file is no text. Choose a CSV file.');
@@ -28,8 +34,13 @@ export async function detectLayout(file, encoding) {
   const exported = SYSTEM_NAMES.every((name, index) => header[index] === name)
     && header.slice(SYSTEM_NAMES.length).every((name, index) => TYPE_SUFFIX.test(name) === (index % 2 === 1))
     && header.length % 2 === 1;
+  const title = best.records.find(({ line, cells }) => line < best.line && !/^sep=/i.test(cells[0]))
+    ?.cells.join(' ').trim() ?? '';
+  // Some programs end each row with a comma.
+  const mayHaveHalves = best.delimiter === ','
+    && best.records.some(({ line, cells }) => line > best.line && cells.length === header.length);
   return {
-    encoding, delimiter: best.delimiter, padded, headerLine: best.line, header,
+    encoding, delimiter: best.delimiter, padded, title, mayHaveHalves, headerLine: best.line, header,
     partitionKey: indexOf(header, 'PartitionKey'), rowKey: indexOf(header, 'RowKey'), guarded: exported, readings: new Map(),
   };
 }
@@ -53,9 +64,13 @@ async function headOf(file, encoding, delimiter) {
 }
 
 /** The row that names both keys. Else the first that is as wide as most rows and mostly filled. */
-function findHeader(records) {
+function findHeader(records, delimiter) {
   const named = records.find(({ cells }) => ['PartitionKey', 'RowKey'].every(key => indexOf(cells, key) >= 0));
   if (named) return { ...named, score: Infinity };
+  const [first, second] = records;
+  // Numbers with a comma make all rows wider than their header.
+  if (delimiter === ',' && second?.line === first?.line + 1 && second.cells.length > first.cells.length && first.cells.length > 1
+    && hasHalves(second.cells)) return { ...first, score: records.length };
   const alike = record => records.filter(other => other.cells.length === record.cells.length).length;
   return records
     .filter(({ cells }) => 2 * cells.filter(cell => cell.trim()).length > cells.length)

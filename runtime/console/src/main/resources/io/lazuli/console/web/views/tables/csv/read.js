@@ -1,7 +1,8 @@
 // The entities of a CSV file, given its layout. No DOM. Each function reads the file once, in bounded memory.
+import { plainNumber } from '../../../ui/numbers.js';
 import { TYPES, ValueError, keyOf, keyProblem, parseValue, quoted, sizeProblem, typeNamed } from '../values.js';
-import { ColumnGuess } from './column.js';
-import { isBlank, propertyColumns } from './layout.js';
+import { ColumnGuess, isExact } from './column.js';
+import { hasHalves, isBlank, propertyColumns } from './layout.js';
 import { isGuarded, readRecords, unguard } from './records.js';
 
 const MAX_SAMPLE_ENTITIES = 5;
@@ -24,7 +25,7 @@ export async function guessReadings(file, layout, options) {
     .map(column => ({ ...column, guess: new ColumnGuess(column.heading, layout.delimiter) }));
   for await (const rows of readRows(file, layout, options)) {
     for (const { cells } of rows) {
-      if (shapeProblem(cells, layout.header)) continue;
+      if (shapeProblem(cells, layout)) continue;
       for (const { index, typeIndex, guess } of columns) {
         if (cells[typeIndex]?.trim()) guess.addTyped(cells[index], typeNamed(cells[typeIndex]));
         else if (cells[index] !== '') guess.add(cells[index]);
@@ -40,14 +41,18 @@ export const isOpen = reading => Boolean(reading.question) && reading.answer ===
 /** The reading of a column after its question was answered. */
 export const answered = (reading, answer) => ({ ...reading, ...reading.question.answers[answer], answer });
 
-/** Yields lists of rows: {line, entity, guarded} or {line, problem}. */
+/** Yields lists of rows: {line, entity, guarded, losses} or {line, problem}. */
 export async function* readEntities(file, layout, options) {
   const columns = propertyColumns(layout);
   for await (const rows of readRows(file, layout, options)) {
     yield rows.map(({ line, cells }) => {
       try {
-        const entity = toEntity(layout.guarded ? cells.map(unguard) : cells, layout, columns);
-        return { line, entity, guarded: cells.some(isGuarded) };
+        const texts = layout.guarded ? cells.map(unguard) : cells;
+        const entity = toEntity(texts, layout, columns);
+        const losses = columns
+          .filter(({ index, name }) => losesDigits(texts[index], entity.properties.get(name), layout.readings.get(index)))
+          .map(({ index, name }) => [name, `${quoted(texts[index])} becomes ${entity.properties.get(name).text}`]);
+        return { line, entity, guarded: cells.some(isGuarded), losses };
       } catch (error) {
         if (error instanceof ValueError) return { line, problem: error.message };
         throw error;
@@ -57,16 +62,18 @@ export async function* readEntities(file, layout, options) {
 }
 
 /** Why these cells are no row of data, or ''. */
-function shapeProblem(cells, header) {
-  if (cells.length < header.length || !isBlank(cells.slice(header.length))) {
+function shapeProblem(cells, { header, mayHaveHalves }) {
+  const moved = mayHaveHalves && cells.length > header.length && hasHalves(cells);
+  if (moved || cells.length < header.length || !isBlank(cells.slice(header.length))) {
     const hint = cells.length > header.length ? ' Put quotes around a cell that holds the delimiter.' : '';
     return `The header has ${header.length} cells, this row has ${cells.length}.${hint}`;
   }
   return header.every((heading, index) => heading === cells[index]) ? 'This row repeats the header.' : '';
 }
 
-function toEntity(cells, { header, partitionKey, rowKey, readings }, columns) {
-  if (shapeProblem(cells, header)) throw new ValueError(shapeProblem(cells, header));
+function toEntity(cells, layout, columns) {
+  const { partitionKey, rowKey, readings } = layout;
+  if (shapeProblem(cells, layout)) throw new ValueError(shapeProblem(cells, layout));
   const entity = { partitionKey: cells[partitionKey] ?? '', rowKey: cells[rowKey], properties: new Map() };
   for (const [name, key] of [['PartitionKey', entity.partitionKey], ['RowKey', entity.rowKey]]) {
     if (keyProblem(key)) throw new ValueError(`${name} ${quoted(key)}: ${keyProblem(key)}`);
@@ -84,6 +91,14 @@ function toEntity(cells, { header, partitionKey, rowKey, readings }, columns) {
   return entity;
 }
 
+/** A type that the user or the file names can drop the zeros of 007, or the last digits of a long number. */
+function losesDigits(cell, value, { marks }) {
+  if (!['Int32', 'Int64', 'Double'].includes(value?.type)) return false;
+  const text = cell.trim();
+  return /^0\d/.test(text) || (value.type === 'Double' && text !== value.text
+    && marks.map(mark => plainNumber(text, mark)).some(plain => plain && !isExact(plain)));
+}
+
 /** Undefined if the property is absent. An empty cell is a value only where its own type says String or Binary. */
 function toValue(text, label, reading) {
   const type = label ? typeNamed(label) : reading.type ?? 'String';
@@ -94,15 +109,18 @@ function toValue(text, label, reading) {
 }
 
 /**
- * What an import would do: {entities, sample, problems, problemCount, guardedRows, emptyKeyLine, keys}. `keys` has the line
- * of each key, for as many of the first entities as MAX_KEYS_BYTES allows.
+ * What an import would do: {entities, sample, problems, problemCount, guardedRows, emptyKeyLine, keys, losses}. `keys` has
+ * the line of each key, for as many of the first entities as MAX_KEYS_BYTES allows. `losses` has an example for each property
+ * whose type drops digits.
  * A row with the key of an earlier one among those is a problem.
  */
 export async function survey(file, layout, options) {
-  const found = { entities: 0, sample: [], problems: [], problemCount: 0, guardedRows: 0, emptyKeyLine: 0, keys: new Map() };
+  const found = {
+    entities: 0, sample: [], problems: [], problemCount: 0, guardedRows: 0, emptyKeyLine: 0, keys: new Map(), losses: new Map(),
+  };
   let keysBytes = 0;
   for await (const rows of readEntities(file, layout, options)) {
-    for (const { line, entity, problem, guarded } of rows) {
+    for (const { line, entity, problem, guarded, losses } of rows) {
       const key = entity && keyOf(entity);
       if (problem || found.keys.has(key)) {
         const message = problem ?? `Line ${found.keys.get(key)} has the same PartitionKey and RowKey.`;
@@ -110,6 +128,7 @@ export async function survey(file, layout, options) {
         continue;
       }
       if (found.entities++ < MAX_SAMPLE_ENTITIES) found.sample.push(entity);
+      for (const [name, example] of losses) if (!found.losses.has(name)) found.losses.set(name, `in line ${line}, ${example}`);
       if (guarded) found.guardedRows++;
       if (entity.rowKey === '') found.emptyKeyLine ||= line;
       keysBytes += KEY_OVERHEAD_BYTES + 2 * key.length;

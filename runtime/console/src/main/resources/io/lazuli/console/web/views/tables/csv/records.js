@@ -7,6 +7,14 @@ const MAX_RECORD_CHARS = 4 << 20;
 const MAX_SAMPLE_LINES = 5;
 const MAX_SAMPLE_BYTES = 160;
 const FORMULA = /^'*(?:[\t\r\n]|\s*[=+\-@＝＋－＠])/;
+/** By the start of their text. */
+const OTHER_FORMATS = [
+  [/^\s*BEGIN:VCARD/i, 'This file has vCards. Export the contacts as CSV and choose that file.'],
+  [/^(%PDF-|\{\\rtf)/, 'This is a PDF or RTF document. Save its table as CSV and choose that file.'],
+  [/^\s*(<\?xml|<!doctype|<html|<table|(\[\s*)?\{\s*")/i,
+    'This file is JSON, XML or HTML. Save its table as CSV and choose that file.'],
+];
+const FORMAT_BYTES = 256;
 
 export const DELIMITERS = new Map([[',', 'commas'], [';', 'semicolons'], ['\t', 'tabs'], ['|', 'bars']]);
 /** Those that a user chooses from, with their languages. */
@@ -130,6 +138,10 @@ export async function detectEncoding(file, signal) {
     throw new CsvError('This is a workbook or an archive. Save the sheet as CSV and choose that file.');
   }
   if (first === 0x1f && second === 0x8b) throw new CsvError('This file is compressed. Unpack it first.');
+  // Without its zero bytes, the start of UTF-16 reads as ASCII does.
+  const start = (await file.slice(0, FORMAT_BYTES).text()).replace(/[\0\ufffd]/g, '');
+  const [, otherFormat] = OTHER_FORMATS.find(([mark]) => mark.test(start)) ?? [];
+  if (otherFormat) throw new CsvError(otherFormat);
   if ((third === 0 && fourth === 0) || (first === 0 && second === 0)) {
     throw new CsvError('This file is UTF-32, or no text. Save it as CSV in UTF-8.');
   }
