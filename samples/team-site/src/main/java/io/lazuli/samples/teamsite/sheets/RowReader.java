@@ -155,7 +155,8 @@ final class RowReader {
             tell(losses, column, "drops leading zeros", cell, plain);
         }
         if (column.type() == ColumnType.NUMBER) {
-            if (!amount.sign().isEmpty() && !column.name().contains(amount.sign())) {
+            if (!amount.sign().isEmpty() && !List.of(column.name().split("[ ()\\[\\]]")).contains(amount.sign())
+                    && !column.name().endsWith("(" + amount.sign() + ")")) {
                 tell(losses, column, "keeps its numbers without their sign or unit", cell, plain);
             } else if (Guess.mayBePosition(column.name(), cell)) {
                 tell(notes, column, "holds numbers, so it drops zeros at the end. A version needs a column of text", cell, plain);

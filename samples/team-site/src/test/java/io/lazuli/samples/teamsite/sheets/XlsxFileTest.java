@@ -174,6 +174,14 @@ class XlsxFileTest {
     }
 
     @Test
+    void aUnitIsLostUnlessTheNameOfItsColumnHasIt() throws IOException {
+        byte[] file = sheet(sheet -> format(sheet, "B2", "0 \"g\""), row("T", "V"), row("a", 5));
+        assertEquals(List.of(), Reading.of(file, "name1", "Weight in g").reader().losses());
+        assertEquals(List.of("“Weight” keeps its numbers without their sign or unit: “5 g” becomes 5."),
+                Reading.of(file, "name1", "Weight").reader().losses());
+    }
+
+    @Test
     void anyFormatGivesACell() {
         Random random = Seeded.random();
         List<String> pieces = List.of("0", "0", "#", ".", ",", ";", "\"", "\\", "[", "]", "[$$-", "409", "h", "d", "%", "€", "E+",
