@@ -237,7 +237,8 @@ abstract class OfficeDayTests extends OfficeTests {
                 "Name;Company;E-Mail\r\nJörg Öhler;Gärtnerei Öhler;j@example.org\r\nJoerg Oehler;;J@example.org\r\n"
                         .getBytes(StandardCharsets.ISO_8859_1)));
         button(bobs, "Show the preview").click();
-        assertThat(bobs.locator("#duplicates")).containsText("the same mail address");
+        assertThat(bobs.locator("#similar")).containsText("the same mail address");
+        bobs.getByLabel("Line 3").selectOption("SKIP");
         bobs.locator("main button.primary").click();
         assertThat(bobs.locator("#report")).containsText("Added 1 row. Found 1 duplicate.");
 
