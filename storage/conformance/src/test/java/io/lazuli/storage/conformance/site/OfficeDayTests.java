@@ -237,7 +237,8 @@ abstract class OfficeDayTests extends OfficeTests {
                 "Name;Company;E-Mail\r\nJörg Öhler;Gärtnerei Öhler;j@example.org\r\nJoerg Oehler;;J@example.org\r\n"
                         .getBytes(StandardCharsets.ISO_8859_1)));
         button(bobs, "Show the preview").click();
-        assertThat(bobs.locator("#duplicates")).containsText("the same mail address");
+        assertThat(bobs.locator("#similar")).containsText("the same mail address");
+        bobs.getByLabel("Line 3").selectOption("SKIP");
         bobs.locator("main button.primary").click();
         assertThat(bobs.locator("#report")).containsText("Added 1 row. Found 1 duplicate.");
 
@@ -248,7 +249,7 @@ abstract class OfficeDayTests extends OfficeTests {
         assertThat(bobs.locator("#comments")).containsText("Wants it before the frost");
         go(bobs, "Add to Deals", "New row");
         bobs.locator("#row input").first().fill("Greenhouse");
-        bobs.locator("#row [type=number]").fill("48000");
+        bobs.locator("#row [data-type=MONEY]").fill("48000");
         bobs.locator("#row select").selectOption(new SelectOption().setIndex(1));
         button(bobs, "Save").click();
         awaitHeading(bobs, "Greenhouse");
