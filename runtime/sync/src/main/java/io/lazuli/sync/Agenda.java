@@ -22,22 +22,47 @@ final class Agenda {
         CLEARED,
         /** Another name is in the way. */
         WAITING,
+        /** Another spelling is synced, or is about to be. */
+        TWIN,
         /** It is looked at again when it changes. */
         REPORTED
     }
 
     /**
      * @param premise the ctime and the ETag for which the action was decided
+     * @param trace tells which tasks are about one file, and which is older
      * @param since when the name came onto the agenda
      * @param changes how often the local file has changed since
      */
-    record Task(String name, Action action, String premise, Lane lane, long length, long inode, long since, int changes, long due,
-            int failures, Optional<String> problem) {}
+    record Task(String name, Action action, String premise, Lane lane, long length, Trace trace, long since, int changes,
+            long due, int failures, Optional<String> problem) {}
+
+    /** Of the file or blob of a task. Times are in nanoseconds, and what is not known is 0. */
+    record Trace(long inode, long modified, long created) {
+
+        static final Trace NONE = new Trace(0, 0, 0);
+    }
 
     static final long NEVER = Long.MAX_VALUE;
 
-    private static final String SELECT =
-            "select name, action, premise, lane, length, inode, since, changes, due, failures, problem from agenda ";
+    private static final String NEW_NAME =
+            "exists (select 1 from agenda n where n.action = iif(agenda.action = 'DELETE_REMOTE', 'SEND', 'FETCH') and ";
+    /**
+     * A deletion whose file seems to have a new name that is not stored yet, whatever keeps it from that: another spelling, or a
+     * name with the same length and the same inode or mtime.
+     */
+    static final String HELD = "(" + NEW_NAME + "n.fold = agenda.fold) or " + NEW_NAME + """
+            n.length = agenda.length and +n.lane in ('SMALL', 'LARGE', 'TWIN')
+            and ((n.inode = agenda.inode and n.inode > 0) or (n.modified = agenda.modified and n.modified <> 0))))""";
+    /** A deletion that waits for any transfer of the same length, unless that has failed. */
+    static final String OVERTAKEN = "(length > 0 and " + NEW_NAME
+            + "n.length = agenda.length and +n.lane in ('SMALL', 'LARGE') and n.problem is null))";
+
+    /** The age of a folder is that of the oldest among so many of its names. */
+    private static final int MAX_COMPARED = 1000;
+    private static final String SELECT = """
+            select name, action, premise, lane, length, inode, since, changes, due, failures, problem, modified, created
+            from agenda\s""";
 
     private final Database database;
 
@@ -56,13 +81,18 @@ final class Agenda {
     }
 
     void put(Task task) {
-        database.run("insert or replace into agenda values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0)", task.name(),
-                task.action(), task.premise(), task.lane(), task.length(), task.inode(), task.since(), task.changes(),
-                task.due(), task.failures(), task.problem().orElse(null));
+        database.run("insert or replace into agenda values (?, ?, ?, ?, ?, ?, ?, ?, ?, ?, ?, 0, ?, ?, ?)", task.name(),
+                task.action(), task.premise(), task.lane(), task.length(), task.trace().inode(), task.since(), task.changes(),
+                task.due(), task.failures(), task.problem().orElse(null), Names.fold(task.name()), task.trace().modified(),
+                task.trace().created());
     }
 
     void remove(String name) {
         database.run("delete from agenda where name = ?", name);
+    }
+
+    void removeBelow(String prefix) {
+        database.run("delete from agenda where name" + BEGINS, prefix);
     }
 
     void removeReports(String prefix) {
@@ -98,13 +128,13 @@ final class Agenda {
         database.run("update agenda set premise = '' where name = ?", name);
     }
 
-    void hold(String name, String reason) {
-        database.run("update agenda set lane = 'WAITING', problem = ? where name = ?", reason, name);
+    void hold(String name, Lane lane, String reason) {
+        database.run("update agenda set lane = ?, problem = ? where name = ?", lane, reason, name);
     }
 
     void release() {
         database.run("update agenda set lane = iif(length >= " + Stamp.LARGE
-                + ", 'LARGE', 'SMALL'), problem = null where lane = 'WAITING'");
+                + ", 'LARGE', 'SMALL'), problem = null where lane in ('WAITING', 'TWIN')");
     }
 
     boolean has(Lane lane) {
@@ -112,7 +142,21 @@ final class Agenda {
     }
 
     boolean hasPending() {
-        return database.has("select 1 from agenda where lane in ('SMALL', 'LARGE', 'UNJUDGED', 'CLEARED') and problem is null");
+        return database.has("select 1 from agenda where lane in ('SMALL', 'LARGE', 'UNJUDGED', 'CLEARED') and problem is null"
+                + " and not (lane = 'UNJUDGED' and " + HELD + ")");
+    }
+
+    boolean hasDownloads() {
+        return database.has("select 1 from agenda where action = 'FETCH' and +lane in ('SMALL', 'LARGE')");
+    }
+
+    /** The oldest name with this action that is this file or folder, or lies in it, whatever the spelling. */
+    Optional<String> oldestSpelling(String bare, Action action) {
+        String some = "select * from (select name, created, premise from agenda where action = ?2 and fold";
+        String limit = " and (action = 'FETCH' or failures = 0) limit " + MAX_COMPARED + ")";
+        // A listing tells whole seconds. ETags grow with the time, and the premise of a download ends with one.
+        return database.text(some + " = ?3" + limit + " union all " + some + BEGINS + limit + " order by 2, 3, 1 limit 1",
+                Names.fold(bare) + "/", action, Names.fold(bare));
     }
 
     boolean hasBelow(String folder, Action action) {
@@ -134,7 +178,7 @@ final class Agenda {
 
     private static Task task(ResultSet row) throws SQLException {
         return new Task(row.getString(1), Action.valueOf(row.getString(2)), row.getString(3), Lane.valueOf(row.getString(4)),
-                row.getLong(5), row.getLong(6), row.getLong(7), row.getInt(8), row.getLong(9), row.getInt(10),
-                Optional.ofNullable(row.getString(11)));
+                row.getLong(5), new Trace(row.getLong(6), row.getLong(12), row.getLong(13)), row.getLong(7), row.getInt(8),
+                row.getLong(9), row.getInt(10), Optional.ofNullable(row.getString(11)));
     }
 }

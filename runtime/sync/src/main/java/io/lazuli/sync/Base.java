@@ -13,7 +13,7 @@ import java.time.Instant;
 record Base(String etag, String sha256, Stamp stamp, Remote.Attributes attributes, String md5) {
 
     static Base ofFolder(String etag) {
-        Stamp none = new Stamp(0, Instant.EPOCH, Instant.EPOCH, 0, false);
+        Stamp none = new Stamp(0, Instant.EPOCH, Instant.EPOCH, 0, false, Instant.EPOCH);
         return new Base(etag, "", none, none.attributes(), "");
     }
 

@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.sqlite.Function;
 import org.sqlite.SQLiteConfig;
 import org.sqlite.SQLiteErrorCode;
 import org.sqlite.SQLiteException;
@@ -29,7 +30,7 @@ final class Database implements AutoCloseable {
     /** Follows a column: it begins with the first parameter. No text has the byte FF. */
     static final String BEGINS = " between ?1 and ?1 || x'ff'";
 
-    private static final int VERSION = 1;
+    private static final int VERSION = 2;
     private static final int BUSY_MILLIS = 10_000;
     private static final int CACHE_KIB = 16_384;
     private static final List<String> SCHEMA = List.of(
@@ -48,7 +49,20 @@ final class Database implements AutoCloseable {
                 length integer, inode integer, since integer, changes integer, due integer, failures integer, problem text,
                 unanswered integer) without rowid""",
             "create index agenda_by_turn on agenda (lane, due)",
-            "create index agenda_by_length on agenda (action, length)",
+            "create index agenda_by_length on agenda (action, length)");
+    /** From version 1 to version 2. A new state is made in both steps. */
+    private static final List<String> UPGRADE = List.of(
+            "alter table entries add born integer",
+            "alter table entries add created integer",
+            "alter table entries add source text",
+            "alter table entries add remote_sha256 text",
+            "create index entries_by_birth on entries (born, inode) where born > 0",
+            "create index entries_by_source on entries (source) where source is not null",
+            "alter table agenda add fold text",
+            "alter table agenda add modified integer",
+            "alter table agenda add created integer",
+            "create index agenda_by_fold on agenda (action, fold)",
+            "create table mounts (name text primary key) without rowid",
             "pragma user_version = " + VERSION);
 
     private final Path file;
@@ -119,14 +133,36 @@ final class Database implements AutoCloseable {
             if (version > VERSION) {
                 throw new IOException("the state " + file + " was written by a newer version of Lazuli");
             }
-            if (version == 0 && owner) {
-                for (String sql : SCHEMA) {
+            if (!owner) {
+                return version > 0;
+            }
+            if (!pragma(statement, "quick_check(1)").equals("ok")) {
+                return false;
+            }
+            if (version < VERSION) {
+                for (String sql : version == 0 ? SCHEMA : List.<String>of()) {
                     statement.execute(sql);
                 }
+                upgrade(statement);
                 connection.commit();
             }
-            return owner ? pragma(statement, "quick_check(1)").equals("ok") : version > 0;
+            return true;
         }
+    }
+
+    /** Version 1 has folded some letters into two. */
+    private void upgrade(Statement statement) throws SQLException {
+        for (String sql : UPGRADE) {
+            statement.execute(sql);
+        }
+        Function.create(connection, "fold_name", new Function() {
+            @Override
+            protected void xFunc() throws SQLException {
+                result(Names.fold(value_text(0)));
+            }
+        });
+        statement.execute("update entries set fold = fold_name(name) where fold <> fold_name(name)");
+        statement.execute("update agenda set fold = fold_name(name)");
     }
 
     private static String pragma(Statement statement, String name) throws SQLException {

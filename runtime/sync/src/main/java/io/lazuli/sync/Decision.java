@@ -1,5 +1,6 @@
 package io.lazuli.sync;
 
+import java.time.Instant;
 import java.util.Optional;
 
 /** Compares what was agreed with both sides. Pure. */
@@ -34,6 +35,11 @@ final class Decision {
             return Merge.ONLY_LOCAL;
         }
         return base.isPresent() && base.equals(local) ? Merge.ONLY_REMOTE : Merge.BOTH;
+    }
+
+    /** Whether the local file keeps its name against other bytes of a container that was restored. */
+    static boolean keepsName(Question.Answer answer, Instant local, Instant remote) {
+        return answer == Question.Answer.MERGE && local.isAfter(remote);
     }
 
     /** @param files how many there were before these deletions */

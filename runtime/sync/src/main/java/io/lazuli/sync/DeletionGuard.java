@@ -2,8 +2,9 @@ package io.lazuli.sync;
 
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 
-/** Lets deletions through, unless they are many. The old name of a rename waits for the new one, and does not count. */
+/** Lets deletions through, unless they are many, or all of a file system. The old name of a rename waits for the new one. */
 final class DeletionGuard {
 
     /** Deletions within this time count as one event. */
@@ -11,11 +12,7 @@ final class DeletionGuard {
     /** A few deletions do not wait longer for a pause. */
     private static final long MAX_WAIT_MILLIS = 10_000;
 
-    /** A transfer of the same length may be the new name. One that has failed holds the old name only if it is the same file. */
-    private static final String READY = """
-            lane = 'UNJUDGED' and (length = 0 or not exists (select 1 from agenda n
-                where n.action = iif(agenda.action = 'DELETE_REMOTE', 'SEND', 'FETCH') and n.length = agenda.length
-                and +n.lane in ('SMALL', 'LARGE') and (n.problem is null or n.inode = agenda.inode)))""";
+    private static final String READY = "lane = 'UNJUDGED' and not " + Agenda.OVERTAKEN + " and not " + Agenda.HELD;
     /** A file whose bytes and time do not stay under another name. */
     private static final String LOSES = """
              and exists (select 1 from entries e where e.name = agenda.name and e.sha256 > '' and not exists (
@@ -23,11 +20,13 @@ final class DeletionGuard {
                 and t.etag = t.base_etag and not exists (
                     select 1 from agenda d where d.name = t.name and d.action in ('DELETE_LOCAL', 'DELETE_REMOTE'))))""";
     private static final String ASKED = "lane = 'ASKED'";
+    private static final String BELOW = " and +action = 'DELETE_REMOTE' and name" + Database.BEGINS;
 
     private record Batch(long at, long count) {}
 
     private final Database database;
     private final Records records;
+    private final MountPoints mounts;
     private final SyncOptions options;
     private final long quietMillis;
     private final Deque<Batch> recent = new ArrayDeque<>();
@@ -35,9 +34,10 @@ final class DeletionGuard {
     private long lastNoted;
     private long lastJudged;
 
-    DeletionGuard(Database database, SyncOptions options, long quietMillis) {
+    DeletionGuard(Database database, MountPoints mounts, SyncOptions options, long quietMillis) {
         this.database = database;
         this.records = new Records(database);
+        this.mounts = mounts;
         this.options = options;
         this.quietMillis = quietMillis;
     }
@@ -45,10 +45,38 @@ final class DeletionGuard {
     static void answer(Database database, Question.Answer answer) {
         switch (answer) {
             case DELETE -> database.run("update agenda set lane = 'CLEARED' where " + ASKED);
-            case MERGE -> {
+            case MERGE, RESTORED -> {
                 new Records(database).forgetBases("select name from agenda where lane in ('UNJUDGED', 'ASKED', 'CLEARED')");
                 database.run("delete from agenda");
             }
+        }
+    }
+
+    /** One of the names that the question is about. */
+    static Optional<String> asked(Database database) {
+        return database.text("select name from agenda where " + ASKED + " order by length desc");
+    }
+
+    long quietMillis() {
+        return quietMillis;
+    }
+
+    /** A file system has left this folder, which has been scanned since. It asks, unless no deletion is left to ask about. */
+    void unmounted(String prefix) {
+        askAboutMount(prefix, "lane in ('UNJUDGED', 'ASKED')");
+        mounts.forget(prefix);
+    }
+
+    /** Another file system at the same place, or a new one over synced files, shows as the loss of all files there. */
+    private void askAboutEmptiedMounts(String which) {
+        mounts.all().stream().filter(prefix -> !records.keepsFileBelow(prefix)).forEach(prefix -> askAboutMount(prefix, which));
+    }
+
+    private void askAboutMount(String prefix, String which) {
+        if (database.has("select 1 from agenda where " + which + BELOW, prefix)) {
+            int count = database.run("update agenda set lane = 'ASKED' where lane <> 'CLEARED'" + BELOW, prefix);
+            throw new Stopped(Question.Kind.MOUNT_MISSING, "The file system at " + prefix + " is gone, or has none of its files."
+                    + " If it is not mounted, mount it. Sync would delete " + count + " in the container too.");
         }
     }
 
@@ -65,6 +93,7 @@ final class DeletionGuard {
 
     /** A question stays until it is answered or its files are back. */
     void askAgain() {
+        askAboutEmptiedMounts(ASKED);
         if (count(ASKED + LOSES) > 0) {
             throw ask();
         }
@@ -80,6 +109,9 @@ final class DeletionGuard {
         firstNoted = quiet ? 0 : firstNoted;
         recent.removeIf(batch -> now - batch.at() > WINDOW_MILLIS);
         long count = count(READY + LOSES);
+        if (count > 0) {
+            askAboutEmptiedMounts(READY + LOSES);
+        }
         long before = recent.stream().mapToLong(Batch::count).sum();
         if (count > 0 && Decision.isMany(count + before, records.files() + before, options.deletionLimit())) {
             if (quiet) {

@@ -13,14 +13,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
 
 /** Starts the jobs that are due, one at a time for each name, and records what comes of them. */
 final class Dispatcher {
 
     /** The parts that a dispatcher works with. */
-    record Parts(Records records, Agenda agenda, Planner planner, RemoteView view, Connection connection, Mailbox mailbox,
-            Teller teller) {}
+    record Parts(Records records, Agenda agenda, Planner planner, RenamePlanner renames, RemoteView view, Connection connection,
+            Mailbox mailbox, Teller teller) {}
+
+    /** What the run does for the dispatcher. */
+    interface Folder {
+        /** The record of this name has changed. */
+        void recorded(String name);
+
+        /** Renames a file or folder with its records, and plans both names anew. Returns false if it cannot. */
+        boolean rename(String from, String to) throws IOException;
+    }
 
     private static final Map<Lane, Integer> WIDTH = Map.of(Lane.SMALL, 16, Lane.LARGE, 4, Lane.CLEARED, 16);
     /** After so many lost races or unanswered requests in a row, a name is a problem. */
@@ -33,6 +41,7 @@ final class Dispatcher {
     private final Records records;
     private final Agenda agenda;
     private final Planner planner;
+    private final RenamePlanner renames;
     private final RemoteView view;
     private final Connection connection;
     private final Mailbox mailbox;
@@ -41,17 +50,21 @@ final class Dispatcher {
     private final Remote remote;
     private final Pace pace;
     private final boolean once;
-    private final Consumer<String> recorded;
+    private final Folder folder;
     private final Map<String, Lane> running = new HashMap<>();
+    /** The other names of the renames that are running. */
+    private final Set<String> reserved = new HashSet<>();
     private final Set<String> touched = new HashSet<>();
+    /** Touched names that may have been edited although their stamp is the same. */
+    private final Set<String> suspect = new HashSet<>();
     private boolean progress;
     private boolean ending;
 
-    /** @param recorded is told each name whose record has changed */
-    Dispatcher(Parts parts, Transfers transfers, Remote remote, Pace pace, boolean once, Consumer<String> recorded) {
+    Dispatcher(Parts parts, Transfers transfers, Remote remote, Pace pace, boolean once, Folder folder) {
         this.records = parts.records();
         this.agenda = parts.agenda();
         this.planner = parts.planner();
+        this.renames = parts.renames();
         this.view = parts.view();
         this.connection = parts.connection();
         this.mailbox = parts.mailbox();
@@ -60,17 +73,36 @@ final class Dispatcher {
         this.remote = remote;
         this.pace = pace;
         this.once = once;
-        this.recorded = recorded;
+        this.folder = folder;
     }
 
     /** A name that is being worked on is decided anew afterwards. */
     void plan(Job job) {
-        if (running.containsKey(job.name())) {
+        if (isWorkedOn(job.name())) {
             touched.add(job.name());
         } else {
             progress = true;
             planner.plan(job);
         }
+    }
+
+    /** As {@link #plan}, for a name whose file may have been edited. Where its stamp is weak, it is read. */
+    void examine(Job job) {
+        if (isWorkedOn(job.name())) {
+            suspect.add(job.name());
+            plan(job);
+        } else {
+            plan(planner.distrust(job));
+        }
+    }
+
+    private void planAnew(String name) {
+        Job job = planner.decide(name);
+        plan(suspect.remove(name) ? planner.distrust(job) : job);
+    }
+
+    private boolean isWorkedOn(String name) {
+        return running.containsKey(name) || reserved.contains(name);
     }
 
     boolean isRunning() {
@@ -87,7 +119,7 @@ final class Dispatcher {
     }
 
     /** Returns when the next job is due that has room. */
-    long dispatch(long now) {
+    long dispatch(long now) throws IOException {
         if (now < connection.pausedUntil()) {
             return connection.pausedUntil();
         }
@@ -97,9 +129,11 @@ final class Dispatcher {
         }
         long next = Agenda.NEVER;
         for (Lane lane : List.of(Lane.SMALL, Lane.LARGE, Lane.CLEARED)) {
-            if (room(lane) > 0) {
-                agenda.due(lane, now, room(lane)).forEach(this::begin);
+            for (Task task : room(lane) > 0 ? agenda.due(lane, now, room(lane)) : List.<Task>of()) {
+                begin(task);
             }
+        }
+        for (Lane lane : WIDTH.keySet()) {
             next = room(lane) > 0 ? Math.min(next, agenda.nextDue(lane)) : next;
         }
         return progress && next == Agenda.NEVER && running.isEmpty() ? now : next;
@@ -109,34 +143,57 @@ final class Dispatcher {
         return WIDTH.get(lane) - (int) running.values().stream().filter(lane::equals).count();
     }
 
-    private void begin(Task task) {
-        if (running.containsKey(task.name())) {
-            agenda.postpone(task.name(), Pace.now() + pace.retry().delayMillis(task.failures()), task.failures(), task.problem());
+    private void begin(Task task) throws IOException {
+        String name = task.name();
+        if (isWorkedOn(name)) {
+            agenda.postpone(name, Pace.now() + pace.retry().delayMillis(task.failures()), task.failures(), task.problem());
             return;
         }
-        Job job = planner.decide(task.name());
+        Job job = planner.decide(name);
         if (!Planner.isPlanned(job, task)) {
             plan(job);
             return;
         }
-        Optional<String> obstacle = planner.obstacle(job, running.keySet());
-        if (obstacle.isPresent()) {
-            agenda.hold(task.name(), obstacle.get());
-            return;
+        Set<String> busy = new HashSet<>(running.keySet());
+        busy.addAll(reserved);
+        Optional<RenamePlanner.Step> step = renames.step(job, task, busy, Pace.now());
+        if (step.orElse(null) instanceof RenamePlanner.Wait(long until)) {
+            agenda.postpone(name, until, task.failures(), task.problem());
+        } else if (step.orElse(null) instanceof RenamePlanner.Respell(String target)) {
+            start(task, job, Optional.of(target), () -> transfers.respell(job, target));
+        } else if (!(step.orElse(null) instanceof RenamePlanner.Follow(String from, String to) && folder.rename(from, to))) {
+            Optional<Planner.Obstacle> obstacle = planner.obstacle(job, running.keySet());
+            if (obstacle.isPresent()) {
+                agenda.hold(name, obstacle.get().lane(), obstacle.get().reason());
+            } else if (step.orElse(null) instanceof RenamePlanner.Move(Entry origin)) {
+                start(task, job, Optional.of(origin.name()), () -> transfers.send(job, Optional.of(origin)));
+            } else {
+                start(task, job, Optional.empty(), () -> transfers.run(job));
+            }
         }
+    }
+
+    /** @param other a second name that the work may write */
+    private void start(Task task, Job job, Optional<String> other, Mailbox.Task<Outcome> work) {
         agenda.postpone(task.name(), Agenda.NEVER, task.failures(), task.problem());
         running.put(task.name(), task.lane());
         view.begin(task.name());
-        mailbox.start(() -> transfers.run(job), result -> finish(task, job, result));
+        other.ifPresent(reserved::add);
+        other.ifPresent(view::begin);
+        mailbox.start(work, result -> finish(task, job, other, result));
     }
 
-    private void finish(Task task, Job job, Mailbox.Task<Outcome> result) throws RemoteException {
+    private void finish(Task task, Job job, Optional<String> other, Mailbox.Task<Outcome> result) throws RemoteException {
         String name = task.name();
         running.remove(name);
+        other.ifPresent(reserved::remove);
+        other.ifPresent(touched::remove);
         boolean again = touched.remove(name);
         try {
             Outcome outcome = result.run();
             record(job, outcome);
+            other.ifPresent(second -> outcome.other().ifPresentOrElse(
+                    its -> record(second, its), () -> view.end(second, Optional.empty(), Pace.now())));
             if (!again && job.action() == Action.CHECK && outcome.base().equals(job.entry().base())) {
                 agenda.remove(name);
                 return;
@@ -144,26 +201,30 @@ final class Dispatcher {
             agenda.done(name);
         } catch (IOException | RemoteException e) {
             view.end(name, Optional.empty(), Pace.now());
+            other.ifPresent(second -> view.end(second, Optional.empty(), Pace.now()));
             if (!ending) {
                 retry(task, job, e);
             }
         }
-        plan(planner.decide(name));
-        if (job.action().deletes() && !Names.parent(name).isEmpty()) {
-            plan(planner.decide(Names.parent(name)));
-        }
+        planAnew(name);
+        other.ifPresent(this::planAnew);
+        other.or(() -> Optional.of(name).filter(left -> job.action().deletes())).map(Names::parent)
+                .filter(parent -> !parent.isEmpty()).ifPresent(parent -> plan(planner.decide(parent)));
     }
 
     private void record(Job job, Outcome outcome) {
-        String name = job.name();
-        view.end(name, outcome.written(), Pace.now());
-        outcome.learned().filter(item -> records.get(name).etag().equals(job.entry().etag())).ifPresent(records::setRemote);
-        outcome.base().ifPresentOrElse(base -> records.setBase(name, base), () -> records.forgetBase(name));
-        recorded.accept(name);
-        outcome.event().ifPresent(teller::tell);
+        outcome.learned().filter(item -> records.get(job.name()).etag().equals(job.entry().etag())).ifPresent(records::setRemote);
+        record(job.name(), outcome);
         if (outcome.written().isPresent() || (job.action() == Action.FETCH && outcome.event().isPresent())) {
             connection.answered();
         }
+    }
+
+    private void record(String name, Outcome outcome) {
+        view.end(name, outcome.written(), Pace.now());
+        outcome.base().ifPresentOrElse(base -> records.setBase(name, base), () -> records.forgetBase(name));
+        folder.recorded(name);
+        outcome.event().ifPresent(teller::tell);
     }
 
     private void retry(Task task, Job job, Exception failure) throws RemoteException {
@@ -216,7 +277,7 @@ final class Dispatcher {
             } catch (RemoteException e) {
                 teller.problem(new SyncStatus.Problem(name, e.getMessage()));
             }
-            plan(planner.decide(name));
+            planAnew(name);
         });
     }
 }

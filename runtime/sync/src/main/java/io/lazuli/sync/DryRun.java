@@ -16,11 +16,13 @@ final class DryRun {
 
     private final LocalFolder folder;
     private final Records records;
+    private final Planner planner;
     private final boolean first;
 
-    private DryRun(LocalFolder folder, Records records) {
+    private DryRun(LocalFolder folder, Records records, Planner planner) {
         this.folder = folder;
         this.records = records;
+        this.planner = planner;
         this.first = records.files() == 0;
     }
 
@@ -35,12 +37,15 @@ final class DryRun {
         } finally {
             mailbox.end();
         }
-        LocalFolder folder = new LocalFolder(root, StateFolder.hasExecutableBit(root));
-        DeletionGuard guard = new DeletionGuard(copy, options, 0);
+        LocalFolder folder = new LocalFolder(root, FolderTraits.remembered(root, records));
+        MountPoints mounts = new MountPoints(folder, copy);
+        DeletionGuard guard = new DeletionGuard(copy, mounts, options, 0);
         Planner planner = new Planner(folder, copy, guard, options.direction(), pace, true);
         planner.ignore(Ignores.read(root, options.ignore()));
-        new Scanner(folder, copy, planner, planner::plan, prefix -> mailbox.checkStop()).scan("");
-        DryRun run = new DryRun(folder, records);
+        new Scanner(folder, copy, planner, mounts, prefix -> mailbox.checkStop())
+                .scan("", job -> planner.plan(planner.distrust(job)));
+        mounts.gone().forEach(guard::unmounted);
+        DryRun run = new DryRun(folder, records, planner);
         for (List<Task> page = agenda.page("", PAGE); !page.isEmpty(); page = agenda.page(page.getLast().name(), PAGE)) {
             for (Task task : page) {
                 mailbox.checkStop();
@@ -53,6 +58,11 @@ final class DryRun {
     }
 
     private Optional<SyncEvent> foresee(Job job) {
+        Optional<Records.Rename> rename = records.renames(job.name()).stream().filter(this::isFollowed).findFirst();
+        if (rename.isPresent()) {
+            return rename.filter(found -> found.to().equals(job.name()))
+                    .map(found -> SyncEvent.of(Kind.RENAMED, found.to(), found.from()));
+        }
         try {
             boolean untouched = job.stamp().isEmpty() || hasAgreedBytes(job);
             Kind kind = switch (job.action()) {
@@ -72,6 +82,11 @@ final class DryRun {
         } catch (IOException e) {
             return Optional.of(SyncEvent.of(Kind.PROBLEM, job.name(), LocalFolder.reason(e)));
         }
+    }
+
+    private boolean isFollowed(Records.Rename rename) {
+        return records.get(rename.from()).remote().isEmpty() && folder.look(rename.from()) instanceof Local.File
+                && planner.decide(rename.to()).action() == Action.FETCH && folder.look(rename.to()) instanceof Local.Absent;
     }
 
     private boolean hasAgreedBytes(Job job) throws IOException {

@@ -23,7 +23,7 @@ record Entry(String name, Optional<Base> base, Optional<Remote.Item> remote) {
 
     /** Whether the local file is known to have the agreed bytes. */
     boolean agreesWith(Stamp stamp) {
-        return fileBase().filter(agreed -> agreed.stamp().equals(stamp)).isPresent();
+        return fileBase().filter(agreed -> agreed.stamp().isUnchanged(stamp)).isPresent();
     }
 
     /** Whether only reading the local file can tell that. */

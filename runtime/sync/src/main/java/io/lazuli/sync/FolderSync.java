@@ -81,7 +81,7 @@ public final class FolderSync {
                 } catch (Stopped end) {
                     note(copy, end);
                 }
-                return status(copy, false);
+                return status(copy, false, true);
             }
         } catch (UncheckedIOException e) {
             throw e.getCause();
@@ -103,7 +103,10 @@ public final class FolderSync {
             return Optional.empty();
         }
         try (Database database = found.get()) {
-            return Optional.of(status(database, StateFolder.isLocked(folder)));
+            boolean mountedAgain = new Records(database).fact(Fact.QUESTION).filter(Question.Kind.MOUNT_MISSING.name()::equals)
+                    .flatMap(kind -> DeletionGuard.asked(database)).filter(name -> LocalFolder.flaw(name).isEmpty())
+                    .filter(name -> Files.isRegularFile(folder.resolve(name))).isPresent();
+            return Optional.of(status(database, StateFolder.isLocked(folder), !mountedAgain));
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
@@ -120,16 +123,19 @@ public final class FolderSync {
             throw new IOException("sync has no such question about " + folder);
         }
         if (question.isPresent() && !question.get().answers().contains(answer)) {
-            throw new IOException("the question is not about deletions: " + question.get().text());
+            throw new IOException("the question is not about " + (answer == Question.Answer.DELETE ? "deletions" : "a restore")
+                    + ": " + question.get().text());
         }
         try (StateFolder state = StateFolder.lock(folder);
                 Database database = Database.open(StateFolder.database(state.root()), () -> {})) {
             Records records = new Records(database);
-            if (question.filter(asked -> asked.kind() == Question.Kind.MANY_DELETIONS).isPresent()) {
+            if (question.filter(asked -> asked.answers().contains(Question.Answer.DELETE)).isPresent()) {
                 DeletionGuard.answer(database, answer);
                 records.unset(Fact.QUESTION);
             } else {
                 records.clear();
+                question.filter(asked -> asked.kind() == Question.Kind.OTHER_HISTORY)
+                        .ifPresent(asked -> records.set(Fact.HISTORY_ANSWER, answer.name()));
             }
             database.commit();
         } catch (UncheckedIOException e) {
@@ -156,7 +162,7 @@ public final class FolderSync {
                 note(database, end);
                 database.commit();
             }
-            return status(database, false);
+            return status(database, false, true);
         } catch (UncheckedIOException e) {
             throw e.getCause();
         }
@@ -219,10 +225,10 @@ public final class FolderSync {
         return new SyncStatus(remote.address(), false, 0, 0, 0, 0, List.of(), end.question(), Optional.empty(), Optional.empty());
     }
 
-    private static SyncStatus status(Database database, boolean running) {
+    private static SyncStatus status(Database database, boolean running, boolean asking) {
         Records records = new Records(database);
         Agenda agenda = new Agenda(database);
-        Optional<Question> question = records.fact(Fact.QUESTION)
+        Optional<Question> question = records.fact(Fact.QUESTION).filter(kind -> asking)
                 .map(kind -> new Question(Question.Kind.valueOf(kind), records.fact(Fact.QUESTION_TEXT).orElseThrow()));
         return new SyncStatus(records.fact(Fact.ADDRESS).orElse(""), running, records.files(), records.bytes(), agenda.pending(),
                 agenda.problemCount(), agenda.problems(), question, records.fact(Fact.LAST_IN_SYNC).map(Instant::parse),

@@ -11,11 +11,13 @@ record Job(Action action, Entry entry, Local local) {
      * @param base the new record of the name; empty if it has none now
      * @param written the blob as this job has left it, if it has written
      * @param learned the blob, if it has turned out to be no file
+     * @param other the same for the other name of a rename
      */
-    record Outcome(Optional<Base> base, Optional<Remote.Item> written, Optional<Remote.Item> learned, Optional<SyncEvent> event) {
+    record Outcome(Optional<Base> base, Optional<Remote.Item> written, Optional<Remote.Item> learned, Optional<SyncEvent> event,
+            Optional<Outcome> other) {
 
         static Outcome of(Optional<Base> base) {
-            return new Outcome(base, Optional.empty(), Optional.empty(), Optional.empty());
+            return new Outcome(base, Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty());
         }
 
         static Outcome of(Base base) {
@@ -23,11 +25,15 @@ record Job(Action action, Entry entry, Local local) {
         }
 
         Outcome wrote(String name, Remote.Kind kind, String etag, long length) {
-            return new Outcome(base, Optional.of(new Remote.Item(name, kind, etag, length)), learned, event);
+            return new Outcome(base, Optional.of(new Remote.Item(name, kind, etag, length)), learned, event, other);
         }
 
         Outcome telling(SyncEvent told) {
-            return new Outcome(base, written, learned, Optional.of(told));
+            return new Outcome(base, written, learned, Optional.of(told), other);
+        }
+
+        Outcome with(Outcome ofOtherName) {
+            return new Outcome(base, written, learned, event, Optional.of(ofOtherName));
         }
     }
 

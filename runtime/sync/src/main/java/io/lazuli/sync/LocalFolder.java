@@ -3,6 +3,7 @@ package io.lazuli.sync;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
@@ -14,17 +15,25 @@ import java.nio.file.InvalidPathException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.nio.file.attribute.FileTime;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.time.Instant;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Reads the folder. It follows no link, and calls a name absent only when the system says so. */
 final class LocalFolder {
 
+    private static final System.Logger LOG = System.getLogger(LocalFolder.class.getName());
     private static final boolean UTF8_NAMES = System.getProperty("sun.jnu.encoding", "UTF-8").equalsIgnoreCase("UTF-8");
     private static final int BUFFER_BYTES = 256 << 10;
     private static final int TYPE_BITS = 0170000;
@@ -32,15 +41,29 @@ final class LocalFolder {
     private static final int DIRECTORY = 0040000;
     private static final int LINK = 0120000;
     private static final int OWNER_EXECUTES = 0100;
+    private static final int MAX_TWINS = 16;
+    private static final Local A_LINK = new Local.Blocked("it is a link, and links are not synced");
+    private static final Local NO_FILE = new Local.Blocked("it is neither a file nor a folder");
+    /** Other file systems that are mounted below the folder are not tried, so their ctime counts only if they are of these. */
+    private static final Set<String> TYPES_WITH_CTIME =
+            Set.of("ext2", "ext3", "ext4", "xfs", "btrfs", "zfs", "f2fs", "tmpfs", "overlay", "nfs", "nfs4", "apfs", "hfs");
 
     private final Path root;
-    private final boolean hasExecutableBit;
+    private final FolderTraits traits;
     private final boolean ignoresCase;
+    private final Map<Object, FolderTraits> devices = new ConcurrentHashMap<>();
 
-    LocalFolder(Path root, boolean hasExecutableBit) {
+    LocalFolder(Path root, FolderTraits traits) throws IOException {
         this.root = root;
-        this.hasExecutableBit = hasExecutableBit;
+        this.traits = traits;
         this.ignoresCase = Files.exists(root.resolve(StateFolder.NAME.toUpperCase(Locale.ROOT)), NOFOLLOW_LINKS);
+        if (FolderTraits.isUnix(root)) {
+            devices.put(Files.getAttribute(root, "unix:dev"), traits);
+        }
+    }
+
+    boolean hasExecutableBit() {
+        return traits.executableBit();
     }
 
     /** The name must have no {@link #flaw}. */
@@ -94,16 +117,16 @@ final class LocalFolder {
     /** For a path whose folders are known to be no links. */
     Local stat(Path path) {
         try {
-            Map<String, Object> all = Files.readAttributes(path, "unix:mode,size,lastModifiedTime,ctime,ino", NOFOLLOW_LINKS);
-            int mode = (Integer) all.get("mode");
-            return switch (mode & TYPE_BITS) {
-                case REGULAR -> new Local.File(new Stamp((Long) all.get("size"),
-                        Records.instant(Records.nanos(((FileTime) all.get("lastModifiedTime")).toInstant())),
-                        ((FileTime) all.get("ctime")).toInstant(), (Long) all.get("ino"),
-                        hasExecutableBit && (mode & OWNER_EXECUTES) != 0));
+            if (!FolderTraits.isUnix(path)) {
+                return withoutInode(Files.readAttributes(path, BasicFileAttributes.class, NOFOLLOW_LINKS));
+            }
+            Map<String, Object> all =
+                    Files.readAttributes(path, "unix:mode,size,lastModifiedTime,ctime,creationTime,ino,dev", NOFOLLOW_LINKS);
+            return switch ((Integer) all.get("mode") & TYPE_BITS) {
+                case REGULAR -> new Local.File(stamp(all, devices.computeIfAbsent(all.get("dev"), device -> traitsOf(path))));
                 case DIRECTORY -> new Local.Folder(false);
-                case LINK -> new Local.Blocked("it is a link, and links are not synced");
-                default -> new Local.Blocked("it is neither a file nor a folder");
+                case LINK -> A_LINK;
+                default -> NO_FILE;
             };
         } catch (NoSuchFileException none) {
             return new Local.Absent();
@@ -112,9 +135,75 @@ final class LocalFolder {
         }
     }
 
-    /** Where case is ignored, a path also finds what is spelled differently. */
+    private static Stamp stamp(Map<String, Object> all, FolderTraits device) {
+        return new Stamp((Long) all.get("size"), time(all.get("lastModifiedTime")), time(all.get("ctime")),
+                device.changeTime() ? (Long) all.get("ino") : Stamp.NO_INODE,
+                device.executableBit() && ((Integer) all.get("mode") & OWNER_EXECUTES) != 0,
+                device.birthTime() ? time(all.get("creationTime")) : Instant.EPOCH);
+    }
+
+    private static Local withoutInode(BasicFileAttributes file) {
+        Instant modified = time(file.lastModifiedTime());
+        if (file.isRegularFile()) {
+            return new Local.File(new Stamp(file.size(), modified, modified, Stamp.NO_INODE, false, Instant.EPOCH));
+        }
+        return file.isDirectory() && !file.isOther() ? new Local.Folder(false) : file.isSymbolicLink() ? A_LINK : NO_FILE;
+    }
+
+    /** As the records can hold it. */
+    private static Instant time(Object fileTime) {
+        return Records.instant(Records.nanos(((FileTime) fileTime).toInstant()));
+    }
+
+    private FolderTraits traitsOf(Path mounted) {
+        try {
+            return new FolderTraits(traits.executableBit(), TYPES_WITH_CTIME.contains(Files.getFileStore(mounted).type()), false);
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "cannot tell the file system of " + mounted, e);
+            return new FolderTraits(traits.executableBit(), false, false);
+        }
+    }
+
+    /**
+     * Where case or Unicode form is ignored, a path also finds what is spelled differently. Only a listing tells the spelling,
+     * since the real path does not on Linux.
+     */
     boolean isSpelledSo(Path existing) throws IOException {
-        return !ignoresCase || existing.toRealPath(NOFOLLOW_LINKS).equals(existing);
+        for (Path step = existing; !step.equals(root); step = step.getParent()) {
+            String part = step.getFileName().toString();
+            Path parent = step.getParent();
+            boolean inDoubt = ignoresCase || Names.otherSpellings(part).stream().filter(other -> flaw(other).isEmpty())
+                    .anyMatch(other -> Files.exists(parent.resolve(other), NOFOLLOW_LINKS));
+            if (inDoubt && list(parent, part::equals, 1).isEmpty()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Whether the name leads to a file or folder that is spelled differently. */
+    boolean isTakenOtherwise(String bare) {
+        return Files.exists(path(bare), NOFOLLOW_LINKS) && look(bare) instanceof Local.Absent;
+    }
+
+    /** The other spellings of this name in its folder. */
+    List<String> twins(String bare) {
+        String parent = Names.parent(bare);
+        try {
+            return list(path(parent), part -> Names.clash(parent + part, bare), MAX_TWINS).stream().map(parent::concat).sorted()
+                    .toList();
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "cannot list " + parent, e);
+            return List.of();
+        }
+    }
+
+    private static List<String> list(Path folder, Predicate<String> wanted, int limit) throws IOException {
+        try (Stream<Path> entries = Files.list(folder)) {
+            return entries.map(entry -> entry.getFileName().toString()).filter(wanted).limit(limit).toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
+        }
     }
 
     void expect(String name, Local expected) throws LocalChange {

@@ -20,6 +20,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributeView;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFileAttributeView;
 import java.nio.file.attribute.PosixFilePermission;
@@ -51,7 +52,6 @@ final class LocalWriter {
     private final String device;
     private final Pace pace;
     private final Consumer<SyncEvent> events;
-    private final boolean hasExecutableBit;
     private final Path drafts;
     private final Path asides;
     /** Zero if the file system does not tell its size. */
@@ -65,7 +65,6 @@ final class LocalWriter {
         this.device = device;
         this.pace = pace;
         this.events = events;
-        this.hasExecutableBit = StateFolder.hasExecutableBit(state.root());
         this.drafts = state.subfolder("drafts");
         this.asides = state.subfolder("aside");
         this.reserveBytes = Math.min(MAX_RESERVE_BYTES, drafts.toFile().getTotalSpace() / 4);
@@ -75,8 +74,8 @@ final class LocalWriter {
     Path draft(String name, long length) throws IOException {
         boolean large = length >= Stamp.LARGE;
         Path draft = drafts.resolve(HexFormat.of().formatHex(LocalFolder.digest().digest(name.getBytes(UTF_8))));
-        if (Files.exists(draft)
-                && (!large || (Integer) Files.getAttribute(draft, "unix:nlink") > 1 || !Files.isWritable(draft))) {
+        if (Files.exists(draft) && (!large || !Files.isWritable(draft)
+                || (FolderTraits.isUnix(draft) && (Integer) Files.getAttribute(draft, "unix:nlink") > 1))) {
             Files.delete(draft);
         }
         long reserve = large ? reserveBytes : reserveBytes / 2;
@@ -97,17 +96,21 @@ final class LocalWriter {
     /** Gives the file the time, the executable bit, and the other permissions of {@code like}. */
     void setAttributes(Path file, Path like, Remote.Attributes attributes) throws IOException {
         pace.beforeStep().run();
-        PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class, NOFOLLOW_LINKS);
         Instant time = attributes.modified();
         // Java cannot set a fraction of a second before 1970.
-        view.setTimes(FileTime.from(time.isBefore(Instant.EPOCH) ? time.with(ChronoField.NANO_OF_SECOND, 0) : time), null, null);
+        Files.getFileAttributeView(file, BasicFileAttributeView.class, NOFOLLOW_LINKS).setTimes(
+                FileTime.from(time.isBefore(Instant.EPOCH) ? time.with(ChronoField.NANO_OF_SECOND, 0) : time), null, null);
+        if (!folder.hasExecutableBit()) {
+            return;
+        }
+        PosixFileAttributeView view = Files.getFileAttributeView(file, PosixFileAttributeView.class, NOFOLLOW_LINKS);
         Set<PosixFilePermission> wanted = new HashSet<>(Files.getPosixFilePermissions(like, NOFOLLOW_LINKS));
         if (!attributes.executable()) {
             wanted.removeAll(EXECUTE_FOR_READ.values());
         } else if (!wanted.contains(OWNER_EXECUTE)) {
             EXECUTE_FOR_READ.forEach((read, execute) -> wanted.add(wanted.contains(read) ? execute : OWNER_EXECUTE));
         }
-        if (hasExecutableBit && !wanted.equals(view.readAttributes().permissions())) {
+        if (!wanted.equals(view.readAttributes().permissions())) {
             view.setPermissions(wanted);
         }
     }
@@ -141,11 +144,68 @@ final class LocalWriter {
         Path aside = moveAside(name, sha256);
         if (!(folder.stat(aside) instanceof Local.File(Stamp found) && found.isSameButMoved(old)
                 && (isWithinTick(start, found) || sha256(aside).equals(Optional.of(sha256))))) {
-            if (!moveToFreeName(aside, folder.path(name))) {
-                rescue(aside, name);
-            }
+            putBack(aside, name);
             throw new LocalChange();
         }
+    }
+
+    /** Gives a file or folder a name that is free. The records say which bytes a file may lose in a crash. */
+    synchronized void rename(String from, String to) throws IOException {
+        makeFolder(Names.parent(to));
+        pace.beforeStep().run();
+        Local found = folder.look(from);
+        if (!(found instanceof Local.File || found instanceof Local.Folder) || !(folder.look(to) instanceof Local.Absent)) {
+            throw new LocalChange();
+        }
+        if (found instanceof Local.Folder) {
+            Files.move(folder.path(from), folder.path(to), StandardCopyOption.ATOMIC_MOVE);
+            // A file system may take both spellings for one name, and do nothing.
+            if (!folder.isTakenOtherwise(to)) {
+                return;
+            }
+        }
+        Path aside = moveAside(from, records.get(from).fileBase().map(Base::sha256).orElse(Aside.UNKNOWN));
+        try {
+            if (!moveToFreeName(aside, folder.path(to))) {
+                throw new LocalChange();
+            }
+        } catch (IOException e) {
+            putBack(aside, from);
+            throw e;
+        }
+    }
+
+    private void putBack(Path aside, String name) throws IOException {
+        if (!moveToFreeName(aside, folder.path(name))) {
+            rescue(aside, name);
+        }
+    }
+
+    /** Makes a conflict copy of the file, under the name that its bytes get on every device. */
+    synchronized void keepFileOnce(String name) throws IOException {
+        if (folder.look(name) instanceof Local.File) {
+            keepOnce(moveAside(name, Aside.UNKNOWN), name);
+        }
+    }
+
+    /** The same for a draft of this name. */
+    synchronized void keepOnce(Path file, String name) throws IOException {
+        Optional<String> sha256 = sha256(file);
+        if (sha256.isEmpty() || !(folder.look(Names.bare(Names.parent(name))) instanceof Local.Folder
+                || Names.parent(name).isEmpty())) {
+            rescue(file, name);
+            return;
+        }
+        String copy = Names.sharedConflictCopy(name, sha256.get());
+        if (!moveToFreeName(file, folder.path(copy))) {
+            if (!(folder.look(copy) instanceof Local.File && sha256(folder.path(copy)).equals(sha256))) {
+                rescue(file, name);
+                return;
+            }
+            Files.move(file, aside(name, sha256.get()), StandardCopyOption.ATOMIC_MOVE);
+        }
+        events.accept(SyncEvent.of(SyncEvent.Kind.CONFLICT, name, copy));
+        sync(Names.parent(copy));
     }
 
     /** Makes a conflict copy of whatever file has the name. */
@@ -193,8 +253,8 @@ final class LocalWriter {
             try {
                 // Java's delete would also take a file that has come in the folder's place.
                 Path aside = moveAside(Names.bare(step), Aside.UNKNOWN);
-                if (!dropIfEmptyFolder(aside) && !moveToFreeName(aside, folder.path(step))) {
-                    rescue(aside, Names.bare(step));
+                if (!dropIfEmptyFolder(aside)) {
+                    putBack(aside, Names.bare(step));
                 }
             } catch (NoSuchFileException gone) {
                 LOG.log(System.Logger.Level.DEBUG, "a folder went away by itself", gone);
@@ -270,9 +330,13 @@ final class LocalWriter {
     }
 
     private Path moveAside(String name, String sha256) throws IOException {
-        Path aside = asides.resolve(new Aside(pace.clock().instant(), ++counter, sha256, name).fileName());
+        Path aside = aside(name, sha256);
         pace.beforeStep().run();
         return Files.move(folder.path(name), aside, StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private Path aside(String name, String sha256) {
+        return asides.resolve(new Aside(pace.clock().instant(), ++counter, sha256, name).fileName());
     }
 
     /** The copy lies beside its original, or at the top if that folder is gone. */
@@ -309,7 +373,7 @@ final class LocalWriter {
                 Files.createLink(target, source);
             } catch (FileAlreadyExistsException | NoSuchFileException e) {
                 throw e;
-            } catch (FileSystemException noLinks) {
+            } catch (FileSystemException | UnsupportedOperationException noLinks) {
                 if (Files.exists(target, NOFOLLOW_LINKS)) {
                     return false;
                 }

@@ -8,6 +8,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.Stream;
 
 /** Names below the folder, with slashes between their parts. The folder itself is the empty name. Pure. */
 final class Names {
@@ -15,6 +17,9 @@ final class Names {
     private static final int MAX_PART_BYTES = 255;
     private static final int MAX_EXTENSION_BYTES = 32;
     private static final int MAX_DEVICE_BYTES = 64;
+    private static final int HASH_DIGITS = 8;
+    /** Its capital is I, but it is another letter than i. */
+    private static final int DOTLESS_I = 0x131;
 
     private Names() {}
 
@@ -59,10 +64,23 @@ final class Names {
         return name.isEmpty() ? List.of() : ancestors(bare(name) + "/.");
     }
 
-    /** The same for names that differ only in case or Unicode form. */
+    /** The same for names that differ only in case or Unicode form. No letter becomes two, so a sharp s is not "ss". */
     static String fold(String name) {
-        String plain = Normalizer.normalize(name, Normalizer.Form.NFD);
-        return Normalizer.normalize(plain.toUpperCase(Locale.ROOT).toLowerCase(Locale.ROOT), Normalizer.Form.NFD);
+        return Normalizer.normalize(mapLetters(Normalizer.normalize(name, Normalizer.Form.NFD),
+                letter -> letter == DOTLESS_I ? letter : Character.toLowerCase(Character.toUpperCase(letter))),
+                Normalizer.Form.NFD);
+    }
+
+    /** A file system that ignores case or Unicode form finds a file under one of these too. */
+    static List<String> otherSpellings(String part) {
+        return Stream.of(mapLetters(part, Character::toUpperCase), part.toLowerCase(Locale.ROOT),
+                        Normalizer.normalize(part, Normalizer.Form.NFC), Normalizer.normalize(part, Normalizer.Form.NFD))
+                .filter(other -> !other.equals(part)).distinct().toList();
+    }
+
+    private static String mapLetters(String text, IntUnaryOperator mapping) {
+        return text.codePoints().map(mapping).collect(StringBuilder::new, StringBuilder::appendCodePoint, StringBuilder::append)
+                .toString();
     }
 
     /** Whether the two spell one file or folder differently. */
@@ -79,12 +97,21 @@ final class Names {
 
     /** @param number 1 for the first copy of that day */
     static String conflictCopy(String name, String device, LocalDate day, int number) {
+        String label = cut(device.replaceAll("[\\p{Cntrl}/\\\\:*?\"<>|]", "-"), MAX_DEVICE_BYTES);
+        return conflictCopy(name, label + ", " + day + (number > 1 ? ", " + number : ""));
+    }
+
+    /** Every device gives the same bytes the same name, so they are kept once. */
+    static String sharedConflictCopy(String name, String sha256) {
+        return conflictCopy(name, sha256.substring(0, HASH_DIGITS));
+    }
+
+    private static String conflictCopy(String name, String label) {
         String folder = parent(name);
         String file = name.substring(folder.length());
         int dot = file.lastIndexOf('.');
         int end = dot > 0 && file.substring(dot).getBytes(UTF_8).length <= MAX_EXTENSION_BYTES ? dot : file.length();
-        String label = cut(device.replaceAll("[\\p{Cntrl}/\\\\:*?\"<>|]", "-"), MAX_DEVICE_BYTES);
-        String tail = " (conflict, " + label + ", " + day + (number > 1 ? ", " + number : "") + ")" + file.substring(end);
+        String tail = " (conflict, " + label + ")" + file.substring(end);
         return folder + cut(file.substring(0, end), MAX_PART_BYTES - tail.getBytes(UTF_8).length) + tail;
     }
 

@@ -3,6 +3,7 @@ package io.lazuli.sync;
 import io.lazuli.sync.Agenda.Lane;
 import io.lazuli.sync.Agenda.Task;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -10,6 +11,9 @@ import java.util.Optional;
 
 /** Puts names onto the agenda and takes them off it, and knows which must wait for which. */
 final class Planner {
+
+    /** Why a job cannot begin, and where it waits. */
+    record Obstacle(Lane lane, String reason) {}
 
     /** A file waits longer by its length, since a writer of much pauses longer. */
     private static final long SETTLE_MILLIS_PER_MIB = 25;
@@ -73,10 +77,23 @@ final class Planner {
         return new Job(action, entry, local);
     }
 
+    /** The job once a weak stamp is not believed any more. A deletion reads such a file itself, and so keeps its answer. */
+    Job distrust(Job job) {
+        if (job.action() == Action.DELETE_LOCAL || job.stamp().filter(Stamp::isWeak).filter(job.entry()::agreesWith).isEmpty()) {
+            return job;
+        }
+        records.setBase(job.name(), job.entry().base().orElseThrow().with(job.stamp().orElseThrow().doubted()));
+        return decide(records.get(job.name()), job.local());
+    }
+
     void plan(Job job) {
         String name = job.name();
         switch (job.action()) {
-            case NOTHING -> agenda.remove(name);
+            case NOTHING -> {
+                agenda.remove(name);
+                job.stamp().filter(job.entry()::agreesWith).ifPresent(stamp -> job.entry().base()
+                        .filter(base -> !base.stamp().equals(stamp)).ifPresent(base -> records.setBase(name, base.with(stamp))));
+            }
             case FORGET -> {
                 records.forgetBase(name);
                 plan(decide(name));
@@ -94,7 +111,8 @@ final class Planner {
     }
 
     void report(String name, String reason) {
-        agenda.put(new Task(name, Action.REPORT, "", Lane.REPORTED, 0, 0, Pace.now(), 0, Agenda.NEVER, 0, Optional.of(reason)));
+        agenda.put(new Task(name, Action.REPORT, "", Lane.REPORTED, 0, Agenda.Trace.NONE, Pace.now(), 0, Agenda.NEVER, 0,
+                Optional.of(reason)));
     }
 
     static boolean isPlanned(Job job, Task task) {
@@ -115,10 +133,17 @@ final class Planner {
         if (job.action().deletes()) {
             guard.note(now);
         }
-        long inode = job.stamp().or(() -> job.entry().base().map(Base::stamp)).map(Stamp::inode).orElse(0L);
         long due = restless && once ? Agenda.NEVER : now + settle(job, now - since);
-        agenda.put(new Task(job.name(), job.action(), job.premise(), lane, job.length(), inode, since, changes, due, 0,
+        agenda.put(new Task(job.name(), job.action(), job.premise(), lane, job.length(), trace(job), since, changes, due, 0,
                 restless ? Optional.of("it keeps changing") : Optional.empty()));
+    }
+
+    private static Agenda.Trace trace(Job job) {
+        Optional<Stamp> file = job.stamp().or(() -> job.entry().base().map(Base::stamp));
+        Instant created = job.entry().remote().map(Remote.Item::created)
+                .or(() -> file.map(stamp -> stamp.hasIdentity() ? stamp.born() : stamp.modified())).orElse(Instant.EPOCH);
+        return new Agenda.Trace(file.map(Stamp::inode).orElse(0L), file.map(Stamp::modified).map(Records::nanos).orElse(0L),
+                Records.nanos(created));
     }
 
     /** A file is read only when its ctime lies a tick back. Then every write from there on changes its stamp. */
@@ -140,7 +165,7 @@ final class Planner {
     }
 
     /** Why the job must wait for another name. */
-    Optional<String> obstacle(Job job, Collection<String> running) {
+    Optional<Obstacle> obstacle(Job job, Collection<String> running) {
         String name = job.name();
         Optional<String> obstacle = switch (job.action()) {
             case SEND -> job.entry().remote().isEmpty() && records.hasRemoteBelow(name)
@@ -154,7 +179,17 @@ final class Planner {
                     ? Optional.of("it waits for the deletion of a folder of this name") : Optional.empty();
             case NOTHING, REPORT, FORGET, RECORD_FOLDER, CHECK, SEND_ATTRIBUTES, DELETE_REMOTE, DELETE_LOCAL -> Optional.empty();
         };
-        return obstacle.or(() -> job.entry().base().isPresent() ? Optional.empty() : otherSpelling(job, running));
+        return obstacle.map(reason -> new Obstacle(Lane.WAITING, reason))
+                .or(() -> job.entry().base().isPresent() ? Optional.empty()
+                        : otherSpelling(job, running).map(reason -> new Obstacle(Lane.TWIN, reason)))
+                .or(() -> takenOtherwise(job).map(reason -> new Obstacle(Lane.WAITING, reason)));
+    }
+
+    /** The file system has the last word on which names are one. */
+    private Optional<String> takenOtherwise(Job job) {
+        return (job.action() != Action.FETCH && job.action() != Action.FETCH_FOLDER) || !(job.local() instanceof Local.Absent)
+                ? Optional.empty() : Names.steps(job.name()).stream().filter(folder::isTakenOtherwise).findFirst()
+                        .map(step -> "this file system has another spelling of " + step + ", and cannot hold both");
     }
 
     private boolean isLeaving(String name) {
@@ -167,13 +202,14 @@ final class Planner {
                 .map(above -> "the container has a file " + above);
     }
 
-    /** Of two spellings that are both new here, that of the container wins. */
+    /** Of two spellings that are both new here, that of the container wins, and then the older one. */
     private Optional<String> otherSpelling(Job job, Collection<String> running) {
         String name = job.name();
         boolean onlyHere = job.entry().remote().isEmpty();
         List<String> others = new ArrayList<>(running);
         Names.steps(name).forEach(step -> records.spelling(step)
-                .or(() -> onlyHere ? records.comingSpelling(step) : Optional.empty()).ifPresent(others::add));
+                .or(() -> agenda.oldestSpelling(step, Action.FETCH))
+                .or(() -> onlyHere ? agenda.oldestSpelling(step, Action.SEND) : Optional.empty()).ifPresent(others::add));
         return others.stream().filter(other -> Names.clash(name, other)).findFirst()
                 .map(other -> "the name differs only in case or Unicode form from " + other);
     }

@@ -29,8 +29,24 @@ public interface Remote {
         DELETED
     }
 
-    /** A name as a listing or a change shows it. */
-    record Item(String name, Kind kind, String etag, long length) {}
+    /**
+     * A name as a listing or a change shows it.
+     *
+     * @param created when the blob was made, or when this change was; it only tells which of two names is older
+     * @param source the blob whose very bytes this one has, if a change tells that
+     */
+    record Item(String name, Kind kind, String etag, long length, Instant created, Optional<Source> source) {
+
+        public Item(String name, Kind kind, String etag, long length) {
+            this(name, kind, etag, length, Instant.EPOCH, Optional.empty());
+        }
+    }
+
+    /** The blob that a move has copied. After a change of properties it is the same name as it was, without an ETag. */
+    record Source(String name, Optional<String> etag) {}
+
+    /** @param complete whether the source is known to be deleted */
+    record Moved(Blob blob, boolean complete) {}
 
     /** @param next the marker of the next page, if there is one */
     record Listing(List<Item> items, Optional<String> next) {}
@@ -84,6 +100,13 @@ public interface Remote {
      */
     Blob copy(String source, String sourceEtag, String name, Optional<String> expected, Attributes attributes)
             throws RemoteException;
+
+    /**
+     * Lets the cloud move a blob to a name that is free, so that it stays the same file for others. It keeps its attributes.
+     *
+     * @return empty if the cloud has done nothing, and a copy or an upload may still work
+     */
+    Optional<Moved> move(String source, String sourceEtag, String name) throws RemoteException;
 
     /** Changes only time and executable bit, and returns the new ETag. */
     String setAttributes(String name, String etag, Attributes attributes) throws RemoteException;

@@ -5,12 +5,15 @@ import io.lazuli.sync.Records.Fact;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** One run over a locked folder: the loop of the thread that decides, and its commits. */
-final class Run {
+final class Run implements Dispatcher.Folder {
 
+    private static final System.Logger LOG = System.getLogger(Run.class.getName());
     private static final long COMMIT_MILLIS = 250;
     /** Some writes cause no event: those through mapped memory, and those of other machines on a network drive. */
     private static final long RESCAN_MILLIS = 3_600_000;
@@ -33,6 +36,7 @@ final class Run {
     private final Mailbox mailbox;
     private final RemoteView view;
     private final Connection connection;
+    private final MountPoints mounts;
     private final DeletionGuard guard;
     private final Planner planner;
     private final Transfers transfers;
@@ -43,6 +47,8 @@ final class Run {
     private final Set<String> unsynced = new HashSet<>();
     private long committedAt;
     private long scannedAt;
+    /** When all files with a weak stamp were last read. */
+    private long examinedAt;
     private long scanMillis;
     /** When the patterns have stayed the same for long enough to drop the earlier ones. */
     private long relaxAt = Agenda.NEVER;
@@ -63,20 +69,22 @@ final class Run {
         records = new Records(database);
         agenda = new Agenda(database);
         mailbox = new Mailbox(stop);
-        folder = new LocalFolder(state.root(), StateFolder.hasExecutableBit(state.root()));
+        folder = new LocalFolder(state.root(), FolderTraits.probe(state.root(), records));
         writer = new LocalWriter(state, folder, records, options.device(), pace, event -> mailbox.post(() -> {
             rescued |= event.kind() == SyncEvent.Kind.CONFLICT;
             teller.tell(event);
         }));
         view = new RemoteView(database);
         connection = new Connection(remote, view, records, mailbox, teller, pace, once);
-        guard = new DeletionGuard(database, options, once ? 0 : pace.quiet().toMillis());
+        mounts = new MountPoints(folder, database);
+        guard = new DeletionGuard(database, mounts, options, once ? 0 : pace.quiet().toMillis());
         planner = new Planner(folder, database, guard, options.direction(), pace, once);
         transfers = new Transfers(remote, state, folder, writer, records, options.direction(), mailbox.threads());
-        dispatcher = new Dispatcher(new Dispatcher.Parts(records, agenda, planner, view, connection, mailbox, teller), transfers,
-                remote, pace, once, this::recorded);
+        RenamePlanner renames = new RenamePlanner(folder, database, planner, guard, options.direction(), pace);
+        dispatcher = new Dispatcher(new Dispatcher.Parts(records, agenda, planner, renames, view, connection, mailbox, teller),
+                transfers, remote, pace, once, this);
         watcher = new Watcher(state.root(), mailbox::wake, teller::notice);
-        scanner = new Scanner(folder, database, planner, dispatcher::plan, prefix -> {
+        scanner = new Scanner(folder, database, planner, mounts, prefix -> {
             mailbox.checkStop();
             if (!once) {
                 watcher.watch(prefix);
@@ -120,7 +128,8 @@ final class Run {
         if (!once) {
             watcher.start();
         }
-        scan(Set.of(""));
+        scan(Set.of(""), true);
+        checkMounts();
         guard.askAgain();
     }
 
@@ -130,8 +139,9 @@ final class Run {
             checkFolder();
             if (!once) {
                 scanIfDue();
-                scan(watcher.take());
+                scan(watcher.take(), true);
             }
+            checkMounts();
             long now = Pace.now();
             long next = Agenda.NEVER;
             if (!dispatcher.isBusy(Lane.SMALL, now) && connection.isCurrent()) {
@@ -167,6 +177,7 @@ final class Run {
         if (next != Agenda.NEVER || !idle) {
             return false;
         }
+        checkMounts();
         guard.judge(Pace.now());
         if (agenda.nextDue(Lane.CLEARED) != Agenda.NEVER) {
             return false;
@@ -179,7 +190,7 @@ final class Run {
         }
         if (rescued) {
             rescued = false;
-            scan(Set.of(""));
+            scan(Set.of(""), false);
             return false;
         }
         rest();
@@ -201,6 +212,9 @@ final class Run {
     private void rest() throws IOException {
         agenda.problems().forEach(teller::problem);
         records.set(Fact.LAST_IN_SYNC, pace.clock().instant().toString());
+        if (!agenda.hasDownloads()) {
+            records.unset(Fact.HISTORY_ANSWER);
+        }
         if (!agenda.has(Lane.LARGE)) {
             writer.dropDrafts();
         }
@@ -211,7 +225,32 @@ final class Run {
         dispatcher.plan(planner.decide(name));
     }
 
-    private void recorded(String name) {
+    @Override
+    public boolean rename(String from, String to) throws IOException {
+        try {
+            writer.rename(from, to);
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "cannot rename " + from + ", so " + to + " is downloaded", e);
+            return false;
+        }
+        records.moveBases(from, to);
+        agenda.removeBelow(from + "/");
+        try {
+            writer.prune(Names.parent(from));
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "cannot remove the folder that " + from + " has left", e);
+        }
+        String slash = folder.look(to) instanceof Local.Folder ? "/" : "";
+        teller.tell(SyncEvent.of(SyncEvent.Kind.RENAMED, to + slash, from + slash));
+        for (String name : List.of(from, to)) {
+            recorded(name);
+            scanner.scan(name, dispatcher::examine);
+        }
+        return true;
+    }
+
+    @Override
+    public void recorded(String name) {
         idle = false;
         unsynced.add("");
         unsynced.addAll(Names.ancestors(name));
@@ -229,11 +268,13 @@ final class Run {
             planner.relax();
         }
         if (now >= nextScan()) {
-            scan(Set.of(""));
+            scan(Set.of(""), now >= examinedAt + RESCAN_MILLIS);
         }
     }
 
-    private void scan(Set<String> names) throws IOException {
+    /** @param examine whether files with a weak stamp are read */
+    private void scan(Set<String> names, boolean examine) throws IOException {
+        Consumer<Job> receiver = examine ? dispatcher::examine : dispatcher::plan;
         boolean all = names.contains("");
         if (all || names.contains(Ignores.FILE)) {
             planner.ignore(Ignores.read(state.root(), options.ignore()));
@@ -241,14 +282,15 @@ final class Run {
         }
         if (all) {
             long start = Pace.now();
-            scanner.scan("");
+            scanner.scan("", receiver);
+            examinedAt = examine ? start : examinedAt;
             scannedAt = Pace.now();
             scanMillis = scannedAt - start;
             return;
         }
         for (String name : names) {
             if (!name.equals(StateFolder.NAME) && Names.ancestors(name).stream().noneMatch(names::contains)) {
-                scanner.scan(name);
+                scanner.scan(name, receiver);
             }
         }
     }
@@ -275,6 +317,13 @@ final class Run {
     private void checkFolder() {
         if (!state.isInPlace()) {
             throw StateFolder.missing(state.root());
+        }
+    }
+
+    private void checkMounts() throws IOException {
+        for (String prefix : mounts.gone()) {
+            scanner.scan(Names.bare(prefix), dispatcher::plan);
+            guard.unmounted(prefix);
         }
     }
 

@@ -18,22 +18,24 @@ final class Scanner {
     private final Records records;
     private final Agenda agenda;
     private final Planner planner;
-    private final Consumer<Job> decided;
+    private final MountPoints mounts;
     private final Consumer<String> beforeListing;
+    private Consumer<Job> decided = job -> {};
     private long met;
 
     /** @param beforeListing is told each folder, with its slash */
-    Scanner(LocalFolder folder, Database database, Planner planner, Consumer<Job> decided, Consumer<String> beforeListing) {
+    Scanner(LocalFolder folder, Database database, Planner planner, MountPoints mounts, Consumer<String> beforeListing) {
         this.folder = folder;
         this.records = new Records(database);
         this.agenda = new Agenda(database);
         this.planner = planner;
-        this.decided = decided;
+        this.mounts = mounts;
         this.beforeListing = beforeListing;
     }
 
     /** The name, what is below it, and the folder above it. The empty name is everything. */
-    void scan(String name) throws IOException {
+    void scan(String name, Consumer<Job> receiver) throws IOException {
+        decided = receiver;
         String prefix = name.isEmpty() ? "" : name + "/";
         Job job = name.isEmpty() ? null : planner.decide(name);
         boolean isFolder = job == null || job.local() instanceof Local.Folder;
@@ -47,6 +49,7 @@ final class Scanner {
         long known = records.count(prefix);
         met = 0;
         if (isFolder && (job == null || !planner.isIgnored(name, true))) {
+            mounts.refresh();
             walk(prefix);
         }
         if (met == known) {
@@ -59,7 +62,7 @@ final class Scanner {
     }
 
     /** A folder needs a marker when it has become empty. */
-    void decideParent(String name) {
+    private void decideParent(String name) {
         if (!Names.parent(name).isEmpty()) {
             decided.accept(planner.decide(Names.parent(name)));
         }
@@ -67,6 +70,7 @@ final class Scanner {
 
     private void walk(String prefix) throws IOException {
         beforeListing.accept(prefix);
+        mounts.note(prefix);
         boolean empty = true;
         try (DirectoryStream<Path> entries = Files.newDirectoryStream(folder.path(prefix))) {
             for (Path path : entries) {

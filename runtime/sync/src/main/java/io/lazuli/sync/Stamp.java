@@ -3,8 +3,15 @@ package io.lazuli.sync;
 import java.time.Duration;
 import java.time.Instant;
 
-/** What the file system tells about a file. While it stays the same, so do the bytes. {@code changed} is the ctime. */
-record Stamp(long length, Instant modified, Instant changed, long inode, boolean executable) {
+/**
+ * What the file system tells about a file. While it stays the same, so do the bytes, unless it is {@linkplain #isWeak weak}.
+ *
+ * @param changed the ctime, or the mtime where there is none
+ * @param born when the file was made; the year 1970 if that is not known
+ */
+record Stamp(long length, Instant modified, Instant changed, long inode, boolean executable, Instant born) {
+
+    static final long NO_INODE = 0;
 
     /** From this length on a file travels in a lane of its own, and its blocks are worth looking for. */
     static final long LARGE = 1 << 20;
@@ -23,7 +30,22 @@ record Stamp(long length, Instant modified, Instant changed, long inode, boolean
 
     /** Equal to the stamp of no file, so the bytes are compared at the next look. */
     Stamp doubted() {
-        return new Stamp(length, modified, Instant.EPOCH, -1, executable);
+        return new Stamp(length, modified, Instant.EPOCH, -1, executable, Instant.EPOCH);
+    }
+
+    /** It has no ctime and no inode to rely on, so an edit that keeps length and mtime does not show. */
+    boolean isWeak() {
+        return inode == NO_INODE;
+    }
+
+    /** An inode is used again at once. Together with the birth time it names one file. */
+    boolean hasIdentity() {
+        return born.isAfter(Instant.EPOCH);
+    }
+
+    /** The birth time does not count, since a record may lack it. */
+    boolean isUnchanged(Stamp other) {
+        return isSameButMoved(other) && changed.equals(other.changed) && executable == other.executable;
     }
 
     /** A move or a link changes only the ctime. */

@@ -12,11 +12,13 @@ public record SyncEvent(Kind kind, String path, String detail, long bytes, Strin
     /** What has happened. */
     public enum Kind {
         UPLOADED,
-        /** Stored by a copy inside the cloud. The detail is the source. */
+        /** Stored by a copy or a move inside the cloud. The detail is the source. */
         COPIED,
         DOWNLOADED,
         DELETED_REMOTE,
         DELETED_LOCAL,
+        /** A file or folder was renamed here, as it was in the cloud. The detail is its old name. */
+        RENAMED,
         /** Both were kept. The detail is the name of the conflict copy; a dry run has none, and has not compared the bytes. */
         CONFLICT,
         /** This file is not synced. The detail says why. */

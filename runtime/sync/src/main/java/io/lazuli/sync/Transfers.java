@@ -44,7 +44,7 @@ final class Transfers {
     Outcome run(Job job) throws IOException, RemoteException {
         String name = job.name();
         return switch (job.action()) {
-            case CHECK, SEND -> send(job);
+            case CHECK, SEND -> send(job, Optional.empty());
             case FETCH -> fetch(job);
             case YIELD -> yieldName(job);
             case SEND_ATTRIBUTES -> {
@@ -64,10 +64,7 @@ final class Transfers {
                         .telling(SyncEvent.of(Kind.DOWNLOADED, name, ""));
             }
             case DELETE_REMOTE -> {
-                folder.expect(name, job.local());
-                if (!state.isInPlace()) {
-                    throw new LocalChange();
-                }
+                expectGone(name, job.local());
                 yield delete(job).telling(SyncEvent.of(Kind.DELETED_REMOTE, name, ""));
             }
             case DELETE_LOCAL -> deleteLocal(job);
@@ -84,13 +81,49 @@ final class Transfers {
         return remote;
     }
 
-    private Outcome send(Job job) throws IOException, RemoteException {
+    private void expectGone(String name, Local expected) throws LocalChange {
+        folder.expect(name, expected);
+        if (!state.isInPlace()) {
+            throw new LocalChange();
+        }
+    }
+
+    /** Takes the job's blob to another spelling. Its base goes along, so a file that is there already is judged by it. */
+    Outcome respell(Job job, String target) throws IOException, RemoteException {
+        String name = job.name();
+        Entry there = records.get(target);
+        expectGone(name, job.local());
+        if (job.action() == Action.FETCH_FOLDER) {
+            if (!records.hasMarker(target)) {
+                writable().makeFolder(Names.bare(target) + "/");
+            }
+            return delete(job);
+        }
+        Remote.Blob blob = stat(job);
+        if (blob.kind() != Remote.Kind.FILE) {
+            return noFile(job, blob);
+        }
+        String free = there.isKnown() ? writer.conflictName(target) : target;
+        Optional<Remote.Moved> moved = writable().move(name, blob.etag(), free);
+        Remote.Blob copy = moved.isPresent() ? moved.get().blob()
+                : remote.copy(name, blob.etag(), free, Optional.empty(), blob.attributes());
+        Outcome gone = (moved.filter(Remote.Moved::complete).isPresent() ? deleted(name) : delete(job))
+                .telling(SyncEvent.of(Kind.DELETED_REMOTE, name, ""));
+        return there.isKnown() ? gone.telling(SyncEvent.of(Kind.CONFLICT, name, free))
+                : gone.with(Outcome.of(job.entry().base()).wrote(target, Remote.Kind.FILE, copy.etag(), copy.length())
+                        .telling(new SyncEvent(Kind.COPIED, target, name, copy.length(), "")));
+    }
+
+    /** @param origin the name that this very file has had */
+    Outcome send(Job job, Optional<Entry> origin) throws IOException, RemoteException {
         Stamp stamp = job.stamp().orElseThrow();
         Entry entry = job.entry();
         try (FileChannel file = folder.open(job.name())) {
             FutureTask<String> hash = new FutureTask<>(() -> hash(job, file));
-            if (stamp.length() >= Stamp.LARGE && records.withLength(stamp.length(), Optional.empty()).isEmpty()) {
-                // No synced file can have these bytes, so the upload need not wait for their hash.
+            if (stamp.length() >= Stamp.LARGE && !stamp.isWeak()
+                    && records.withLength(stamp.length(), Optional.empty()).isEmpty()) {
+                // No synced file can have these bytes, so the upload need not wait for their hash. With a weak stamp it must:
+                // an edit in between would else be recorded as sent.
                 threads.execute(hash);
                 return upload(job, file, hash);
             }
@@ -102,7 +135,8 @@ final class Transfers {
             if (job.action() == Action.CHECK) {
                 return Outcome.of(entry.base());
             }
-            Optional<Outcome> copied = copy(job, sha256);
+            Optional<Outcome> moved = origin.isPresent() ? move(job, origin.get(), sha256) : Optional.empty();
+            Optional<Outcome> copied = moved.isPresent() ? moved : copy(job, sha256);
             return copied.isPresent() ? copied.get() : upload(job, file, hash);
         }
     }
@@ -115,6 +149,22 @@ final class Transfers {
                     folder.expect(job.name(), job.local());
                 }));
         return stored(job, blob, await(hash), Kind.UPLOADED, "");
+    }
+
+    private Optional<Outcome> move(Job job, Entry origin, String sha256) throws IOException, RemoteException {
+        Base base = origin.base().orElseThrow();
+        if (!base.sha256().equals(sha256)) {
+            return Optional.empty();
+        }
+        expectGone(origin.name(), new Local.Absent());
+        Stamp stamp = job.stamp().orElseThrow();
+        return writable().move(origin.name(), base.etag(), job.name()).map(moved -> {
+            Outcome stored = Outcome.of(base.with(stamp).with(moved.blob().etag(), base.attributes()))
+                    .wrote(job.name(), Remote.Kind.FILE, moved.blob().etag(), stamp.length())
+                    .telling(new SyncEvent(Kind.COPIED, job.name(), origin.name(), stamp.length(), sha256));
+            return moved.complete()
+                    ? stored.with(deleted(origin.name()).telling(SyncEvent.of(Kind.DELETED_REMOTE, origin.name(), ""))) : stored;
+        });
     }
 
     /** A small file is copied only from a name that has lost it, since an upload is as quick. */
@@ -157,6 +207,13 @@ final class Transfers {
         if (same.isPresent() && !entry.agreesWith(job.stamp().orElseThrow())) {
             return Outcome.of(same.get().with(job.stamp().orElseThrow()));
         }
+        Optional<String> known = records.remoteSha256(job.name(), entry.etag().orElseThrow());
+        if (known.isPresent() && job.stamp().isPresent()
+                && (known.equals(localHash) || known.equals(entry.fileBase().map(Base::sha256)))) {
+            Remote.Blob blob = stat(job);
+            return blob.kind() != Remote.Kind.FILE ? noFile(job, blob)
+                    : known.equals(localHash) ? Outcome.of(adopt(job, blob, known.get())) : onlyLocal(job, blob);
+        }
         boolean large = job.length() >= Stamp.LARGE;
         Path draft = writer.draft(job.name(), job.length());
         boolean resumable = false;
@@ -197,7 +254,7 @@ final class Transfers {
             return Outcome.of(adopt(job, blob, sha256));
         }
         if (merge == Decision.Merge.ONLY_LOCAL) {
-            return Outcome.of(base.orElseThrow().with(blob.etag(), base.get().attributes()));
+            return onlyLocal(job, blob);
         }
         if (direction == Direction.UP) {
             String copy = writer.conflictName(name);
@@ -208,13 +265,27 @@ final class Transfers {
         writer.setAttributes(draft, job.stamp().isPresent() ? folder.path(name) : draft, blob.attributes());
         target.force(true);
         if (merge == Decision.Merge.BOTH) {
-            writer.keepAsConflictCopy(name);
+            Optional<Question.Answer> answer = records.fact(Records.Fact.HISTORY_ANSWER).map(Question.Answer::valueOf);
+            Stamp local = job.stamp().orElseThrow();
+            if (answer.isEmpty()) {
+                writer.keepAsConflictCopy(name);
+            } else if (Decision.keepsName(answer.get(), local.modified(), blob.attributes().modified())) {
+                writer.keepOnce(draft, name);
+                return Outcome.of(Base.of(blob, sha256, local.doubted()));
+            } else {
+                writer.keepFileOnce(name);
+            }
         }
         Stamp stamp = merge == Decision.Merge.BOTH || job.stamp().isEmpty() ? writer.create(name, draft)
                 : writer.replace(name, job.stamp().get(), base.orElseThrow().sha256(), draft);
         boolean intact = blob.length() >= Stamp.LARGE || LocalFolder.sha256(target).equals(sha256);
         return Outcome.of(Base.of(blob, sha256, intact ? stamp : stamp.doubted()))
                 .telling(new SyncEvent(Kind.DOWNLOADED, name, "", blob.length(), sha256));
+    }
+
+    private static Outcome onlyLocal(Job job, Remote.Blob blob) {
+        Base base = job.entry().fileBase().orElseThrow();
+        return Outcome.of(base.with(blob.etag(), base.attributes()));
     }
 
     /** Both sides have the same bytes. The blob's attributes win, unless the executable bit was changed here. */
@@ -239,9 +310,12 @@ final class Transfers {
         if (job.entry().agreesWith(stamp)) {
             return job.entry().base().map(Base::sha256);
         }
+        return job.entry().mayAgreeWith(stamp) || stamp.length() == job.length() ? Optional.of(sha256(job)) : Optional.empty();
+    }
+
+    private String sha256(Job job) throws IOException {
         try (FileChannel file = folder.open(job.name())) {
-            return job.entry().mayAgreeWith(stamp) || stamp.length() == job.length()
-                    ? Optional.of(hash(job, file)) : Optional.empty();
+            return hash(job, file);
         }
     }
 
@@ -260,10 +334,13 @@ final class Transfers {
         }
     }
 
-    private Outcome yieldName(Job job) throws IOException, RemoteException {
-        String etag = job.entry().etag().orElseThrow();
-        Remote.Blob blob = remote.stat(job.name()).filter(found -> found.etag().equals(etag))
+    private Remote.Blob stat(Job job) throws RemoteException {
+        return remote.stat(job.name()).filter(found -> job.entry().etag().equals(Optional.of(found.etag())))
                 .orElseThrow(() -> new RemoteException(RemoteException.Reason.CHANGED, "the blob keeps changing"));
+    }
+
+    private Outcome yieldName(Job job) throws IOException, RemoteException {
+        Remote.Blob blob = stat(job);
         if (blob.kind() != Remote.Kind.FILE) {
             return noFile(job, blob);
         }
@@ -271,19 +348,27 @@ final class Transfers {
             throw new IOException("a folder has the name of this file");
         }
         String copy = writer.conflictName(job.name());
-        writable().copy(job.name(), etag, copy, Optional.empty(), blob.attributes());
+        writable().copy(job.name(), blob.etag(), copy, Optional.empty(), blob.attributes());
         return delete(job).telling(SyncEvent.of(Kind.CONFLICT, job.name(), copy));
     }
 
     private Outcome delete(Job job) throws RemoteException {
         writable().delete(job.name(), job.entry().etag().orElseThrow());
-        return Outcome.of(Optional.empty()).wrote(job.name(), Remote.Kind.DELETED, "", 0);
+        return deleted(job.name());
+    }
+
+    private static Outcome deleted(String name) {
+        return Outcome.of(Optional.empty()).wrote(name, Remote.Kind.DELETED, "", 0);
     }
 
     private Outcome deleteLocal(Job job) throws IOException {
         Outcome outcome = Outcome.of(Optional.empty());
         if (job.local() instanceof Local.File(Stamp stamp)) {
-            writer.remove(job.name(), stamp, job.entry().base().orElseThrow().sha256());
+            Base base = job.entry().base().orElseThrow();
+            if (stamp.isWeak() && !sha256(job).equals(base.sha256())) {
+                return Outcome.of(base.with(stamp.doubted()));
+            }
+            writer.remove(job.name(), stamp, base.sha256());
             writer.prune(Names.parent(job.name()));
         } else {
             writer.prune(Names.bare(job.name()) + "/");
@@ -296,7 +381,8 @@ final class Transfers {
 
     private static Outcome noFile(Job job, Remote.Blob blob) {
         return new Outcome(job.entry().base(), Optional.empty(),
-                Optional.of(new Remote.Item(job.name(), blob.kind(), blob.etag(), blob.length())), Optional.empty());
+                Optional.of(new Remote.Item(job.name(), blob.kind(), blob.etag(), blob.length())), Optional.empty(),
+                Optional.empty());
     }
 
     /** The bytes are on the disk afterwards. Else a power cut could empty a recorded file, and that would be sent. */

@@ -126,6 +126,12 @@ final class Device {
         }
     }
 
+    Device rename(String from, String to) throws IOException {
+        Files.createDirectories(root.resolve(to).getParent());
+        Files.move(root.resolve(from), root.resolve(to), StandardCopyOption.ATOMIC_MOVE);
+        return this;
+    }
+
     /** The files with their texts, and the empty folders with a slash. */
     Map<String, String> texts() throws IOException {
         Map<String, String> all = new TreeMap<>();

@@ -93,11 +93,12 @@ class FilesTest extends TwoDevices {
         laptop.deletionLimit = 1;
         desk.write("old/large", LARGE);
         share("old/a", "old/b");
-        Files.move(desk.root.resolve("old"), desk.root.resolve("Old"));
+        cloud.moves = false;
+        Files.move(desk.root.resolve("old"), desk.root.resolve("new"));
         assertEquals(List.of(), desk.settle().requests("upload"));
-        assertTrue(desk.requests.indexOf("after copy Old/large") < desk.requests.indexOf("delete old/large"));
-        assertEquals(List.of("Old/large"), laptop.settle().requests("reuse"));
-        assertEquals(Set.of("Old/a", "Old/b", "Old/large"), laptop.texts().keySet());
+        assertTrue(desk.requests.indexOf("after copy new/large") < desk.requests.indexOf("delete old/large"));
+        assertEquals(List.of("new/large"), laptop.settle().requests("reuse"));
+        assertEquals(Set.of("new/a", "new/b", "new/large"), laptop.texts().keySet());
     }
 
     @Test
@@ -107,6 +108,7 @@ class FilesTest extends TwoDevices {
         desk.hook = (request, name) -> refusing(request, "new", Reason.REFUSED).at(request, name);
         assertEquals(List.of("new"), paths(desk.once()));
         assertEquals(Set.of("old"), cloud.texts().keySet());
+        cloud.moves = false;
         desk.hook = (request, name) -> {
             if (request.equals("copy")) {
                 cloud.put(name, Remote.Kind.INCOMPLETE);
@@ -168,9 +170,9 @@ class FilesTest extends TwoDevices {
     void unchangedFilesAreCheckedWithoutARequestForAny() throws Exception {
         int count = LongForm.choose(1_200, 100_000);
         desk.settle();
-        LocalFolder folder = new LocalFolder(desk.root, true);
         try (Database database = Database.open(StateFolder.database(desk.root), () -> {})) {
             Records records = new Records(database);
+            LocalFolder folder = new LocalFolder(desk.root, FolderTraits.remembered(desk.root, records));
             for (int i = 0; i < count; i++) {
                 String name = "folder" + i / 1000 + "/file" + i;
                 Files.createDirectories(folder.path(name).getParent());
@@ -185,7 +187,7 @@ class FilesTest extends TwoDevices {
         System.out.println(count + " unchanged files: " + (System.nanoTime() - start) / 1_000_000 + " ms");
         assertEquals(Set.of("changes ", "after changes ", "versions ", "after versions "), Set.copyOf(desk.requests));
 
-        Files.delete(folder.path("folder1/file1199"));
+        Files.delete(desk.root.resolve("folder1/file1199"));
         desk.hook = refusing("delete", "folder1/file1199", Reason.REFUSED);
         assertEquals(List.of("folder1/file1199"), paths(desk.once()));
     }

@@ -23,13 +23,16 @@ final class MemoryCloud {
         void at(String request, String name) throws RemoteException;
     }
 
-    private record Stored(Remote.Blob blob, byte[] bytes) {}
+    private record Stored(Remote.Blob blob, byte[] bytes, Instant created, Optional<Remote.Source> source) {}
 
     /** @param stored null for a deletion */
     private record Change(long id, String name, Stored stored) {}
 
     private static final int PAGE = 50;
     private static final Remote.Attributes PLAIN = new Remote.Attributes(Instant.parse("2020-01-02T03:04:05Z"), false);
+
+    /** A released cloud knows no moves. */
+    volatile boolean moves = true;
 
     private final TreeMap<String, Stored> blobs = new TreeMap<>();
     private final List<Change> log = new ArrayList<>();
@@ -82,8 +85,13 @@ final class MemoryCloud {
     }
 
     private Remote.Blob write(String name, Remote.Kind kind, byte[] bytes, Remote.Attributes attributes) {
-        Stored stored =
-                new Stored(new Remote.Blob(kind, "e" + ++lastId, bytes.length, attributes, "m" + Arrays.hashCode(bytes)), bytes);
+        return write(name, kind, bytes, attributes, Optional.empty());
+    }
+
+    private Remote.Blob write(String name, Remote.Kind kind, byte[] bytes, Remote.Attributes attributes,
+            Optional<Remote.Source> source) {
+        Stored stored = new Stored(new Remote.Blob(kind, "e" + ++lastId, bytes.length, attributes, "m" + Arrays.hashCode(bytes)),
+                bytes, blobs.containsKey(name) ? blobs.get(name).created() : Instant.ofEpochSecond(lastId), source);
         blobs.put(name, stored);
         log.add(new Change(lastId, name, stored));
         notifyAll();
@@ -119,16 +127,17 @@ final class MemoryCloud {
             throw new RemoteException(Reason.CURSOR_EXPIRED, "The cursor has expired.");
         }
         int to = Math.min(log.size(), from + PAGE);
-        List<Remote.Item> items = log.subList(from, to).stream().map(change -> item(change.name(), change.stored()))
+        List<Remote.Item> items = log.subList(from, to).stream().map(change -> item(change.name(), change.stored(), true))
                 .map(item -> item.kind() == Remote.Kind.FOLDER
                         ? new Remote.Item(item.name(), Remote.Kind.FILE, item.etag(), 0) : item)
                 .toList();
         return new Remote.Changes(items, cursorAt(to), to < log.size());
     }
 
-    private static Remote.Item item(String name, Stored stored) {
+    private static Remote.Item item(String name, Stored stored, boolean change) {
         return stored == null ? new Remote.Item(name, Remote.Kind.DELETED, "", 0)
-                : new Remote.Item(name, stored.blob().kind(), stored.blob().etag(), stored.bytes().length);
+                : new Remote.Item(name, stored.blob().kind(), stored.blob().etag(), stored.bytes().length, stored.created(),
+                        stored.source().filter(source -> change));
     }
 
     private interface Request<T> {
@@ -149,7 +158,7 @@ final class MemoryCloud {
             hook.at(request, name);
             T result;
             synchronized (MemoryCloud.this) {
-                if (!keepsVersions && List.of("upload", "copy", "delete").contains(request)) {
+                if (!keepsVersions && List.of("upload", "copy", "move", "delete").contains(request)) {
                     throw new AssertionError(request + " before the container keeps versions");
                 }
                 result = body.run();
@@ -177,7 +186,7 @@ final class MemoryCloud {
         public Listing list(Optional<String> marker) throws RemoteException {
             return call("list", "", () -> {
                 List<Item> items = blobs.tailMap(marker.orElse(""), false).entrySet().stream().limit(PAGE)
-                        .map(blob -> item(blob.getKey(), blob.getValue())).toList();
+                        .map(blob -> item(blob.getKey(), blob.getValue(), false)).toList();
                 return new Listing(items, items.size() < PAGE ? Optional.empty() : Optional.of(items.getLast().name()));
             });
         }
@@ -225,10 +234,35 @@ final class MemoryCloud {
             });
         }
 
+        /** Others can come between its copy and its deletion. */
+        @Override
+        public Optional<Moved> move(String source, String sourceEtag, String name) throws RemoteException {
+            Optional<Blob> copy = call("move", name, () -> {
+                require(name, Optional.empty());
+                if (!moves || !has(source, sourceEtag)) {
+                    return Optional.empty();
+                }
+                return Optional.of(write(name, Kind.FILE, blobs.get(source).bytes(), blobs.get(source).blob().attributes(),
+                        Optional.of(new Source(source, Optional.of(sourceEtag)))));
+            });
+            if (copy.isPresent()) {
+                call("moved", source, () -> {
+                    require(source, Optional.of(sourceEtag));
+                    remove(source);
+                    return source;
+                });
+            }
+            return copy.map(blob -> new Moved(blob, true));
+        }
+
+        private boolean has(String name, String etag) {
+            return blobs.containsKey(name) && blobs.get(name).blob().etag().equals(etag);
+        }
+
         @Override
         public String setAttributes(String name, String etag, Attributes attributes) throws RemoteException {
-            return call("attributes", name,
-                    () -> write(name, Kind.FILE, require(name, Optional.of(etag)).bytes(), attributes).etag());
+            return call("attributes", name, () -> write(name, Kind.FILE, require(name, Optional.of(etag)).bytes(), attributes,
+                    Optional.of(new Source(name, Optional.empty()))).etag());
         }
 
         @Override

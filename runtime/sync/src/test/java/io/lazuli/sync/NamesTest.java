@@ -29,6 +29,9 @@ class NamesTest {
     void spellingsClashByCaseAndUnicodeForm() {
         assertTrue(Names.clash("caf\u00e9", "cafe\u0301"));
         assertTrue(Names.clash("a/Docs/x", "a/docs/y"));
+        assertTrue(Names.clash("Ma\u00dfe", "MA\u1e9eE"));
+        assertFalse(Names.clash("Ma\u00dfe.txt", "Masse.txt"));
+        assertFalse(Names.clash("k\u0131r", "kir"));
         assertFalse(Names.clash("a/x", "b/X"));
         assertFalse(Names.clash("a/", "a/x"));
     }

@@ -11,14 +11,18 @@ import io.lazuli.sync.Question.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** What stops a folder, and what the answers do. */
 class QuestionsTest extends TwoDevices {
+
+    private static final String COPY_OF_A = "a (conflict, ca978112)";
 
     @Test
     void manyDeletionsWaitForAnAnswerOnEachDevice() throws Exception {
@@ -90,7 +94,86 @@ class QuestionsTest extends TwoDevices {
         assertAsks(Kind.OTHER_HISTORY, desk.once());
         assertThrows(IOException.class, () -> FolderSync.answer(desk.root, Answer.DELETE));
         FolderSync.answer(desk.root, Answer.MERGE);
-        assertAllBecome(Map.of("a", "a", "a (conflict, desk)", "new", "b", "b"));
+        assertAllBecome(Map.of("a", "new", COPY_OF_A, "a", "b", "b"));
+    }
+
+    @Test
+    void afterARestoreTheNewerContentKeepsTheNameAndTheOtherIsKeptOnce() throws Exception {
+        Device away = restoreBelowThreeDevices();
+        for (Device device : List.of(desk, away, laptop)) {
+            answerOtherHistory(device, Answer.MERGE);
+        }
+        assertAllBecome(Map.of("a", "new", COPY_OF_A, "a"));
+        assertEquals(desk.texts(), away.settle().texts());
+
+        desk.write("a", "desk's");
+        laptop.write("a", "laptop's");
+        assertAllBecome(Map.of("a", "desk's", "a (conflict, laptop)", "laptop's", COPY_OF_A, "a"));
+    }
+
+    @Test
+    void theAnswerRestoredLeavesTheNameToTheContainerAndKeepsTheNewerContentOnce() throws Exception {
+        Device away = restoreBelowThreeDevices();
+        for (Device device : List.of(desk, away, laptop)) {
+            answerOtherHistory(device, Answer.RESTORED);
+        }
+        assertAllBecome(Map.of("a", "a", "a (conflict, 11507a0e)", "new"));
+    }
+
+    /** The third one has not got the content that the container loses. */
+    private Device restoreBelowThreeDevices() throws Exception {
+        share("a");
+        int before = cloud.position();
+        cloud.remove("nothing");
+        Device away = new Device(dir.resolve("away"), cloud).settle();
+        desk.write("a", "new").settle();
+        laptop.settle();
+        cloud.rollBack(before);
+        return away;
+    }
+
+    private static void answerOtherHistory(Device device, Answer answer) throws Exception {
+        assertAsks(Kind.OTHER_HISTORY, device.once());
+        FolderSync.answer(device.root, answer);
+        device.settle();
+    }
+
+    /** The record of a mount point is what a run leaves that has seen a file system there. */
+    @Test
+    void aFileSystemThatHasLeftAFolderIsAQuestionUntilItsFilesAreBack() throws Exception {
+        share("disk/a", "x", "y", "z");
+        Path away = unmount();
+        cloud.put("disk/b", "b");
+        assertEquals(List.of(Answer.DELETE, Answer.MERGE), assertAsks(Kind.MOUNT_MISSING, desk.once()).answers());
+        assertAsks(Kind.MOUNT_MISSING, desk.sync().dryRun());
+        assertAsks(Kind.MOUNT_MISSING, desk.once());
+        assertTrue(LocalFolder.isEmpty(desk.root.resolve("disk")));
+        Files.move(away, desk.root.resolve("disk"), StandardCopyOption.REPLACE_EXISTING);
+        assertEquals(Optional.empty(), FolderSync.status(desk.root).orElseThrow().question());
+        assertEquals(List.of(), desk.settle().requests("delete"));
+    }
+
+    @Test
+    void theFilesOfAFileSystemThatIsGoneAreFetchedOrDeletedAsAnswered() throws Exception {
+        share("disk/a", "x");
+        DurableFiles.deleteTree(unmount());
+        assertAsks(Kind.MOUNT_MISSING, desk.once());
+        FolderSync.answer(desk.root, Answer.MERGE);
+        assertEquals(Set.of("disk/a", "x"), desk.settle().texts().keySet());
+        unmount();
+        assertAsks(Kind.MOUNT_MISSING, desk.once());
+        FolderSync.answer(desk.root, Answer.DELETE);
+        assertAllBecome(Map.of("disk/", "", "x", "x"));
+    }
+
+    private Path unmount() throws IOException {
+        try (Database database = Database.open(StateFolder.database(desk.root), () -> {})) {
+            database.run("insert into mounts values ('disk/')");
+            database.commit();
+        }
+        Path away = Files.move(desk.root.resolve("disk"), dir.resolve("away"));
+        Files.createDirectory(desk.root.resolve("disk"));
+        return away;
     }
 
     @Test

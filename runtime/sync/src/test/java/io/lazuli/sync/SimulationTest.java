@@ -21,6 +21,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -33,13 +34,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Users work in three folders while runs crash, lose answers, and are overtaken by the user between any two steps. Every text is
- * written once. Unless a user has overwritten or deleted it, it must be in all folders at the end, without help from versions.
- * The seed repeats the choices, but not the order of threads.
+ * written once. Users also rename files and folders by case and Unicode form. Unless a user has overwritten or deleted a text,
+ * it must be in all folders at the end, without help from versions. The seed repeats the choices, but not the order of threads.
  */
 class SimulationTest {
 
     private static final int SCALE = LongForm.choose(1, 25);
-    private static final List<String> PARTS = List.of("a", "b", "c.txt");
+    private static final List<String> PARTS = List.of("a", "b", "\u00e9.txt");
 
     private static final class Crash extends Error {}
 
@@ -64,6 +65,19 @@ class SimulationTest {
 
     @Test
     void runsThatCrashLoseNoWorkAndEndEqual() throws Exception {
+        runWithCrashes();
+    }
+
+    @Test
+    void soDoTheyWhereCaseIsIgnoredAndFilesHaveNoInode() throws Exception {
+        for (int i = 0; i < 2; i++) {
+            devices.set(i, new Device(CaseBlindDisk.of(devices.get(i).root), cloud));
+            devices.get(i).deletionLimit = Integer.MAX_VALUE;
+        }
+        runWithCrashes();
+    }
+
+    private void runWithCrashes() throws Exception {
         for (int round = 1; round <= 60 * SCALE; round++) {
             Device device = pick(devices);
             for (int i = random.nextInt(5); i > 0; i--) {
@@ -72,6 +86,7 @@ class SimulationTest {
             switch (random.nextInt(40)) {
                 case 0 -> rollBack();
                 case 1 -> Files.deleteIfExists(StateFolder.database(device.root));
+                case 2 -> cloud.moves = random.nextInt(3) > 0;
                 default -> device.direction = random.nextInt(8) == 0 ? pick(List.of(Direction.values())) : Direction.BOTH;
             }
             disturb(device, random.nextBoolean() ? random.nextInt(40) : Integer.MAX_VALUE);
@@ -116,8 +131,8 @@ class SimulationTest {
     }
 
     private void run(Device device) throws IOException, RemoteException {
-        while (device.once().question().isPresent()) {
-            FolderSync.answer(device.root, Question.Answer.MERGE);
+        for (SyncStatus status = device.once(); status.question().isPresent(); status = device.once()) {
+            FolderSync.answer(device.root, pick(status.question().get().answers()));
         }
     }
 
@@ -146,13 +161,10 @@ class SimulationTest {
             device.hook = (request, name) -> {};
             device.direction = Direction.BOTH;
         }
-        int rounds = 0;
-        for (int before = -1; before != cloud.position(); rounds++) {
-            assertTrue(rounds < 10, "the folders keep changing");
-            before = cloud.position();
-            for (Device device : devices) {
-                run(device);
-            }
+        comeToRest();
+        for (int rounds = 0; renameTwins(); rounds++) {
+            assertTrue(rounds < 10, "twins keep coming");
+            comeToRest();
         }
         Map<String, String> stored = new TreeMap<>(cloud.texts());
         stored.keySet().removeIf(name -> name.endsWith("/")
@@ -163,21 +175,59 @@ class SimulationTest {
         assertEquals(List.of(), work.stream().filter(text -> !stored.containsValue(text)).toList(), "lost");
     }
 
+    private void comeToRest() throws IOException, RemoteException {
+        int rounds = 0;
+        for (int before = -1; before != cloud.position(); rounds++) {
+            assertTrue(rounds < 10, "the folders keep changing");
+            before = cloud.position();
+            for (Device device : devices) {
+                run(device);
+            }
+        }
+    }
+
+    /**
+     * Users who have made two spellings of a name settle that as the manual says: one of them gets a new name, here or in the
+     * container. Returns whether there were any.
+     */
+    private boolean renameTwins() throws IOException, RemoteException {
+        for (Device device : devices) {
+            for (SyncStatus.Problem problem : FolderSync.status(device.root).orElseThrow().problems()) {
+                assertTrue(problem.reason().matches(".*(case or Unicode form|spelling|waits for).*"), problem.toString());
+                String name = problem.path();
+                Remote remote = cloud.remote("", (request, blob) -> {});
+                if (cloud.texts().containsKey(name)) {
+                    Remote.Blob blob = remote.stat(name).orElseThrow();
+                    remote.copy(name, blob.etag(), "twin-" + ++texts + (name.endsWith("/") ? "/" : ""), Optional.empty(),
+                            blob.attributes());
+                    cloud.remove(name);
+                } else {
+                    device.rename(name, "twin-" + ++texts);
+                }
+            }
+            if (FolderSync.status(device.root).orElseThrow().problemCount() > 0) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** A step that fails, because sync or an earlier step has taken its file away, is what a user would meet too. */
     private synchronized void act(Device device) {
         Path path = device.root.resolve(name());
         try {
             Path existing = existing(device);
-            switch (random.nextInt(12)) {
+            switch (random.nextInt(15)) {
                 case 0, 1, 2 -> create(path);
                 case 3, 4, 5 -> overwrite(existing);
-                case 6 -> discard(existing);
+                case 6 -> discard(device, existing);
                 case 7 -> {
-                    discard(path);
+                    discard(device, path);
                     create(path);
                 }
                 case 8 -> Files.createDirectories(path);
                 case 9 -> Files.setLastModifiedTime(existing, FileTime.fromMillis(random.nextInt(1_000_000) * 1000L));
+                case 10, 11, 12 -> respell(device, existing);
                 default -> rename(random.nextInt(3) == 0 ? device.root.resolve(name()) : existing, path);
             }
         } catch (IOException | UncheckedIOException failed) {
@@ -206,8 +256,8 @@ class SimulationTest {
     }
 
     /** By a move, so that it is known what was deleted. */
-    private void discard(Path path) throws IOException {
-        Path trash = Files.move(path, dir.resolve("trash"), StandardCopyOption.ATOMIC_MOVE);
+    private void discard(Device device, Path path) throws IOException {
+        Path trash = Files.move(path, device.root.resolveSibling("trash"), StandardCopyOption.ATOMIC_MOVE);
         try (Stream<Path> all = Files.walk(trash)) {
             for (Path file : all.filter(Files::isRegularFile).toList()) {
                 work.remove(Files.readString(file));
@@ -220,6 +270,22 @@ class SimulationTest {
     private void rename(Path from, Path to) throws IOException {
         Files.createDirectories(to.getParent());
         Files.move(from, to.resolveSibling("moved-" + ++texts), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    /** The file, or a folder on its way. */
+    private void respell(Device device, Path file) throws IOException {
+        Path path = device.root.resolve(pick(Names.steps(device.root.relativize(file).toString())));
+        Path other = path.resolveSibling(pick(Names.otherSpellings(path.getFileName().toString())));
+        if (Files.isDirectory(path)) {
+            Files.move(path, other, StandardCopyOption.ATOMIC_MOVE);
+        } else if (!CaseBlindDisk.has(other)) {
+            // By a link, which cannot replace what sync has put there. The file has a name of its own meanwhile.
+            Path held = Files.move(path, path.resolveSibling("moved-" + ++texts), StandardCopyOption.ATOMIC_MOVE);
+            Files.createLink(other, held);
+            Files.move(held, device.root.resolveSibling("link-" + texts), StandardCopyOption.ATOMIC_MOVE);
+        } else {
+            Files.move(path, other);
+        }
     }
 
     private Path existing(Device device) throws IOException {

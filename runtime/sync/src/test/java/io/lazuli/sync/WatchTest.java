@@ -41,6 +41,7 @@ class WatchTest extends TwoDevices {
 
     @Test
     void savesRenamesAndDeletionsArriveAndTheirEchoCostsNoRequest() throws Exception {
+        cloud.moves = false;
         watch(desk);
         watch(laptop);
         Path file = desk.write("old/deep/a", "first").root.resolve("old/deep/a");

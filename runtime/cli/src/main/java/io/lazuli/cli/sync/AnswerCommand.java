@@ -10,8 +10,9 @@ final class AnswerCommand extends FolderCommand {
     @Parameters(index = "0", paramLabel = "DIR", description = "The synced folder.")
     private String folder;
 
-    @Parameters(index = "1", paramLabel = "delete|merge",
-            description = "Carry out the deletions; or delete nothing, and give each side what it lacks.")
+    @Parameters(index = "1", paramLabel = "delete|merge|restored",
+            description = "Carry out the deletions; or delete nothing, and give each side what it lacks; "
+                    + "or do that, and prefer the files of a restored container to newer ones.")
     private Question.Answer answer;
 
     @Override

@@ -64,7 +64,8 @@ final class RestoreFilesCommand extends FolderCommand {
                     new HttpRemote(connection).keepVersions();
                 }
                 versions.visit(name, history -> restore(versions, history, time.isPresent() ? history.at(time.get())
-                        : history.versions().stream().filter(one -> one.name().equals(name) && one.id().equals(id)).findAny()));
+                        : history.versions().stream().filter(one -> history.name().equals(name) && one.id().equals(id))
+                                .findAny()));
             }
         }
         if (found == 0) {
@@ -81,12 +82,13 @@ final class RestoreFilesCommand extends FolderCommand {
     private void list(History history) {
         found++;
         if (json) {
-            history.versions().forEach(version -> printJsonLine(describe(version)));
+            history.versions().forEach(version -> printJsonLine(describe(history, version)));
             return;
         }
         console().print(oneLine(history.name() + (history.current().isPresent() ? "" : " (deleted)")));
-        history.versions().reversed().stream().filter(Version::usable).map(version -> "  %s  %9s  %s".formatted(
-                        written(version), ByteCount.of(version.lengthBytes()), version.current() ? "current" : version.id()))
+        history.versions().reversed().stream().filter(Version::usable).map(version -> "  %s  %9s  %s%s".formatted(
+                        written(version), ByteCount.of(version.lengthBytes()), version.current() ? "current" : version.id(),
+                        version.name().equals(history.name()) ? "" : "  as " + version.name()))
                 .forEach(line -> console().print(oneLine(line)));
     }
 
@@ -109,7 +111,7 @@ final class RestoreFilesCommand extends FolderCommand {
         }
         restored++;
         if (json) {
-            printJsonLine(describe(wanted.get()).put("restored", !dryRun));
+            printJsonLine(describe(history, wanted.get()).put("restored", !dryRun));
         } else {
             console().print(oneLine((dryRun ? "Would restore " : "Restored ") + history.name() + " of " + written(wanted.get())));
         }
@@ -120,10 +122,11 @@ final class RestoreFilesCommand extends FolderCommand {
                 .format(version.written());
     }
 
-    private static ObjectNode describe(Version version) {
-        return JsonNodeFactory.instance.objectNode().put("path", version.name()).put("id", version.id())
+    private static ObjectNode describe(History history, Version version) {
+        ObjectNode line = JsonNodeFactory.instance.objectNode().put("path", history.name()).put("id", version.id())
                 .put("current", version.current()).put("bytes", version.lengthBytes())
                 .put("writtenAtMillis", version.written().toEpochMilli())
                 .put("replacedAtMillis", version.replaced().map(Instant::toEpochMilli).orElse(null));
+        return version.name().equals(history.name()) ? line : line.put("earlierPath", version.name());
     }
 }

@@ -31,7 +31,8 @@ public final class SyncCommand extends FolderCommand {
     @Option(names = "--dry-run", description = "Tell what --once would do, and change nothing.")
     private boolean dryRun;
 
-    @Option(names = "--answer", paramLabel = "delete|merge", description = "Answer the question that has stopped the last run.")
+    @Option(names = "--answer", paramLabel = "delete|merge|restored",
+            description = "Answer the question that has stopped the last run.")
     private Question.Answer answer;
 
     @Option(names = "--wait-for-answers", description = "At a question, wait for 'lazuli sync answer' and go on.")

@@ -49,6 +49,7 @@ final class Teller {
             case DOWNLOADED -> did("Downloaded", "download", path);
             case DELETED_REMOTE -> did("Deleted", "delete", path + " in the cloud");
             case DELETED_LOCAL -> did("Deleted", "delete", path + " here");
+            case RENAMED -> did("Renamed", "rename", event.detail() + " to " + path + " here");
             case CONFLICT -> print(dryRun ? "Would compare both sides of " + path + ", and keep both if they differ"
                     : "Conflict: " + path + " was changed twice; the other one is " + event.detail());
             case PROBLEM -> note("not synced: " + path + ": " + event.detail());
@@ -115,6 +116,7 @@ final class Teller {
         return switch (answer) {
             case DELETE -> "Carry out these deletions";
             case MERGE -> "Delete nothing, and give each side what it lacks";
+            case RESTORED -> "Delete nothing, and prefer the restored files to newer ones";
         };
     }
 

@@ -1,6 +1,7 @@
 package io.lazuli.sync.remote;
 
 import io.lazuli.kernel.pacing.Backoff;
+import io.lazuli.security.PercentCoding;
 import io.lazuli.storage.client.BlobCalls;
 import io.lazuli.storage.client.FileBlobs;
 import io.lazuli.storage.client.StorageAnswer;
@@ -10,18 +11,23 @@ import io.lazuli.sync.RemoteException;
 import io.lazuli.sync.RemoteException.Reason;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * One copy inside the cloud. It keeps the ids of the blocks.
+ * One copy or move inside the cloud. It keeps the ids of the blocks.
  *
  * @param versionQuery names a version of the source; empty for the current blob
  */
 record Copying(Connection cloud, Head source, String versionQuery, String name, Optional<String> expected) {
 
+    private static final System.Logger LOG = System.getLogger(Copying.class.getName());
     private static final Backoff POLLS = Backoff.exponential(20, 1_000);
     /** About ten minutes. Another node takes a copy up sooner. */
     private static final int MAX_POLLS_WITHOUT_PROGRESS = 600;
+    /** About ten seconds. */
+    private static final int MAX_POLLS_FOR_DELETION = 16;
+    private static final Set<String> DESTINATION_EXISTS = Set.of("BlobAlreadyExists", "MoveSourceKept");
     private static final String COPY_ID = "x-ms-copy-id";
     private static final String PROGRESS = "x-ms-copy-progress";
 
@@ -44,10 +50,61 @@ record Copying(Connection cloud, Head source, String versionQuery, String name, 
                             && head.text(PROGRESS).endsWith("/" + source.lengthBytes()))
                     .orElseThrow(() -> Refusals.of(answer, cloud.place()));
         }
-        String copied = awaitSuccess(begun).etag();
+        return finish(awaitSuccess(begun).etag(), begun.etag(), attributes);
+    }
+
+    /** Empty if the cloud has done nothing, as one does that knows no moves. */
+    Optional<Remote.Moved> move() throws RemoteException {
+        AtomicInteger tries = new AtomicInteger();
+        StorageAnswer answer = cloud.send(endpoint -> {
+            tries.incrementAndGet();
+            return StorageRequest.of("PUT", cloud.path(name) + "?comp=move&source="
+                    + PercentCoding.encode(cloud.place().prefix() + source.name())).with("x-ms-source-if-match", source.etag());
+        }, Duration.ZERO);
+        if (!answer.isOk()) {
+            RemoteException refusal = Refusals.of(answer, cloud.place());
+            if (refusal.reason() == Reason.UNREACHABLE) {
+                throw refusal;
+            }
+            // A move that was repeated fails at its own result. The changes tell what has become of both names.
+            if (DESTINATION_EXISTS.contains(answer.code()) || (tries.get() > 1 && cloud.head(name).isPresent())) {
+                throw new RemoteException(Reason.CHANGED, "it has changed in the cloud during the move", refusal);
+            }
+            LOG.log(System.Logger.Level.DEBUG, "the cloud does not move " + source.name(), refusal);
+            return Optional.empty();
+        }
+        Head begun = new Head(name, answer);
+        boolean pending = begun.copyStatus().equals("pending");
+        String etag = pending ? awaitSuccess(begun).etag() : begun.etag();
+        boolean complete = !pending || awaitDeletion();
+        return Optional.of(new Remote.Moved(finish(etag, "", source.blob().attributes()), complete));
+    }
+
+    /** A deletion by sync would come before that of the cloud, and make a copy of the move. */
+    private boolean awaitDeletion() throws RemoteException {
+        for (int polls = 1; polls <= MAX_POLLS_FOR_DELETION; polls++) {
+            Optional<Head> left = cloud.head(source.name());
+            if (left.filter(head -> head.etag().equals(source.etag())).isEmpty()) {
+                return left.isEmpty();
+            }
+            pause(polls);
+        }
+        return false;
+    }
+
+    private static void pause(int polls) throws RemoteException {
+        try {
+            Thread.sleep(POLLS.delay(polls));
+        } catch (InterruptedException e) {
+            throw Refusals.interrupted();
+        }
+    }
+
+    /** @param sealed the ETag with which the blob has got a fresh seal, if any */
+    private Remote.Blob finish(String copied, String sealed, Remote.Attributes attributes) throws RemoteException {
         String etag = retyped(copied);
         // Whatever has come after the request may have made the blob younger than its seal.
-        if (source.seal().isPresent() && !etag.equals(begun.etag())) {
+        if (source.seal().isPresent() && !etag.equals(sealed)) {
             etag = HttpRemote.setMetadata(cloud, source, name, etag, attributes);
         }
         return new Remote.Blob(Remote.Kind.FILE, etag, source.lengthBytes(), attributes, source.md5());
@@ -60,11 +117,7 @@ record Copying(Connection cloud, Head source, String versionQuery, String name, 
             if (idle == MAX_POLLS_WITHOUT_PROGRESS) {
                 throw new RemoteException(Reason.UNREACHABLE, "a copy inside the cloud does not get on");
             }
-            try {
-                Thread.sleep(POLLS.delay(polls));
-            } catch (InterruptedException e) {
-                throw Refusals.interrupted();
-            }
+            pause(polls);
             Head next = cloud.head(name).filter(head -> head.text(COPY_ID).equals(begun.text(COPY_ID)))
                     .orElseThrow(() -> new RemoteException(Reason.CHANGED, "it has changed in the cloud during the copy"));
             idle = next.text(PROGRESS).equals(now.text(PROGRESS)) ? idle + 1 : 0;

@@ -1,5 +1,6 @@
 package io.lazuli.sync.remote;
 
+import io.lazuli.security.HttpDates;
 import io.lazuli.storage.client.BlobCalls;
 import io.lazuli.storage.client.BlobChangeCalls;
 import io.lazuli.storage.client.FileBlobs;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.nio.channels.FileChannel;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -60,32 +62,46 @@ public record HttpRemote(Connection cloud) implements Remote {
 
     @Override
     public Changes changes(String cursor, Duration wait) throws RemoteException {
-        StorageRequest request = BlobChangeCalls.Query.after("", prefix(), cursor, wait).request();
+        StorageRequest request = BlobChangeCalls.Query.after("", prefix(), cursor, wait).withProvenance().request();
         StorageAnswer answer = cloud.send(endpoint -> request, wait);
         BlobChangeCalls.Page page = cloud.read(answer, body -> (BlobChangeCalls.Page) BlobChangeCalls.outcome(answer));
         List<Item> items = new ArrayList<>();
-        page.changes().forEach(change -> add(items, change.name(), switch (change.kind()) {
-            case WRITTEN, PROPERTIES -> Head.kind(change.name(), change.lengthBytes(), Map.of(), "");
-            case INCOMPLETE -> Kind.INCOMPLETE;
-            case DELETED -> Kind.DELETED;
-        }, change.etag(), change.lengthBytes()));
+        for (BlobChangeCalls.Change change : page.changes()) {
+            Kind kind = switch (change.kind()) {
+                case WRITTEN, PROPERTIES -> Head.kind(change.name(), change.lengthBytes(), Map.of(), "");
+                case INCOMPLETE -> Kind.INCOMPLETE;
+                case DELETED -> Kind.DELETED;
+            };
+            within(change.name()).ifPresent(name ->
+                    items.add(new Item(name, kind, change.etag(), change.lengthBytes(), change.date(), source(name, change))));
+        }
         return new Changes(items, page.cursor(), page.more());
+    }
+
+    private Optional<Source> source(String name, BlobChangeCalls.Change change) {
+        return switch (change.kind()) {
+            case WRITTEN -> change.copiedFrom()
+                    .flatMap(peer -> within(peer.name()).map(from -> new Source(from, Optional.of(peer.etag()))));
+            case PROPERTIES -> Optional.of(new Source(name, Optional.empty()));
+            case INCOMPLETE, DELETED -> Optional.empty();
+        };
     }
 
     @Override
     public Listing list(Optional<String> marker) throws RemoteException {
         List<Item> items = new ArrayList<>();
-        Optional<String> next = page(cloud, "", "metadata,copy", marker, blob -> add(
-                items, blob.text("Name"), kind(blob), etag(blob), Long.parseLong(blob.text("Content-Length"))));
+        Optional<String> next = page(cloud, "", "include=metadata,copy", marker, blob -> within(blob.text("Name")).ifPresent(
+                name -> items.add(new Item(name, kind(blob), etag(blob), Long.parseLong(blob.text("Content-Length")),
+                        time(blob, "Creation-Time"), Optional.empty()))));
         return new Listing(items, next);
     }
 
     /** One page of the blobs whose names below the prefix begin so. Returns the marker of the next. */
-    static Optional<String> page(Connection cloud, String beginning, String include, Optional<String> marker,
+    static Optional<String> page(Connection cloud, String beginning, String query, Optional<String> marker,
             Consumer<XmlRecords.Entry> handler) throws RemoteException {
         StorageRequest list =
                 BlobCalls.list("", cloud.place().prefix() + beginning, "", marker.orElse(""), OptionalInt.of(PAGE_BLOBS));
-        String next = cloud.read(cloud.send(StorageRequest.of("GET", list.resource() + "&include=" + include)),
+        String next = cloud.read(cloud.send(StorageRequest.of("GET", list.resource() + "&" + query)),
                 body -> XmlRecords.read(body, "EnumerationResults", (part, blob) -> handler.accept(blob))).text("NextMarker");
         return Optional.of(next).filter(text -> !text.isEmpty());
     }
@@ -95,16 +111,19 @@ public record HttpRemote(Connection cloud) implements Remote {
                 blob.text("Name"), Long.parseLong(blob.text("Content-Length")), blob.metadata(), blob.text("CopyStatus"));
     }
 
+    static Instant time(XmlRecords.Entry blob, String field) {
+        return Instant.ofEpochMilli(HttpDates.parse(blob.text(field)).orElse(0));
+    }
+
     /** As headers spell it. */
     static String etag(XmlRecords.Entry blob) {
         return '"' + blob.text("Etag") + '"';
     }
 
     /** The marker of the synced folder itself is nothing within it. */
-    private void add(List<Item> items, String name, Kind kind, String etag, long lengthBytes) {
-        if (name.startsWith(prefix()) && !name.equals(prefix())) {
-            items.add(new Item(name.substring(prefix().length()), kind, etag, lengthBytes));
-        }
+    private Optional<String> within(String name) {
+        return Optional.of(name).filter(full -> full.startsWith(prefix()) && !full.equals(prefix()))
+                .map(full -> full.substring(prefix().length()));
     }
 
     @Override
@@ -136,6 +155,16 @@ public record HttpRemote(Connection cloud) implements Remote {
     public Blob copy(String source, String sourceEtag, String name, Optional<String> expected, Attributes attributes)
             throws RemoteException {
         return new Copying(cloud, cloud.head(source, sourceEtag), "", name, expected).run(attributes);
+    }
+
+    @Override
+    public Optional<Moved> move(String source, String sourceEtag, String name) throws RemoteException {
+        Optional<Head> head = cloud.head(source).filter(found -> found.etag().equals(sourceEtag));
+        if (head.isEmpty() && cloud.head(name).isPresent()) {
+            // It may be the result of a try whose answer was lost, so nothing is uploaded.
+            throw new RemoteException(Reason.CHANGED, "it has changed in the cloud meanwhile");
+        }
+        return head.isEmpty() ? Optional.empty() : new Copying(cloud, head.get(), "", name, Optional.empty()).move();
     }
 
     @Override

@@ -1,22 +1,29 @@
 package io.lazuli.sync.remote;
 
-import io.lazuli.security.HttpDates;
 import io.lazuli.security.PercentCoding;
 import io.lazuli.storage.client.StorageRequest;
 import io.lazuli.sync.Remote;
 import io.lazuli.sync.RemoteException;
 import java.time.Instant;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** The former contents of the files of a place, and how they come back. */
 public record Versions(Connection cloud) {
 
+    /** A file is followed back through so many moves. */
+    private static final int MAX_EARLIER_NAMES = 64;
+
     /**
      * One content of a file.
      *
+     * @param name that the file had then
      * @param id empty for the current one, unless the account has versioning
      * @param written when its bytes or its metadata were last changed
      * @param created not later than its bytes were written
@@ -26,15 +33,27 @@ public record Versions(Connection cloud) {
     public record Version(String name, String id, boolean current, String etag, long lengthBytes, Instant written,
             Instant created, Optional<Instant> replaced, boolean usable) {}
 
-    /** The versions of one name, the oldest first. */
+    /**
+     * What the cloud tells about the file of a version. Names are those of the blobs, and what is not told is empty.
+     *
+     * @param source from where the file was moved, which only that name's {@code movedTo} and {@code movedToId} prove
+     */
+    private record Listed(Version version, String fileId, String source, String movedTo, String movedToId) {}
+
+    /** The versions of one name, and those that its files had under earlier names, the oldest first. */
     public record History(String name, List<Version> versions) {
 
         public Optional<Version> current() {
             return versions.stream().filter(Version::current).findAny();
         }
 
-        /** What the name held then. It is empty if that was nothing, or is kept no longer. */
+        /** What the name held then, or else its file under an earlier name. It is empty if there is no such version. */
         public Optional<Version> at(Instant time) {
+            return at(versions.stream().filter(one -> one.name().equals(name)).toList(), time)
+                    .or(() -> at(versions.stream().filter(one -> !one.name().equals(name)).toList(), time));
+        }
+
+        private static Optional<Version> at(List<Version> versions, Instant time) {
             List<Version> before = versions.stream().filter(one -> one.usable() && !one.written().isAfter(time)).toList();
             // The time of the current one has only whole seconds, so one that is known to have lasted goes first.
             return before.stream().filter(one -> one.replaced().filter(time::isBefore).isPresent()).findFirst()
@@ -50,51 +69,93 @@ public record Versions(Connection cloud) {
         void accept(History history) throws RemoteException;
     }
 
-    /** Visits the file of this name and all below the folder of this name. The empty name stands for all files. */
+    /**
+     * Visits the file of this name and all below the folder of this name. The empty name stands for all files. An earlier name
+     * that is visited itself keeps its versions, so none is shown or restored twice.
+     */
     public void visit(String path, Visitor visitor) throws RemoteException {
-        List<Version> ofName = new ArrayList<>();
+        List<Listed> ofName = new ArrayList<>();
         Optional<String> marker = Optional.empty();
         do {
-            List<Version> page = new ArrayList<>();
-            marker = HttpRemote.page(cloud, path, "metadata,copy,versions", marker, blob -> page.add(version(blob)));
-            page.removeIf(version -> version.name().isEmpty()
-                    || !path.isEmpty() && !(version.name() + "/").startsWith(path + "/"));
-            for (Version version : page) {
-                if (!ofName.isEmpty() && !ofName.getFirst().name().equals(version.name())) {
-                    pass(ofName, visitor);
+            List<Listed> page = new ArrayList<>();
+            marker = page(path, marker, page);
+            page.removeIf(listed -> listed.version().name().isEmpty() || !covers(path, listed.version().name()));
+            for (Listed listed : page) {
+                if (!ofName.isEmpty() && !ofName.getFirst().version().name().equals(listed.version().name())) {
+                    pass(path, ofName, visitor);
                 }
-                ofName.add(version);
+                ofName.add(listed);
             }
         } while (marker.isPresent());
         if (!ofName.isEmpty()) {
-            pass(ofName, visitor);
+            pass(path, ofName, visitor);
         }
     }
 
-    private static void pass(List<Version> ofName, Visitor visitor) throws RemoteException {
-        ofName.sort(Comparator.comparing(Version::current).thenComparing(Version::written));
-        visitor.accept(new History(ofName.getFirst().name(), List.copyOf(ofName)));
+    private static boolean covers(String path, String name) {
+        return path.isEmpty() || (name + "/").startsWith(path + "/");
+    }
+
+    private void pass(String path, List<Listed> ofName, Visitor visitor) throws RemoteException {
+        List<Version> all = new ArrayList<>(path.isEmpty() ? List.of() : earlier(ofName));
+        all.removeIf(version -> covers(path, version.name()));
+        ofName.forEach(listed -> all.add(listed.version()));
+        all.sort(Comparator.comparing(Version::current).thenComparing(Version::written));
+        visitor.accept(new History(ofName.getFirst().version().name(), List.copyOf(all)));
         ofName.clear();
+    }
+
+    /** The versions that these files had before the cloud moved them. A move from beyond the prefix is not followed. */
+    private List<Version> earlier(List<Listed> ofName) throws RemoteException {
+        String prefix = cloud.place().prefix();
+        List<Version> found = new ArrayList<>();
+        Set<String> followed = new HashSet<>();
+        Deque<Listed> open = new ArrayDeque<>(ofName.reversed());
+        while (!open.isEmpty() && followed.size() < MAX_EARLIER_NAMES) {
+            Listed file = open.poll();
+            if (file.source().isEmpty() || !file.source().startsWith(prefix) || !followed.add(file.fileId())) {
+                continue;
+            }
+            List<Listed> there = named(file.source().substring(prefix.length()));
+            there.stream().filter(one -> one.movedToId().equals(file.fileId())
+                    && one.movedTo().equals(prefix + file.version().name())).findFirst().ifPresent(last -> {
+                        there.stream().filter(one -> one.fileId().equals(last.fileId())).map(Listed::version).forEach(found::add);
+                        open.add(last);
+                    });
+        }
+        return found;
+    }
+
+    /** A name is listed before all longer ones that begin with it. */
+    private List<Listed> named(String name) throws RemoteException {
+        List<Listed> all = new ArrayList<>();
+        Optional<String> marker = Optional.empty();
+        do {
+            marker = page(name, marker, all);
+        } while (!all.removeIf(listed -> !listed.version().name().equals(name)) && marker.isPresent());
+        return all;
+    }
+
+    private Optional<String> page(String beginning, Optional<String> marker, List<Listed> into) throws RemoteException {
+        return HttpRemote.page(cloud, beginning, "include=metadata,copy,versions&provenance=true", marker,
+                blob -> into.add(new Listed(version(blob), blob.text("FileId"), PercentCoding.decode(blob.text("MoveSource")),
+                        PercentCoding.decode(blob.text("MovedTo")), blob.text("MovedToId"))));
     }
 
     private Version version(XmlRecords.Entry blob) {
         String id = blob.text("VersionId");
-        Instant written = id.isEmpty() ? time(blob, "Last-Modified") : Instant.parse(id);
+        Instant written = id.isEmpty() ? HttpRemote.time(blob, "Last-Modified") : Instant.parse(id);
         return new Version(blob.text("Name").substring(cloud.place().prefix().length()), id,
                 id.isEmpty() || blob.text("IsCurrentVersion").equals("true"), HttpRemote.etag(blob),
-                Long.parseLong(blob.text("Content-Length")), written, time(blob, "Creation-Time"),
+                Long.parseLong(blob.text("Content-Length")), written, HttpRemote.time(blob, "Creation-Time"),
                 Optional.ofNullable(blob.fields().get("ReplacedTime")).map(Instant::parse),
                 HttpRemote.kind(blob) != Remote.Kind.INCOMPLETE);
-    }
-
-    private static Instant time(XmlRecords.Entry blob, String field) {
-        return Instant.ofEpochMilli(HttpDates.parse(blob.text(field)).orElse(0));
     }
 
     /** Makes a version the current one, unless the file has changed since it was listed. */
     public void restore(History history, Version version) throws RemoteException {
         String query = "versionid=" + PercentCoding.encode(version.id());
         Head source = new Head(version.name(), cloud.call(StorageRequest.of("HEAD", cloud.path(version.name()) + "?" + query)));
-        new Copying(cloud, source, query, version.name(), history.current().map(Version::etag)).run(source.blob().attributes());
+        new Copying(cloud, source, query, history.name(), history.current().map(Version::etag)).run(source.blob().attributes());
     }
 }

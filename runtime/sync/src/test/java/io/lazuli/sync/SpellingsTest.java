@@ -1,0 +1,137 @@
+package io.lazuli.sync;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.lazuli.sync.RemoteException.Reason;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Test;
+
+/** Names that differ only in case or Unicode form, on disks that tell them apart and on disks that do not. */
+class SpellingsTest {
+
+    /** What holds on every disk. */
+    abstract static class OnAnyDisk extends TwoDevices {
+
+        @Test
+        void aFolderTakesItsNewSpellingWithWhatAnotherDeviceHasSentToIt() throws Exception {
+            share("reports/q1", "reports/q2");
+            laptop.write("reports/new", "new").write("reports/q2", "edited").settle();
+            desk.rename("reports", "Reports");
+            assertAllBecome(Map.of("Reports/q1", "reports/q1", "Reports/q2", "edited", "Reports/new", "new"));
+            assertEquals(desk.texts(), cloud.texts());
+        }
+
+        @Test
+        void whatIsNotSentYetGoesAlongToTheNewSpellingOfItsFolder() throws Exception {
+            share("caf\u00e9/a", "caf\u00e9/b", "caf\u00e9/gone");
+            laptop.write("caf\u00e9/new", "new").write("caf\u00e9/b", "edited");
+            Files.delete(desk.rename("caf\u00e9", "cafe\u0301").root.resolve("cafe\u0301/gone"));
+            assertAllBecome(Map.of("cafe\u0301/a", "caf\u00e9/a", "cafe\u0301/b", "edited", "cafe\u0301/new", "new"));
+        }
+
+        @Test
+        void filesAndEmptyFoldersTakeNewSpellingsAlsoInACloudWithoutMoves() throws Exception {
+            cloud.moves = false;
+            Files.createDirectory(desk.root.resolve("empty"));
+            share("note", "edited", "sent");
+            laptop.write("sent", "theirs").settle().write("edited", "mine");
+            desk.rename("note", "NOTE").rename("edited", "Edited").rename("sent", "Sent").rename("empty", "Empty");
+            assertAllBecome(Map.of("NOTE", "note", "Edited", "mine", "Sent", "theirs", "Empty/", ""));
+        }
+
+        @Test
+        void anOldSpellingStaysUntilTheNewOneIsStored() throws Exception {
+            share("reports/q1", "reports/q2");
+            desk.rename("reports", "Reports").write("Reports/q1", "a longer text").hook = (request, name) -> {
+                if (name.startsWith("Reports")) {
+                    throw new RemoteException(Reason.REFUSED, "not now");
+                }
+            };
+            assertEquals(List.of("Reports/q1", "Reports/q2"), paths(desk.once()));
+            assertEquals(Set.of("reports/q1", "reports/q2"), cloud.texts().keySet());
+            desk.hook = (request, name) -> {};
+            assertAllBecome(Map.of("Reports/q1", "a longer text", "Reports/q2", "reports/q2"));
+        }
+
+        @Test
+        void ofTwinsInTheContainerTheOlderIsCarried() throws Exception {
+            List.of("caf\u00e9", "cafe\u0301", "b/1", "B/2", "b/3", "X", "x").forEach(name -> cloud.put(name, name));
+            assertEquals(List.of("B/2", "cafe\u0301", "x"), paths(desk.once()));
+            assertEquals(Set.of("caf\u00e9", "b/1", "b/3", "X"), desk.texts().keySet());
+        }
+
+        @Test
+        void anEditThatKeepsLengthAndTimeIsSentAndBeatsADeletion() throws Exception {
+            share("a", "b", "c");
+            for (String name : List.of("a", "b", "c")) {
+                Path file = desk.root.resolve(name);
+                FileTime time = Files.getLastModifiedTime(file);
+                Files.setLastModifiedTime(Files.writeString(file, "!"), time);
+            }
+            cloud.remove("b");
+            cloud.put("c", "theirs");
+            assertAllBecome(Map.of("a", "!", "b", "!", "c", "theirs", "c (conflict, desk)", "!"));
+        }
+    }
+
+    @Nested
+    class WhereCaseCounts extends OnAnyDisk {
+
+        @Test
+        void aSharpSAndTwoLettersAreTwoNames() throws Exception {
+            desk.write("Ma\u00dfe.txt", "1").write("Masse.txt", "2");
+            assertAllBecome(Map.of("Ma\u00dfe.txt", "1", "Masse.txt", "2"));
+        }
+
+        @Test
+        void ofTwinsInTheFolderTheOlderIsCarried() throws Exception {
+            desk.write("note", "older");
+            laptop.write("a", "takes a while").settle();
+            assertEquals(List.of("NOTE"), paths(desk.write("NOTE", "newer").once()));
+            assertEquals(Set.of("a", "note"), cloud.texts().keySet());
+        }
+
+        @Test
+        void aFileThatHasGoneToATwinFolderKeepsItsBlob() throws Exception {
+            share("docs/a", "docs/b");
+            assertEquals(List.of("Docs/other name"), paths(desk.rename("docs/a", "Docs/other name").once()));
+            assertEquals(Set.of("docs/a", "docs/b"), cloud.texts().keySet());
+        }
+    }
+
+    @Nested
+    class WhereCaseIsIgnored extends OnAnyDisk {
+
+        @BeforeEach
+        void ignoreCase() {
+            desk = new Device(CaseBlindDisk.of(desk.root), cloud);
+            laptop = new Device(CaseBlindDisk.of(laptop.root), cloud);
+        }
+
+        @Test
+        void namesThatOnlyTheFileSystemTakesForOneAreReportedAndKept() throws Exception {
+            share("Ma\u00dfe.txt");
+            cloud.put("Masse.txt", "other");
+            assertEquals(List.of("Masse.txt"), paths(desk.once()));
+            assertEquals(Map.of("Ma\u00dfe.txt", "Ma\u00dfe.txt"), desk.texts());
+            assertEquals(2, cloud.texts().size());
+        }
+
+        @Test
+        void anAnswerAboutDeletionsHoldsAlthoughAllFilesAreReadAgain() throws Exception {
+            share("a", "b", "c");
+            List.of("a", "b").forEach(cloud::remove);
+            desk.deletionLimit = 1;
+            assertEquals(Question.Kind.MANY_DELETIONS, desk.once().question().orElseThrow().kind());
+            FolderSync.answer(desk.root, Question.Answer.DELETE);
+            assertEquals(Set.of("c"), desk.settle().texts().keySet());
+        }
+    }
+}
