@@ -47,13 +47,14 @@ final class Agenda {
 
     private static final String NEW_NAME =
             "exists (select 1 from agenda n where n.action = iif(agenda.action = 'DELETE_REMOTE', 'SEND', 'FETCH') and ";
+    private static final String SAME_LENGTH = "n.length = agenda.length and +n.lane in ('SMALL', 'LARGE', 'TWIN') and ";
     /**
      * A deletion whose file seems to have a new name that is not stored yet, whatever keeps it from that: another spelling, or a
      * name with the same length and the same inode or mtime.
      */
-    static final String HELD = "(" + NEW_NAME + "n.fold = agenda.fold) or " + NEW_NAME + """
-            n.length = agenda.length and +n.lane in ('SMALL', 'LARGE', 'TWIN')
-            and ((n.inode = agenda.inode and n.inode > 0) or (n.modified = agenda.modified and n.modified <> 0))))""";
+    static final String HELD = "(" + NEW_NAME + "n.fold = agenda.fold)"
+            + " or (inode > 0 and " + NEW_NAME + SAME_LENGTH + "n.inode = agenda.inode))"
+            + " or (modified <> 0 and " + NEW_NAME + SAME_LENGTH + "n.modified = agenda.modified)))";
     /** A deletion that waits for any transfer of the same length, unless that has failed. */
     static final String OVERTAKEN = "(length > 0 and " + NEW_NAME
             + "n.length = agenda.length and +n.lane in ('SMALL', 'LARGE') and n.problem is null))";

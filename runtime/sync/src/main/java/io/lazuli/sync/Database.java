@@ -62,6 +62,9 @@ final class Database implements AutoCloseable {
             "alter table agenda add modified integer",
             "alter table agenda add created integer",
             "create index agenda_by_fold on agenda (action, fold)",
+            "drop index agenda_by_length",
+            "create index agenda_by_length on agenda (action, length, inode)",
+            "create index agenda_by_time on agenda (action, length, modified)",
             "create table mounts (name text primary key) without rowid",
             "pragma user_version = " + VERSION);
 

@@ -131,8 +131,8 @@ final class Records {
 
     /** Of the blob with this ETag, if it is synced, or the changes have told that it has the bytes of one that was. */
     Optional<String> remoteSha256(String name, String etag) {
-        return database.text("select iif(base_etag = ?2, sha256, iif(etag = ?2, remote_sha256, null)) from entries where name = ?1",
-                name, etag).filter(sha256 -> !sha256.isEmpty());
+        return database.text("select iif(base_etag = ?2, sha256, iif(etag = ?2, remote_sha256, null)) from entries"
+                + " where name = ?1", name, etag).filter(sha256 -> !sha256.isEmpty());
     }
 
     /** Those of which this name is the old or the new one. Only the source of a move may still be in the container. */
@@ -173,7 +173,8 @@ final class Records {
 
     /** The next run is a first run. */
     void clear() {
-        List.of("facts", "entries", "unconfirmed", "agenda", "mounts").forEach(table -> database.run("delete from " + table));
+        List.of("facts", "entries", "unconfirmed", "agenda", "mounts")
+                .forEach(table -> database.run("delete from " + table));
     }
 
     boolean hasMarker(String folder) {

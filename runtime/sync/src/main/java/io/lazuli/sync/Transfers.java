@@ -122,8 +122,8 @@ final class Transfers {
             FutureTask<String> hash = new FutureTask<>(() -> hash(job, file));
             if (stamp.length() >= Stamp.LARGE && !stamp.isWeak()
                     && records.withLength(stamp.length(), Optional.empty()).isEmpty()) {
-                // No synced file can have these bytes, so the upload need not wait for their hash. With a weak stamp it must:
-                // an edit in between would else be recorded as sent.
+                // No synced file can have these bytes, so the upload need not wait for their hash. With a weak stamp it must,
+                // since only a hash before and one after it show an edit in between.
                 threads.execute(hash);
                 return upload(job, file, hash);
             }
@@ -145,8 +145,11 @@ final class Transfers {
         Stamp stamp = job.stamp().orElseThrow();
         Remote.Blob blob = writable().upload(job.name(), job.entry().etag(),
                 new Remote.Upload(file, stamp.length(), stamp.attributes(), () -> {
-                    await(hash);
+                    String sha256 = await(hash);
                     folder.expect(job.name(), job.local());
+                    if (stamp.isWeak() && !LocalFolder.sha256(file).equals(sha256)) {
+                        throw new LocalChange();
+                    }
                 }));
         return stored(job, blob, await(hash), Kind.UPLOADED, "");
     }

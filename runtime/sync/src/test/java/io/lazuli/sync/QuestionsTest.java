@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.sync.Question.Answer;
 import io.lazuli.sync.Question.Kind;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** What stops a folder, and what the answers do. */
@@ -164,6 +167,40 @@ class QuestionsTest extends TwoDevices {
         assertAsks(Kind.MOUNT_MISSING, desk.once());
         FolderSync.answer(desk.root, Answer.DELETE);
         assertAllBecome(Map.of("disk/", "", "x", "x"));
+    }
+
+    @Test
+    @Needs(Prerequisite.MOUNTS)
+    void realMountsAreNoticedWhenTheyGoAndWhenTheyHideFiles() throws Exception {
+        share("x", "y", "z");
+        String elsewhere = Files.createDirectory(dir.resolve("elsewhere")).toString();
+        for (List<String> what : List.of(List.of("-t", "tmpfs", "tmpfs"), List.of("--bind", elsewhere))) {
+            String name = "my disk " + what.size();
+            String point = Files.createDirectory(desk.root.resolve(name)).toString();
+            run("mount", what, point);
+            try {
+                Files.writeString(Path.of(point, "a"), "a");
+                desk.settle();
+            } finally {
+                run("umount", List.of(), point);
+            }
+            assertAsks(Kind.MOUNT_MISSING, desk.once());
+            FolderSync.answer(desk.root, Answer.MERGE);
+            desk.settle();
+            run("mount", List.of("-t", "tmpfs", "tmpfs"), point);
+            try {
+                assertAsks(Kind.MOUNT_MISSING, desk.once());
+            } finally {
+                run("umount", List.of(), point);
+            }
+            assertEquals("a", desk.settle().texts().get(name + "/a"));
+            assertEquals("a", cloud.texts().get(name + "/a"));
+        }
+    }
+
+    private static void run(String program, List<String> options, String path) throws Exception {
+        List<String> command = Stream.of(List.of(program), options, List.of(path)).flatMap(List::stream).toList();
+        assertEquals(0, new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.INHERIT).start().waitFor());
     }
 
     private Path unmount() throws IOException {

@@ -79,8 +79,8 @@ class RenamesTest extends TwoDevices {
         for (String away : names) {
             for (boolean pauses : List.of(false, true)) {
                 desk.write("A1B2C3D4", away + pauses);
-                for (Step step : List.<Step>of(() -> desk.rename("plan.xlsx", away), () -> desk.rename("A1B2C3D4", "plan.xlsx"))) {
-                    step.run();
+                for (List<String> step : List.of(List.of("plan.xlsx", away), List.of("A1B2C3D4", "plan.xlsx"))) {
+                    desk.rename(step.getFirst(), step.getLast());
                     assertEquals(List.of(), pauses ? desk.settle().requests("move") : List.of(), away);
                 }
                 Files.delete(desk.root.resolve(away));
@@ -128,7 +128,8 @@ class RenamesTest extends TwoDevices {
         share("a", "Ma\u00dfe");
         try (Database database = Database.open(StateFolder.database(desk.root), () -> {})) {
             List.of("drop table mounts", "drop index entries_by_birth", "drop index entries_by_source",
-                    "drop index agenda_by_fold", "update entries set fold = 'masse' where name <> 'a'",
+                    "drop index agenda_by_fold", "drop index agenda_by_time",
+                    "update entries set fold = 'masse' where name <> 'a'",
                     "delete from facts where key like 'HAS%'", "pragma user_version = 1").forEach(database::run);
             List.of("entries drop born", "entries drop created", "entries drop source", "entries drop remote_sha256",
                     "agenda drop fold", "agenda drop modified", "agenda drop created")

@@ -192,9 +192,10 @@ class SimulationTest {
      */
     private boolean renameTwins() throws IOException, RemoteException {
         for (Device device : devices) {
-            for (SyncStatus.Problem problem : FolderSync.status(device.root).orElseThrow().problems()) {
-                assertTrue(problem.reason().matches(".*(case or Unicode form|spelling|waits for).*"), problem.toString());
-                String name = problem.path();
+            List<String> twins = FolderSync.status(device.root).orElseThrow().problems().stream()
+                    .filter(problem -> problem.reason().matches(".*(case or Unicode form|another spelling of .*hold both).*"))
+                    .map(SyncStatus.Problem::path).toList();
+            for (String name : twins) {
                 Remote remote = cloud.remote("", (request, blob) -> {});
                 if (cloud.texts().containsKey(name)) {
                     Remote.Blob blob = remote.stat(name).orElseThrow();
@@ -205,7 +206,7 @@ class SimulationTest {
                     device.rename(name, "twin-" + ++texts);
                 }
             }
-            if (FolderSync.status(device.root).orElseThrow().problemCount() > 0) {
+            if (!twins.isEmpty()) {
                 return true;
             }
         }

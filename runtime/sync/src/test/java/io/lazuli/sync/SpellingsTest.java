@@ -68,6 +68,16 @@ class SpellingsTest {
         }
 
         @Test
+        void anEditDuringAnUploadIsSentInTheSameRun() throws Exception {
+            Path file = desk.write("a", "half").root.resolve("a");
+            FileTime time = Files.getLastModifiedTime(file);
+            desk.hook = at("read", () -> Files.setLastModifiedTime(Files.writeString(file, "full"), time));
+            desk.settle();
+            assertEquals(Map.of("a", "full"), cloud.texts());
+            assertEquals(2, desk.requests("read").size());
+        }
+
+        @Test
         void anEditThatKeepsLengthAndTimeIsSentAndBeatsADeletion() throws Exception {
             share("a", "b", "c");
             for (String name : List.of("a", "b", "c")) {

@@ -148,8 +148,13 @@ class HttpRemoteTest {
                     new Remote.Item("a\r&\u0001+", Remote.Kind.FILE, upload("in/a\r&\u0001+", NEW, new byte[3]).etag(), 3),
                     new Remote.Item("b\r\n", Remote.Kind.FILE, upload("in/b\r\n", NEW, new byte[3]).etag(), 3),
                     new Remote.Item("empty/", Remote.Kind.FOLDER, within.makeFolder("empty/"), 0));
-            assertEquals(new Remote.Listing(items, Optional.empty()), within.list(Optional.empty()));
-            assertEquals(items, within.changes(cursor, Duration.ZERO).items());
+            Remote.Listing listing = within.list(Optional.empty());
+            assertEquals(Optional.empty(), listing.next());
+            for (List<Remote.Item> shown : List.of(listing.items(), within.changes(cursor, Duration.ZERO).items())) {
+                assertEquals(items, shown.stream().map(one -> new Remote.Item(one.name(), one.kind(), one.etag(), one.length()))
+                        .toList());
+                assertTrue(shown.stream().allMatch(one -> one.created().isAfter(Instant.EPOCH) && one.source().isEmpty()));
+            }
             assertReason(Reason.OTHER_HISTORY, () -> within.changes("none", Duration.ZERO));
         }
     }
@@ -172,6 +177,37 @@ class HttpRemoteTest {
         assertArrayEquals(after, download("film.mp4", changed.etag(), null));
         assertReason(Reason.CHANGED, () -> remote.copy("film.mp4", renamed.etag(), "stale", NEW, PLAIN));
         assertReason(Reason.CHANGED, () -> remote.copy("film.mp4", changed.etag(), "film.part", NEW, PLAIN));
+    }
+
+    @Test
+    void aMoveKeepsBlocksAndAttributesAndTheChangesNameItsSource() throws Exception {
+        try (Connection below = connect("moves/", container)) {
+            Remote within = new HttpRemote(below);
+            byte[] bytes = random(11, 2 * MIB);
+            String old = "a & +%?#.txt";
+            String etag = upload("moves/" + old, NEW, bytes).etag();
+            String taken = upload("moves/taken", NEW, new byte[1]).etag();
+            assertReason(Reason.CHANGED, () -> within.move(old, etag, "taken"));
+            assertEquals(Optional.empty(), within.move(old, taken, "film.mp4"));
+            cloud.advance(Duration.ofMinutes(1));
+            String cursor = within.cursor();
+            Remote.Moved moved = within.move(old, etag, "film.mp4").orElseThrow();
+            assertTrue(moved.complete());
+            assertEquals(Optional.empty(), within.stat(old));
+            assertEquals(Optional.of(moved.blob()), within.stat("film.mp4"));
+            assertEquals(PLAIN, moved.blob().attributes());
+            assertEquals(Optional.of("video/mp4"), byOther(BlobCalls.properties("/moves/film.mp4")).header("Content-Type"));
+            assertEquals(List.of(new Remote.Source(old, Optional.of(etag)), new Remote.Source("film.mp4", Optional.empty())),
+                    within.changes(cursor, Duration.ZERO).items().stream().filter(item -> item.name().equals("film.mp4"))
+                            .map(item -> item.source().orElseThrow()).distinct().toList());
+            line.take();
+            assertArrayEquals(bytes, download("moves/film.mp4", moved.blob().etag(), bytes));
+            assertTrue(line.take() < MIB);
+            line.losesAnswer.set(true);
+            assertReason(Reason.CHANGED, () -> within.move("taken", taken, "lost"));
+            assertReason(Reason.CHANGED, () -> within.move("taken", taken, "lost"));
+            assertEquals(1, within.stat("lost").orElseThrow().length());
+        }
     }
 
     @Test
@@ -217,6 +253,13 @@ class HttpRemoteTest {
         List<Remote.Item> changes = remote.changes(cursor, Duration.ZERO).items();
         assertEquals(List.of(Remote.Kind.INCOMPLETE, Remote.Kind.FILE), changes.stream().map(Remote.Item::kind).toList());
         assertEquals(copy.etag(), changes.getLast().etag());
+
+        cursor = remote.cursor();
+        Remote.Moved moved = remote.move("pages", etag, "moved-pages").orElseThrow();
+        assertTrue(moved.complete());
+        Remote.Item stored = remote.changes(cursor, Duration.ZERO).items().stream()
+                .filter(item -> item.etag().equals(moved.blob().etag())).findFirst().orElseThrow();
+        assertEquals(Optional.of(new Remote.Source("pages", Optional.of(etag))), stored.source());
     }
 
     @Test

@@ -106,6 +106,7 @@ class SyncCommandsTest {
         String writing = owner.text("sync", "share", a.resolve("shared").toString(), "--write").strip();
         Files.move(b.resolve("one.txt"), b.resolve("moved.txt"));
         assertTrue(guest.text("sync", b.toString(), writing, "--once").contains("Copied one.txt to moved.txt"));
+        assertTrue(owner.text("sync", a.toString(), "--once").contains("Renamed shared/one.txt to shared/moved.txt here"));
         String unit = guest.text("sync", "unit", b.toString(), writing, "--for", "systemd");
         Path kept = Path.of(unit.split("\"file:")[1].split("\"")[0]);
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(kept)));
@@ -143,6 +144,38 @@ class SyncCommandsTest {
         owner.text("sync", "restore", a.resolve("in/changed.txt").toString(), "--id", second);
         owner.text("sync", a.toString(), "--once");
         assertEquals("the second", read(a, "in/changed.txt"));
+    }
+
+    @Test
+    void aRenamedFileIsRenamedElsewhereAndKeepsItsVersions() throws IOException {
+        write(a, "in/draft.txt", "of another file");
+        owner.text("sync", a.toString(), "renames/below", "--once");
+        Files.delete(a.resolve("in/draft.txt"));
+        owner.text("sync", a.toString(), "--once");
+        for (String text : List.of("first", "the second")) {
+            write(a, "in/draft.txt", text);
+            owner.text("sync", a.toString(), "--once");
+        }
+        owner.text("sync", b.toString(), "renames/below", "--once");
+        Files.move(a.resolve("in/draft.txt"), a.resolve("in/100% done.md"));
+        owner.text("sync", a.toString(), "--once");
+        Files.move(a.resolve("in"), a.resolve("out"));
+        owner.text("sync", a.toString(), "--once");
+        String told = owner.text("sync", b.toString(), "--once");
+        assertTrue(told.contains("Renamed in/draft.txt to out/100% done.md here") && !told.contains("Downloaded"), told);
+
+        List<JsonNode> versions = versions("out/100% done.md");
+        assertEquals(List.of("in/draft.txt", "in/draft.txt", "in/100% done.md", ""),
+                versions.stream().map(version -> version.path("earlierPath").asText()).toList());
+        assertTrue(owner.text("sync", "restore", a.resolve("out").toString()).contains("  as in/draft.txt"));
+        Instant then = Instant.ofEpochMilli(versions.getFirst().get("replacedAtMillis").asLong() - 1);
+        owner.text("sync", "restore", a.resolve("out").toString(), "--at", then.toString());
+        owner.text("sync", b.toString(), "--once");
+        assertEquals("first", read(b, "out/100% done.md"));
+        owner.text("sync", "restore", a.resolve("out/100% done.md").toString(), "--id", versions.get(1).get("id").asText());
+        owner.text("sync", b.toString(), "--once");
+        assertEquals("the second", read(b, "out/100% done.md"));
+        assertFalse(Files.exists(b.resolve("in")));
     }
 
     @Test
