@@ -27,8 +27,8 @@ record FolderTraits(boolean executableBit, boolean changeTime, boolean birthTime
     private static final long TOUCH_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(3);
 
     /**
-     * Sets the mtime of a file in the state's folder, and sees which times follow it. The file stays, so a ctime that counts whole
-     * seconds is seen to advance in a later run.
+     * Sets the mtime of a file in the state's folder, and sees which times follow it. The file stays, so a ctime that counts
+     * whole seconds is seen to advance in a later run.
      */
     static FolderTraits probe(Path root, Records records) throws IOException {
         records.unset(Fact.HAS_CHANGE_TIME);

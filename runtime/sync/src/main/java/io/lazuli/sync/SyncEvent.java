@@ -5,7 +5,7 @@ package io.lazuli.sync;
  *
  * @param path below the folder, with a slash at the end for a folder; empty if the event is about no file
  * @param detail as the kind says, or empty
- * @param sha256 of the content in hex, for UPLOADED, COPIED and DOWNLOADED files outside a dry run; else empty
+ * @param sha256 of the content in hex, for UPLOADED, COPIED and DOWNLOADED files that this computer has read; else empty
  */
 public record SyncEvent(Kind kind, String path, String detail, long bytes, String sha256) {
 

@@ -107,11 +107,11 @@ final class Transfers {
         Optional<Remote.Moved> moved = writable().move(name, blob.etag(), free);
         Remote.Blob copy = moved.isPresent() ? moved.get().blob()
                 : remote.copy(name, blob.etag(), free, Optional.empty(), blob.attributes());
-        Outcome gone = (moved.filter(Remote.Moved::complete).isPresent() ? deleted(name) : delete(job))
-                .telling(SyncEvent.of(Kind.DELETED_REMOTE, name, ""));
+        Outcome gone = moved.filter(Remote.Moved::complete).isPresent() ? deleted(name) : delete(job);
         return there.isKnown() ? gone.telling(SyncEvent.of(Kind.CONFLICT, name, free))
-                : gone.with(Outcome.of(job.entry().base()).wrote(target, Remote.Kind.FILE, copy.etag(), copy.length())
-                        .telling(new SyncEvent(Kind.COPIED, target, name, copy.length(), "")));
+                : gone.telling(new SyncEvent(Kind.COPIED, target, name, copy.length(), ""))
+                        .with(Outcome.of(job.entry().base()).wrote(target, Remote.Kind.FILE, copy.etag(), copy.length())
+                                .telling(SyncEvent.of(Kind.DELETED_REMOTE, name, "")));
     }
 
     /** @param origin the name that this very file has had */
