@@ -148,16 +148,17 @@ final class Agenda {
     }
 
     boolean hasDownloads() {
-        return database.has("select 1 from agenda where action = 'FETCH' and +lane in ('SMALL', 'LARGE')");
+        return database.has("select 1 from agenda where action = 'FETCH' and +lane in ('SMALL', 'LARGE') and problem is null");
     }
 
-    /** The oldest name with this action that is this file or folder, or lies in it, whatever the spelling. */
+    /** The oldest name with this action that is this file or folder, or lies in it, whatever the spelling of its last part. */
     Optional<String> oldestSpelling(String bare, Action action) {
         String some = "select * from (select name, created, premise from agenda where action = ?2 and fold";
-        String limit = " and (action = 'FETCH' or failures = 0) limit " + MAX_COMPARED + ")";
+        String limit = " and (action = 'FETCH' or failures = 0) and substr(name, 1, length(?4)) = ?4 limit "
+                + MAX_COMPARED + ")";
         // A listing tells whole seconds. ETags grow with the time, and the premise of a download ends with one.
         return database.text(some + " = ?3" + limit + " union all " + some + BEGINS + limit + " order by 2, 3, 1 limit 1",
-                Names.fold(bare) + "/", action, Names.fold(bare));
+                Names.fold(bare) + "/", action, Names.fold(bare), Names.parent(bare));
     }
 
     boolean hasBelow(String folder, Action action) {

@@ -61,10 +61,16 @@ final class DeletionGuard {
         return quietMillis;
     }
 
-    /** A file system has left this folder, which has been scanned since. It asks, unless no deletion is left to ask about. */
-    void unmounted(String prefix) {
+    /**
+     * A file system has left this folder, which has been scanned since. It asks, unless no deletion is left to ask about.
+     *
+     * @param busy whether a job below it is running. Its file is planned for deletion only when it has ended
+     */
+    void unmounted(String prefix, boolean busy) {
         askAboutMount(prefix, "lane in ('UNJUDGED', 'ASKED')");
-        mounts.forget(prefix);
+        if (!busy) {
+            mounts.forget(prefix);
+        }
     }
 
     /** Another file system at the same place, or a new one over synced files, shows as the loss of all files there. */
@@ -91,9 +97,10 @@ final class DeletionGuard {
         return firstNoted == 0 ? Agenda.NEVER : lastNoted + quietMillis;
     }
 
-    /** A question stays until it is answered or its files are back. */
+    /** A question stays until it is answered or its files are back. Nothing of another disk is sent before it is asked. */
     void askAgain() {
         askAboutEmptiedMounts(ASKED);
+        askAboutEmptiedMounts(READY + LOSES);
         if (count(ASKED + LOSES) > 0) {
             throw ask();
         }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Starts the jobs that are due, one at a time for each name, and records what comes of them. */
 final class Dispatcher {
@@ -103,6 +104,10 @@ final class Dispatcher {
 
     private boolean isWorkedOn(String name) {
         return running.containsKey(name) || reserved.contains(name);
+    }
+
+    boolean isWorkingBelow(String prefix) {
+        return Stream.concat(running.keySet().stream(), reserved.stream()).anyMatch(name -> name.startsWith(prefix));
     }
 
     boolean isRunning() {

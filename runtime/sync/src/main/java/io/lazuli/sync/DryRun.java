@@ -44,7 +44,7 @@ final class DryRun {
         planner.ignore(Ignores.read(root, options.ignore()));
         new Scanner(folder, copy, planner, mounts, prefix -> mailbox.checkStop())
                 .scan("", job -> planner.plan(planner.distrust(job)));
-        mounts.gone().forEach(guard::unmounted);
+        mounts.gone().forEach(prefix -> guard.unmounted(prefix, false));
         DryRun run = new DryRun(folder, records, planner);
         for (List<Task> page = agenda.page("", PAGE); !page.isEmpty(); page = agenda.page(page.getLast().name(), PAGE)) {
             for (Task task : page) {

@@ -27,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -42,6 +43,7 @@ final class LocalFolder {
     private static final int LINK = 0120000;
     private static final int OWNER_EXECUTES = 0100;
     private static final int MAX_TWINS = 16;
+    private static final int MAX_LISTED = 200_000;
     private static final Local A_LINK = new Local.Blocked("it is a link, and links are not synced");
     private static final Local NO_FILE = new Local.Blocked("it is neither a file nor a folder");
     /** Other file systems that are mounted below the folder are not tried, so their ctime counts only if they are of these. */
@@ -90,6 +92,11 @@ final class LocalFolder {
 
     /** A folder is looked into only if the name ends with a slash. */
     Local look(String name) {
+        return look(name, path -> false);
+    }
+
+    /** @param listed true of paths that a listing has just shown, which saves another listing */
+    Local look(String name, Predicate<Path> listed) {
         Optional<String> flaw = flaw(name);
         if (flaw.isPresent()) {
             return new Local.Blocked(flaw.get());
@@ -103,7 +110,7 @@ final class LocalFolder {
                 }
             }
             Local found = stat(path(name));
-            if (!(found instanceof Local.Absent) && !isSpelledSo(path(name))) {
+            if (!(found instanceof Local.Absent) && !isSpelledSo(path(name), listed)) {
                 return new Local.Absent();
             }
             return found instanceof Local.Folder && name.endsWith("/") ? new Local.Folder(isEmpty(path(name))) : found;
@@ -169,16 +176,49 @@ final class LocalFolder {
      * since the real path does not on Linux.
      */
     boolean isSpelledSo(Path existing) throws IOException {
+        return isSpelledSo(existing, path -> false);
+    }
+
+    private boolean isSpelledSo(Path existing, Predicate<Path> listed) throws IOException {
         for (Path step = existing; !step.equals(root); step = step.getParent()) {
             String part = step.getFileName().toString();
             Path parent = step.getParent();
             boolean inDoubt = ignoresCase || Names.otherSpellings(part).stream().filter(other -> flaw(other).isEmpty())
                     .anyMatch(other -> Files.exists(parent.resolve(other), NOFOLLOW_LINKS));
-            if (inDoubt && list(parent, part::equals, 1).isEmpty()) {
+            if (inDoubt && !listed.test(step) && list(parent, part::equals, 1).isEmpty()) {
                 return false;
             }
         }
         return true;
+    }
+
+    /**
+     * A file with several hard links, such as a template and what was made of it, is not surely the one that had another name.
+     */
+    boolean hasOtherLinks(String name) throws IOException {
+        return (Integer) Files.getAttribute(path(name), "unix:nlink", NOFOLLOW_LINKS) > 1;
+    }
+
+    /** The names in a folder; none if it cannot be listed. */
+    static Set<String> namesIn(Path folder) {
+        try {
+            return Set.copyOf(list(folder, part -> true, MAX_LISTED));
+        } catch (IOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "cannot list " + folder, e);
+            return Set.of();
+        }
+    }
+
+    /** Whether the test holds for the folder or anything in it. Its names begin with a slash. True if that cannot be told. */
+    boolean hasBelow(String bare, BiPredicate<String, Boolean> nameAndIsFolder) {
+        int start = path(bare).toString().length();
+        try (Stream<Path> found = Files.find(path(bare), Integer.MAX_VALUE, (path, attributes) -> nameAndIsFolder.test(
+                path.toString().substring(start).replace(path.getFileSystem().getSeparator(), "/"), attributes.isDirectory()))) {
+            return found.findAny().isPresent();
+        } catch (IOException | UncheckedIOException e) {
+            LOG.log(System.Logger.Level.DEBUG, "cannot look through " + bare, e);
+            return true;
+        }
     }
 
     /** Whether the name leads to a file or folder that is spelled differently. */

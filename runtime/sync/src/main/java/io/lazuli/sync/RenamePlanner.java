@@ -138,13 +138,20 @@ final class RenamePlanner {
             return Optional.empty();
         }
         if (!records.hasRemoteBelow(from)) {
-            return Optional.of(new Follow(from, to));
+            return followAsWhole(from, to);
         }
         // The container has both spellings. Either the rename is still under way, or these are two folders.
         if (!rename.moved() && old.entry().base().orElseThrow().stamp().length() != next.length()) {
             return Optional.empty();
         }
-        return Optional.of(guard.due() != Agenda.NEVER && now < guard.due() ? new Wait(guard.due()) : new Follow(from, to));
+        return guard.due() != Agenda.NEVER && now < guard.due() ? Optional.of(new Wait(guard.due())) : followAsWhole(from, to);
+    }
+
+    /** Patterns mind the case, so the new spelling might send what is left out here, or leave out what is synced. */
+    private Optional<Step> followAsWhole(String from, String to) {
+        return folder.hasBelow(from, (rest, isFolder) ->
+                planner.isIgnored(from + rest, isFolder) != planner.isIgnored(to + rest, isFolder))
+                ? Optional.empty() : Optional.of(new Follow(from, to));
     }
 
     /** A change that was made here goes along, but not to a temporary name. */

@@ -323,7 +323,7 @@ final class Run implements Dispatcher.Folder {
     private void checkMounts() throws IOException {
         for (String prefix : mounts.gone()) {
             scanner.scan(Names.bare(prefix), dispatcher::plan);
-            guard.unmounted(prefix);
+            guard.unmounted(prefix, dispatcher.isWorkingBelow(prefix));
         }
     }
 

@@ -7,8 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** Decides about every name below a folder: those on the disk, then those that only the records have. It keeps no list. */
@@ -55,10 +58,21 @@ final class Scanner {
         if (met == known) {
             return;
         }
+        Map<Path, Set<String>> listings = new HashMap<>();
         for (List<String> page = records.page(prefix, Optional.empty()); !page.isEmpty();
                 page = records.page(prefix, Optional.of(page.getLast()))) {
-            page.forEach(each -> decided.accept(planner.decide(each)));
+            for (String each : page) {
+                decided.accept(planner.decide(records.get(each), folder.look(each, path -> isListed(path, listings))));
+            }
         }
+    }
+
+    /** Where case is ignored, each look needs the listings of its folders. Names come in order, so only those above one stay. */
+    private static boolean isListed(Path path, Map<Path, Set<String>> listings) {
+        if (!listings.containsKey(path.getParent())) {
+            listings.keySet().removeIf(other -> !path.startsWith(other) && !other.startsWith(path));
+        }
+        return listings.computeIfAbsent(path.getParent(), LocalFolder::namesIn).contains(path.getFileName().toString());
     }
 
     /** A folder needs a marker when it has become empty. */

@@ -43,6 +43,10 @@ record Stamp(long length, Instant modified, Instant changed, long inode, boolean
         return born.isAfter(Instant.EPOCH);
     }
 
+    boolean isOfSameFile(Stamp other) {
+        return hasIdentity() && born.equals(other.born) && inode == other.inode;
+    }
+
     /** The birth time does not count, since a record may lack it. */
     boolean isUnchanged(Stamp other) {
         return isSameButMoved(other) && changed.equals(other.changed) && executable == other.executable;

@@ -104,9 +104,12 @@ final class Transfers {
             return noFile(job, blob);
         }
         String free = there.isKnown() ? writer.conflictName(target) : target;
-        Optional<Remote.Moved> moved = writable().move(name, blob.etag(), free);
+        // The file at the target takes the blob over. It may be a twin that has nothing to do with it.
+        boolean sure = there.isKnown() || !(folder.look(target) instanceof Local.File(Stamp twin))
+                || job.entry().base().filter(base -> base.stamp().isOfSameFile(twin)).isPresent();
+        Optional<Remote.Moved> moved = sure ? writable().move(name, blob.etag(), free) : Optional.empty();
         Remote.Blob copy = moved.isPresent() ? moved.get().blob()
-                : remote.copy(name, blob.etag(), free, Optional.empty(), blob.attributes());
+                : writable().copy(name, blob.etag(), free, Optional.empty(), blob.attributes());
         Outcome gone = moved.filter(Remote.Moved::complete).isPresent() ? deleted(name) : delete(job);
         return there.isKnown() ? gone.telling(SyncEvent.of(Kind.CONFLICT, name, free))
                 : gone.telling(new SyncEvent(Kind.COPIED, target, name, copy.length(), ""))
@@ -156,7 +159,7 @@ final class Transfers {
 
     private Optional<Outcome> move(Job job, Entry origin, String sha256) throws IOException, RemoteException {
         Base base = origin.base().orElseThrow();
-        if (!base.sha256().equals(sha256)) {
+        if (!base.sha256().equals(sha256) || folder.hasOtherLinks(job.name())) {
             return Optional.empty();
         }
         expectGone(origin.name(), new Local.Absent());

@@ -189,6 +189,7 @@ class QuestionsTest extends TwoDevices {
             desk.settle();
             run("mount", List.of("-t", "tmpfs", "tmpfs"), point);
             try {
+                Files.writeString(Path.of(point, "of another disk"), "other");
                 assertAsks(Kind.MOUNT_MISSING, desk.once());
             } finally {
                 run("umount", List.of(), point);

@@ -64,6 +64,27 @@ class RenamesTest extends TwoDevices {
     }
 
     @Test
+    void anotherHardLinkToATemplateIsNoMove() throws Exception {
+        Path template = Files.writeString(dir.resolve("template"), "contract");
+        Files.createLink(desk.root.resolve("meier"), template);
+        share();
+        Files.delete(desk.root.resolve("meier"));
+        Files.createLink(desk.root.resolve("schulz"), template);
+        assertEquals(List.of(), desk.settle().requests("move"));
+        assertAllBecome(Map.of("schulz", "contract"));
+    }
+
+    @Test
+    void aTwinThatTakesTheNameOfADeletedFileIsNoMove() throws Exception {
+        share("contract");
+        desk.write("Contract", "unrelated").once();
+        Files.delete(desk.root.resolve("contract"));
+        cloud.put("contract", "contract");
+        assertEquals(List.of(), desk.settle().requests("move"));
+        assertAllBecome(Map.of("Contract", "unrelated"));
+    }
+
+    @Test
     void aFileWithoutABirthTimeIsCopiedAndDeleted() throws Exception {
         desk = new Device(CaseBlindDisk.of(desk.root), cloud);
         share("a");

@@ -109,6 +109,24 @@ class SpellingsTest {
         }
 
         @Test
+        void aFileInATwinFolderDoesNotHoldUpItsNamesake() throws Exception {
+            share("docs/a");
+            desk.write("Docs/b", "twin").once();
+            assertEquals(List.of("Docs/b"), paths(desk.write("docs/b", "synced").once()));
+            assertEquals(Set.of("docs/a", "docs/b"), cloud.texts().keySet());
+        }
+
+        @Test
+        void anotherDevicesRenameSendsNothingThatIsLeftOutHere() throws Exception {
+            share("reports/q1");
+            laptop.write(".syncignore", "reports/private/").write("reports/private/salary", "secret").settle();
+            desk.settle().rename("reports", "Reports").settle();
+            laptop.once();
+            assertEquals(Set.of(".syncignore", "Reports/q1"), cloud.texts().keySet());
+            assertEquals("secret", laptop.texts().get("reports/private/salary"));
+        }
+
+        @Test
         void aFileThatHasGoneToATwinFolderKeepsItsBlob() throws Exception {
             share("docs/a", "docs/b");
             assertEquals(List.of("Docs/other name"), paths(desk.rename("docs/a", "Docs/other name").once()));

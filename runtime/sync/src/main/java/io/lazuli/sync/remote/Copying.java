@@ -9,6 +9,7 @@ import io.lazuli.storage.client.StorageRequest;
 import io.lazuli.sync.Remote;
 import io.lazuli.sync.RemoteException;
 import io.lazuli.sync.RemoteException.Reason;
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -25,8 +26,6 @@ record Copying(Connection cloud, Head source, String versionQuery, String name, 
     private static final Backoff POLLS = Backoff.exponential(20, 1_000);
     /** About ten minutes. Another node takes a copy up sooner. */
     private static final int MAX_POLLS_WITHOUT_PROGRESS = 600;
-    /** About ten seconds. */
-    private static final int MAX_POLLS_FOR_DELETION = 16;
     private static final Set<String> DESTINATION_EXISTS = Set.of("BlobAlreadyExists", "MoveSourceKept");
     private static final String COPY_ID = "x-ms-copy-id";
     private static final String PROGRESS = "x-ms-copy-progress";
@@ -56,11 +55,7 @@ record Copying(Connection cloud, Head source, String versionQuery, String name, 
     /** Empty if the cloud has done nothing, as one does that knows no moves. */
     Optional<Remote.Moved> move() throws RemoteException {
         AtomicInteger tries = new AtomicInteger();
-        StorageAnswer answer = cloud.send(endpoint -> {
-            tries.incrementAndGet();
-            return StorageRequest.of("PUT", cloud.path(name) + "?comp=move&source="
-                    + PercentCoding.encode(cloud.place().prefix() + source.name())).with("x-ms-source-if-match", source.etag());
-        }, Duration.ZERO);
+        StorageAnswer answer = sendMove(tries);
         if (!answer.isOk()) {
             RemoteException refusal = Refusals.of(answer, cloud.place());
             if (refusal.reason() == Reason.UNREACHABLE) {
@@ -76,20 +71,17 @@ record Copying(Connection cloud, Head source, String versionQuery, String name, 
         Head begun = new Head(name, answer);
         boolean pending = begun.copyStatus().equals("pending");
         String etag = pending ? awaitSuccess(begun).etag() : begun.etag();
-        boolean complete = !pending || awaitDeletion();
+        // Only a repeat of the request deletes the source. A deletion by sync would make a copy of the move.
+        boolean complete = !pending || sendMove(tries).status() == HttpURLConnection.HTTP_CREATED;
         return Optional.of(new Remote.Moved(finish(etag, "", source.blob().attributes()), complete));
     }
 
-    /** A deletion by sync would come before that of the cloud, and make a copy of the move. */
-    private boolean awaitDeletion() throws RemoteException {
-        for (int polls = 1; polls <= MAX_POLLS_FOR_DELETION; polls++) {
-            Optional<Head> left = cloud.head(source.name());
-            if (left.filter(head -> head.etag().equals(source.etag())).isEmpty()) {
-                return left.isEmpty();
-            }
-            pause(polls);
-        }
-        return false;
+    private StorageAnswer sendMove(AtomicInteger tries) throws RemoteException {
+        return cloud.send(endpoint -> {
+            tries.incrementAndGet();
+            return StorageRequest.of("PUT", cloud.path(name) + "?comp=move&source="
+                    + PercentCoding.encode(cloud.place().prefix() + source.name())).with("x-ms-source-if-match", source.etag());
+        }, Duration.ZERO);
     }
 
     private static void pause(int polls) throws RemoteException {

@@ -260,6 +260,12 @@ class HttpRemoteTest {
         Remote.Item stored = remote.changes(cursor, Duration.ZERO).items().stream()
                 .filter(item -> item.etag().equals(moved.blob().etag())).findFirst().orElseThrow();
         assertEquals(Optional.of(new Remote.Source("pages", Optional.of(etag))), stored.source());
+
+        // The cloud answers before so large a copy is made, and deletes the source only at the second request.
+        String large = byOther(StorageRequest.of("PUT", "/disk").with("x-ms-blob-type", "PageBlob")
+                .with("x-ms-blob-content-length", Integer.toString(32 * MIB))).header("ETag").orElseThrow();
+        assertTrue(remote.move("disk", large, "moved-disk").orElseThrow().complete());
+        assertEquals(Optional.empty(), remote.stat("disk"));
     }
 
     @Test
