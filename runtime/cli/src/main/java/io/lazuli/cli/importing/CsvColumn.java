@@ -18,8 +18,9 @@ final class CsvColumn {
     private static final Pattern MONEY_TYPE = Pattern.compile("(?i)\\bmoney\\b");
     /** The type money skips each comma, also a decimal one. */
     private static final Pattern DECIMAL_COMMA = Pattern.compile(",(?!\\d{3}(?!\\d))|\\..*,");
+    /** The last word says what a column holds, so a "release score" is a number. */
     private static final Pattern VERSION_HEADER =
-            Pattern.compile("(?i)(?!.*(date|price|amount|cost|total)).*((?<![ck]on)version|release|revision).*");
+            Pattern.compile("(?i).*((?<![ck]on)version|release|revision)s?[\\W_]*(no|nr|num|number|nummer|id)?\\W*");
 
     private final Set<CellForm> forms = EnumSet.allOf(CellForm.class);
     private final boolean partedByCommas;

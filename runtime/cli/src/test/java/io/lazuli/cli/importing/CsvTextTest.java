@@ -160,6 +160,8 @@ class CsvTextTest {
         String file = "Version,Release,Conversion,Price\n1.9,1,0.5,1 €\n1.10,2,0.25,CHF 2";
         assertEquals(List.of("version text", "release bigint", "conversion numeric", "price text"), read(file).getFirst());
         assertEquals(List.of("The column version is text, because its header speaks of versions."), notes(file));
+        assertEquals(List.of("release_score numeric", "app_version_no text"),
+                read("release_score,App version no.\n7.5,1.10\n8.25,1.9").getFirst());
         assertEquals("version numeric", read(file, "--type=version=numeric").getFirst().getFirst());
     }
 

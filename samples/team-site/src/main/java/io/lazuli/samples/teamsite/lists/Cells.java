@@ -2,12 +2,15 @@ package io.lazuli.samples.teamsite.lists;
 
 import io.lazuli.samples.teamsite.base.Db;
 import io.lazuli.samples.teamsite.base.Refusal;
+import io.lazuli.samples.teamsite.base.TextPart;
 import io.lazuli.samples.teamsite.base.Typed;
 import io.lazuli.samples.teamsite.base.Words;
 import io.lazuli.samples.teamsite.items.Item;
 import io.lazuli.samples.teamsite.items.Items;
 import io.lazuli.samples.teamsite.people.People;
+import io.lazuli.samples.teamsite.people.Person;
 import io.lazuli.samples.teamsite.sites.Site;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -54,12 +57,17 @@ public final class Cells {
                 case NUMBER, MONEY -> Values.number(column, text);
                 case DATE -> Values.date(column, text);
                 case CHOICE -> Values.choice(column, text);
-                case PERSON -> only(column, text, "member of this site", people.named(site.id(), text)).id();
+                case PERSON -> person(site, column, text).id();
                 case FILE, REFERENCE -> onlyItem(column, text, itemsNamed(site, column, List.of(text), true).get(text));
             };
         } catch (Refusal e) {
             throw e.at(column.field());
         }
+    }
+
+    /** @throws Refusal unless the text can mean just one member */
+    public Person person(Site site, Column column, String text) {
+        return only(column, text, "member of this site", people.named(site.id(), text));
     }
 
     private static <T> T only(Column column, String text, String noun, List<T> found) {
@@ -118,7 +126,7 @@ public final class Cells {
             Predicate<Match> byId = match -> match.id() == id
                     && (typed || Words.fold(Typed.oneLine(match.title()) + " (#" + id + ")").equals(Words.fold(title)));
             return Stream.<Predicate<Match>>of(byId, match -> match.title().equals(title),
-                            match -> match.title().equalsIgnoreCase(title),
+                            match -> Typed.oneLine(match.title()).equalsIgnoreCase(title),
                             match -> typed && Words.fold(match.title()).equals(Words.fold(title)))
                     .map(fits -> matches.stream().filter(fits).map(Match::id).distinct().toList())
                     .filter(ids -> !ids.isEmpty()).findFirst().orElse(List.of());
@@ -127,9 +135,10 @@ public final class Cells {
 
     /** What a column of files or references can hold, as its field takes it. */
     List<String> suggest(Site site, Column column, String typed) {
-        return db.sql("select i.id, i.site_id, i.kind, i.title, i.place, i.deleted " + candidates(column)
-                + " and strpos(i.folded_title, ?) > 0 order by i.sort_key limit ?",
-                site.id(), Words.fold(Typed.oneLine(typed)), MAX_SUGGESTIONS).query(Item.class).list().stream()
+        List<Object> parameters = new ArrayList<>(List.of(site.id()));
+        String inTitle = new TextPart(Typed.oneLine(typed)).sql("i.title", "i.folded_title", parameters);
+        return db.sql("select i.id, i.site_id, i.kind, i.title, i.place, i.deleted " + candidates(column) + " and " + inTitle
+                + " order by i.sort_key limit " + MAX_SUGGESTIONS, parameters.toArray()).query(Item.class).list().stream()
                 .map(Labels::typed).toList();
     }
 

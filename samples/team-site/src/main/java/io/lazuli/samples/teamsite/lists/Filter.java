@@ -1,6 +1,7 @@
 package io.lazuli.samples.teamsite.lists;
 
 import io.lazuli.samples.teamsite.base.Refusal;
+import io.lazuli.samples.teamsite.base.TextPart;
 import io.lazuli.samples.teamsite.base.Words;
 import java.math.BigDecimal;
 import java.util.List;
@@ -27,7 +28,7 @@ public record Filter(Column column, Operator operator, String value) {
             case IS_FILLED -> !cell.isEmpty();
             case IS -> !cell.isEmpty() && compare(cell) == 0;
             case IS_NOT -> cell.isEmpty() || compare(cell) != 0;
-            case CONTAINS -> Words.fold(cell).contains(Words.fold(value));
+            case CONTAINS -> new TextPart(value).isIn(cell);
             case AT_LEAST -> !cell.isEmpty() && compare(cell) >= 0;
             case AT_MOST -> !cell.isEmpty() && compare(cell) <= 0;
         };
@@ -40,7 +41,7 @@ public record Filter(Column column, Operator operator, String value) {
 
     /** A condition on the row {@code r}. It adds its value to the parameters. */
     String sql(List<Object> parameters) {
-        if (operator.takesValue()) {
+        if (operator.takesValue() && operator != Operator.CONTAINS) {
             parameters.add(column.type().isNumeric() ? new BigDecimal(value) : column.type().isText() ? Words.fold(value)
                     : value);
         }
@@ -50,7 +51,7 @@ public record Filter(Column column, Operator operator, String value) {
             case IS_FILLED -> cell + " is not null";
             case IS -> cell + " = ?";
             case IS_NOT -> cell + " is distinct from ?";
-            case CONTAINS -> "strpos(" + cell + ", ?) > 0";
+            case CONTAINS -> new TextPart(value).sql("(r.cells ->> '" + column.id() + "')", cell, parameters);
             case AT_LEAST -> cell + " >= ?";
             case AT_MOST -> cell + " <= ?";
         };

@@ -1,10 +1,12 @@
 package io.lazuli.samples.teamsite.people;
 
 import io.lazuli.samples.teamsite.base.Db;
+import io.lazuli.samples.teamsite.base.TextPart;
 import io.lazuli.samples.teamsite.base.Typed;
 import io.lazuli.samples.teamsite.base.Words;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -74,9 +76,11 @@ public final class People {
     }
 
     public List<Person> suggest(long siteId, String typed) {
-        String part = Words.fold(Typed.oneLine(typed));
-        return db.sql(OF_SITE + " and (strpos(sort_key, ?) > 0 or strpos(lower(login), ?) > 0) order by sort_key limit ?",
-                siteId, part, part, MAX_SUGGESTIONS).query(People::read).list();
+        String part = Typed.oneLine(typed);
+        List<Object> parameters = new ArrayList<>(List.of(siteId, Words.fold(part)));
+        String inName = new TextPart(part).sql("name", "sort_key", parameters);
+        return db.sql(OF_SITE + " and (strpos(lower(login), ?) > 0 or " + inName + ") order by sort_key limit " + MAX_SUGGESTIONS,
+                parameters.toArray()).query(People::read).list();
     }
 
     /** The people of a site whom a text can mean: by the login, else by the name or the mail address. */

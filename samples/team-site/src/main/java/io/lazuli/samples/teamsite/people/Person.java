@@ -1,5 +1,6 @@
 package io.lazuli.samples.teamsite.people;
 
+import io.lazuli.samples.teamsite.base.Typed;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -20,6 +21,12 @@ public record Person(String id, String login, String name, String mail, List<Str
     /** Names the person in a form, where two may have one name. */
     public String typed() {
         return name.equals(login) ? login : name + " (" + login + ")";
+    }
+
+    /** Whether the text has the login, the mail address, or the name with its accents. Letter case does not count. */
+    public boolean isExactly(String text) {
+        return login.equalsIgnoreCase(People.loginIn(text)) || mail.equalsIgnoreCase(text)
+                || Typed.oneLine(name).equalsIgnoreCase(text);
     }
 
     public Actor actor() {

@@ -39,9 +39,10 @@ record Cell(Kind kind, String text, String sign, String link) {
     /** A link that only repeats the text is none. */
     Cell withLink(String target) {
         String address = Typed.clean(target);
-        return isEmpty() || Stream.of("", "mailto:", "http://", "https://").anyMatch(
-                scheme -> address.equals(scheme + text) || address.equals(scheme + text + "/")) ? this
-                : new Cell(kind, text, sign, address);
+        // Many cells can share one long text, so it is not copied for a shorter address.
+        boolean repeats = text.length() <= address.length() && Stream.of("", "mailto:", "http://", "https://")
+                .anyMatch(scheme -> address.equals(scheme + text) || address.equals(scheme + text + "/"));
+        return isEmpty() || repeats ? this : new Cell(kind, text, sign, address);
     }
 
     Optional<Amount> amount(Notation notation) {

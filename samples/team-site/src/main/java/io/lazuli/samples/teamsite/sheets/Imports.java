@@ -87,7 +87,8 @@ public final class Imports {
         if (planner.needsRows()) {
             views.forEachBatch(RowQuery.all(list), batch -> batch.forEach(row -> planner.see(row.id(), row.cells())));
         }
-        return new Prepared(planner.plan(), names, reader.notes(), reader.losses());
+        return new Prepared(planner.plan(), names, reader.notes(),
+                Stream.concat(reader.losses().stream(), names.similarPeople().stream()).toList());
     }
 
     /** Call it in a transaction. It leaves out no more rows with faults, and loses no more, than the person has agreed to. */

@@ -12,6 +12,7 @@ import io.lazuli.samples.teamsite.lists.RowQuery;
 import io.lazuli.samples.teamsite.lists.TeamList;
 import io.lazuli.samples.teamsite.lists.Values;
 import io.lazuli.samples.teamsite.lists.Views;
+import io.lazuli.samples.teamsite.people.Person;
 import io.lazuli.samples.teamsite.sites.Site;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -52,6 +53,7 @@ final class Names {
 
     private final Options options;
     private final Map<String, Question> questions = new LinkedHashMap<>();
+    private final List<String> similarPeople = new ArrayList<>();
     private final Cells cells;
     private final Views views;
     private final Site site;
@@ -88,7 +90,7 @@ final class Names {
         Map<String, Found> results = new HashMap<>();
         if (column.type() == ColumnType.PERSON) {
             Sheet.require(texts.size(), MAX_PEOPLE, "different people in “" + column.name() + "”");
-            texts.forEach(text -> results.put(text, Found.of(() -> cells.parse(site, column, text))));
+            texts.forEach(text -> results.put(text, Found.of(() -> text.isEmpty() ? "" : person(column, text))));
             return results;
         }
         List<String> unknown = new ArrayList<>();
@@ -104,6 +106,15 @@ final class Names {
             unknown.forEach(name -> results.put(name, Found.of(() -> company(column, name, alike.get(Likeness.company(name))))));
         }
         return results;
+    }
+
+    private String person(Column column, String text) {
+        Person person = cells.person(site, column, text);
+        if (!person.isExactly(text)) {
+            similarPeople.add("“" + column.name() + "” takes a member with a similar name: “" + text + "” becomes "
+                    + person.typed() + ".");
+        }
+        return person.id();
     }
 
     private boolean isCompany(Column column) {
@@ -160,6 +171,11 @@ final class Names {
     /** The name, if the value stands for a company that is still to be made. */
     Optional<String> newCompanyIn(Column column, String value) {
         return isCompany(column) ? Optional.ofNullable(newNamesById.get(value)) : Optional.empty();
+    }
+
+    /** A sentence for each name that fits a member only without its accents. A person must agree to these. */
+    List<String> similarPeople() {
+        return List.copyOf(similarPeople);
     }
 
     List<Question> questions() {

@@ -3,6 +3,7 @@ package io.lazuli.samples.teamsite.sheets;
 import io.lazuli.samples.teamsite.base.Formats;
 import io.lazuli.samples.teamsite.base.Typed;
 import io.lazuli.samples.teamsite.lists.Amount;
+import io.lazuli.samples.teamsite.lists.Values;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.LocalDateTime;
@@ -31,8 +32,12 @@ record XlsxFormat(Look look, String sign, int decimals, String mask) {
     private static final int MAX_LENGTH = 255;
     /** That of 31 December 9999. */
     private static final int LAST_DAY = 2_958_465;
-    /** A quoted text, an escaped character, a currency with its locale, what only styles a cell, or a single character. */
+    /**
+     * A quoted text, an escaped character, a currency with its locale, what only styles a cell, or a single character. Programs
+     * also write the code of a currency without quotes, and the H of CHF is no hour.
+     */
     private static final Pattern TOKEN = Pattern.compile("\"(?<quoted>[^\"]*)\"|\\\\(?<escaped>.)"
+            + "|(?<![A-Za-z])(?<unquoted>" + String.join("|", Values.CURRENCIES) + ")(?![A-Za-z])"
             + "|\\[\\$(?<currency>[^-\\]]*)-?(?<locale>[^]]*)]|\\[[^]]*]|[_*].|(?<general>(?i:general))|(?<code>.)");
     private static final Pattern ELAPSED = Pattern.compile("(?i).*\\[(h+|m+|s+)].*");
     /** Its text holds only for some numbers, or for thousands. */
@@ -76,8 +81,8 @@ record XlsxFormat(Look look, String sign, int decimals, String mask) {
         if (token.group("currency") != null) {
             return currency(token.group("currency"), token.group("locale"));
         }
-        return Stream.of(token.group("quoted"), token.group("escaped")).filter(Objects::nonNull).findFirst()
-                .orElse(token.group().matches("\\p{Sc}") ? token.group() : "");
+        return Stream.of(token.group("quoted"), token.group("escaped"), token.group("unquoted")).filter(Objects::nonNull)
+                .findFirst().orElse(token.group().matches("\\p{Sc}") ? token.group() : "");
     }
 
     /** The locale tells the dollars apart, and the crowns. */

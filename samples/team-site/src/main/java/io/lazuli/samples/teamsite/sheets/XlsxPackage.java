@@ -10,14 +10,18 @@ import java.io.InputStream;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import java.util.zip.CRC32;
+import java.util.zip.CheckedInputStream;
 import javax.xml.stream.XMLInputFactory;
 import javax.xml.stream.XMLStreamConstants;
 import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamReader;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
+import org.apache.commons.compress.archivers.zip.ZipMethod;
 import org.springframework.util.StringUtils;
 
 /**
@@ -29,6 +33,9 @@ final class XlsxPackage implements Closeable {
     private static final int MAX_TOKEN_BYTES = 1 << 20;
     private static final int MAX_DEPTH = 100;
     private static final int MAX_PARTS = 5_000;
+    /** For others, the library needs classes that the site does not have. */
+    private static final Set<Integer> METHODS =
+            Set.of(ZipMethod.STORED.getCode(), ZipMethod.DEFLATED.getCode(), ZipMethod.ENHANCED_DEFLATED.getCode());
 
     /** Gets the elements of a part in their order. */
     interface Visitor {
@@ -87,7 +94,9 @@ final class XlsxPackage implements Closeable {
 
     void walk(String part, Visitor visitor) throws IOException {
         require(has(part));
-        try (InputStream in = counting(zip.getInputStream(parts.get(part)))) {
+        ZipArchiveEntry entry = parts.get(part);
+        require(METHODS.contains(entry.getMethod()));
+        try (CheckedInputStream in = new CheckedInputStream(counting(zip.getInputStream(entry)), new CRC32())) {
             XMLStreamReader xml = parsers.createXMLStreamReader(in);
             UnaryOperator<String> attribute = name -> attribute(xml, name);
             StringBuilder text = new StringBuilder();
@@ -107,6 +116,8 @@ final class XlsxPackage implements Closeable {
                 text.setLength(0);
                 tokenStart = bytes;
             }
+            // The library does not compare it, and a damaged digit is still XML.
+            require(in.getChecksum().getValue() == entry.getCrc());
         } catch (XMLStreamException e) {
             throw new IOException(e);
         }

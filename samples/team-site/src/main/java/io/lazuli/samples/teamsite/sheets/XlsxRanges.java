@@ -19,13 +19,17 @@ final class XlsxRanges {
     record Range(int top, int left, int bottom, int right) {
         private static final Pattern FORM = Pattern.compile("([A-Z]{1,3})(\\d{1,7})(?::([A-Z]{1,3})(\\d{1,7}))?");
 
-        /** @param address such as B2 or B2:C3 */
+        /** @param address such as B2, B2:C3 or C3:B2 */
         static Range of(String address) {
             Matcher found = FORM.matcher(address.replace("$", ""));
             XlsxPackage.require(found.matches());
             int end = found.group(3) == null ? 1 : 3;
-            return new Range(Integer.parseInt(found.group(2)), column(found.group(1)), Integer.parseInt(found.group(end + 1)),
-                    column(found.group(end)));
+            int line = Integer.parseInt(found.group(2));
+            int otherLine = Integer.parseInt(found.group(end + 1));
+            int column = column(found.group(1));
+            int otherColumn = column(found.group(end));
+            return new Range(Math.min(line, otherLine), Math.min(column, otherColumn), Math.max(line, otherLine),
+                    Math.max(column, otherColumn));
         }
 
         private static int column(String letters) {
@@ -37,6 +41,7 @@ final class XlsxRanges {
     private final Map<Range, String> links = new LinkedHashMap<>();
     private final NavigableMap<Integer, List<Cell>> lines = new TreeMap<>();
     private long covered;
+    private long linkCharacters;
 
     void merge(Range range) {
         merged.add(range);
@@ -54,6 +59,8 @@ final class XlsxRanges {
         sheet.lines().forEach(line -> lines.put(line.number(), new ArrayList<>(line.cells())));
         links.forEach((range, target) -> covered(range).forEach(cells -> {
             for (int index = range.left(); index <= Math.min(range.right(), cells.size() - 1); index++) {
+                linkCharacters += target.length();
+                Sheet.require(linkCharacters, Sheet.MAX_CHARACTERS, "characters in the links of its cells");
                 cells.set(index, cells.get(index).withLink(target));
             }
         }));

@@ -54,6 +54,7 @@ final class XlsxSheet implements XlsxPackage.Visitor {
     private int roundedNumbers;
     private int hiddenRows;
     private int lostLinks;
+    private boolean lacksStyles;
 
     XlsxSheet(XlsxPackage parts, List<Cell> sharedStrings, List<XlsxFormat> styles, boolean from1904, Sheet.Source source) {
         this.parts = parts;
@@ -72,6 +73,9 @@ final class XlsxSheet implements XlsxPackage.Visitor {
         whole.note(roundedNumbers, "number", "with more decimals than a list keeps. Such numbers are rounded.");
         whole.note(hiddenRows, "row", "hidden or filtered out. Such rows are imported too.");
         whole.note(lostLinks, "link", "computed or leading into the workbook. Of such a link only the text is imported.");
+        if (lacksStyles) {
+            whole.note("The workbook lacks the formats of some cells. A date or an amount in such a cell is a plain number.");
+        }
         List<String> types = related.values().stream().map(XlsxPackage.Relationship::type).toList();
         if (types.contains("comments") || types.contains("threadedComment")) {
             whole.note("Comments on cells are not imported.");
@@ -97,6 +101,7 @@ final class XlsxSheet implements XlsxPackage.Visitor {
                 column = attribute.apply("r").isEmpty() ? column + 1 : XlsxRanges.Range.of(attribute.apply("r")).left();
                 XlsxPackage.require(column < MAX_WIDTH);
                 int style = number(attribute.apply("s"));
+                lacksStyles |= style > 0 && style >= styles.size();
                 format = style < styles.size() ? styles.get(style) : XlsxFormat.GENERAL;
                 type = attribute.apply("t");
                 value = "";

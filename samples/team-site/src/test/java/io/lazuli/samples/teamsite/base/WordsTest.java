@@ -71,6 +71,13 @@ class WordsTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"ueller,Eva MÜLLER,true", "Müller,MUELLER AG,true", "mull,Müller,true", "groesse,Übergröße,true",
+        "José Mueller,José Müller,true", "true,truck,false", "Bauer,Baur,false", "Mueller,Muller,false"})
+    void aPartOfATextHasItsUmlautsInEachSpelling(String typed, String written, boolean found) {
+        assertEquals(found, new TextPart(typed).isIn(written));
+    }
+
+    @ParameterizedTest
     @CsvSource({"Bauer,Baur", "true,truck", "Quelle,Qulle", "Muller,Mueller"})
     void otherVowelsAreNoUmlauts(String typed, String written) {
         assertFalse(Words.Query.of(typed).matches(written));

@@ -3,6 +3,7 @@ package io.lazuli.samples.teamsite.sheets;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.samples.teamsite.base.Refusal;
 import io.lazuli.samples.teamsite.base.Seeded;
 import io.lazuli.samples.teamsite.lists.Column;
 import io.lazuli.samples.teamsite.lists.ColumnType;
@@ -17,10 +18,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -155,6 +159,7 @@ class XlsxFileTest {
             100    | #,##0.00\\ [$EUR]   | 200.5   | "CHF"\\ #,##0.00    | V TEXT        | 100.00 EUR | 200.50 CHF
             5      | [$$-1009]0          | 6       | [$$-409]0           | V TEXT        | 5 CAD      | 6 USD
             5      | 0\\ \\C\\H\\F       | 6       | _-* 0\\ "CHF"_-;0   | V MONEYCHF    | 5          | 6
+            100    | #,##0.00 CHF        | 200.5   | USD 0.00            | V TEXT        | 100.00 CHF | 200.50 USD
             5      | 0 "kg"              | 6       | 0 "lb"              | V TEXT        | 5 kg       | 6 lb
             5000   | 0,"k"               | 6       | 0                   | V NUMBER      | 5000       | 6
             1.9    | General             | 1.1     | 0.00                | V TEXT        | 1.9        | 1.10
@@ -279,6 +284,92 @@ class XlsxFileTest {
         Reading.assertRefused("merged", changed(SHEET, xml -> xml.replace("</sheetData>",
                 "</sheetData>" + "<mergeCell ref='B3:XFD9'/>".repeat(20_000))));
         Reading.assertRefused("damaged", Arrays.copyOf(workbook(false), 1_000));
+    }
+
+    @Test
+    void aLongLinkOnManyCellsCannotFillTheHeap() throws IOException {
+        Object[][] rows = Stream.generate(() -> row("a", "b")).limit(100).toArray(Object[][]::new);
+        Reading.assertRefused("in the links", changed(sheet(sheet -> {
+            XSSFHyperlink link = sheet.getWorkbook().getCreationHelper().createHyperlink(HyperlinkType.URL);
+            link.setAddress("https://example.org/" + "z".repeat(100_000));
+            at(sheet, "A1").setHyperlink(link);
+        }, rows), ".*sheet1.xml", xml -> xml.replace("<hyperlink ref=\"A1\"", "<hyperlink ref=\"A1:B100\"")));
+    }
+
+    @Test
+    void anEntityIsNotExpanded() throws IOException {
+        Reading.assertRefused("damaged", changed(".*sharedStrings.xml",
+                xml -> xml.replace("<sst", "<!DOCTYPE sst [<!ENTITY name 'Eve'>]><sst").replace("Ada", "&name;")));
+    }
+
+    @Test
+    void inlineTextsTruthsAndRangesFromAnyCornerAreRead() throws IOException {
+        assertEquals(List.of("Ada\nKing|TRUE", "b|TRUE"), Reading.of(changed(
+                sheet(sheet -> { }, row("T", "V"), row(7, 8), row("b")), ".*sheet1.xml", xml -> xml
+                        .replaceFirst("<c r=\"A2\".*?</row>", "<c t='inlineStr'><is><r><t>Ada_x000D_</t></r><r><rPr><b/></rPr>"
+                                + "<t>King</t></r><rPh><t>hint</t></rPh></is></c><c t='b'><v>1</v></c></row>")
+                        .replace("</sheetData>", "</sheetData><mergeCells><mergeCell ref='B3:B2'/></mergeCells>")))
+                .table().rows().stream().map(line -> line.cell(0).text() + "|" + line.cell(1).text()).toList());
+    }
+
+    @Test
+    void aHiddenSheetIsReadOnlyOnRequest() throws IOException {
+        byte[] file = changed("xl/workbook.xml", xml -> xml.replace("name=\"Data\"", "name='Data' state='hidden'"));
+        assertEquals(List.of("Orders"), Reading.of(file, "headings", "0").rows());
+        assertEquals(Reading.of(workbook(false)).rows(), Reading.of(file, "sheet", "1").rows());
+    }
+
+    @Test
+    void aDamagedByteGivesAMessageOrTheSameValues() throws IOException {
+        Random random = Seeded.random();
+        byte[] whole = changed(".*", xml -> xml);
+        List<Sheet.Line> lines = SheetFile.read(whole, new Options(Map.of())).lines();
+        for (int round = 0; round < 600; round++) {
+            byte[] file = whole.clone();
+            int at = 4 + random.nextInt(file.length - 4);
+            file[at] ^= (byte) (1 << random.nextInt(8));
+            unlessRefused(file).filter(read -> !read.notes().toString().contains("lacks the formats"))
+                    .ifPresent(read -> assertEquals(lines, read.lines(), "byte " + at));
+        }
+    }
+
+    @Test
+    void missingFormatsAreNamed() throws IOException {
+        assertTrue(Reading.of(changed(".*workbook.xml.rels", xml -> xml.replace("styles.xml", "gone.xml"))).notes()
+                .contains("lacks the formats"));
+    }
+
+    @Test
+    void anUnknownCompressionGivesAMessage() throws IOException {
+        String file = new String(changed(".*", xml -> xml), StandardCharsets.ISO_8859_1);
+        // In the directory of the archive, Zstandard takes the place of Deflate.
+        Reading.assertRefused("damaged",
+                file.replaceAll("(?s)(PK\1\2.{6})\\x08", "$1]").getBytes(StandardCharsets.ISO_8859_1));
+    }
+
+    @Test
+    void anyXmlGivesAMessageOrCells() throws IOException {
+        Random random = Seeded.random();
+        byte[] whole = workbook(false);
+        List<String> values = List.of("", "-1", "0", "1e400", "1e-400", "NaN", "2147483648", "2958465.99999999", "XFD1048576",
+                "s", "d", "b", "e", "../..", "&x;", "<", "_xD800_");
+        Pattern value = Pattern.compile("(?<==\")[^\"]*|(?<=<[vt]>)[^<]*");
+        int read = 0;
+        for (int round = 0; round < 150; round++) {
+            read += unlessRefused(changed(whole, "xl/.*", xml -> value.matcher(xml).replaceAll(found ->
+                    Matcher.quoteReplacement(random.nextInt(100) == 0 ? values.get(random.nextInt(values.size()))
+                            : found.group())))).isPresent() ? 1 : 0;
+        }
+        assertTrue(read > 0 && read < 150, read + " were read");
+    }
+
+    private static Optional<Sheet> unlessRefused(byte[] file) {
+        try {
+            return Optional.of(SheetFile.read(file, new Options(Map.of())));
+        } catch (Refusal e) {
+            assertTrue(e.getMessage().endsWith("."), e.getMessage());
+            return Optional.empty();
+        }
     }
 
     @Test

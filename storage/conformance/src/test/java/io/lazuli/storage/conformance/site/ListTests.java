@@ -52,6 +52,7 @@ abstract class ListTests extends OfficeTests {
         assertEquals(List.of("Ärger", "Zoo", "birne"), sortedBy(owner));
         assertEquals(List.of("birne", "Ärger", "Zoo"), sortedBy(after));
         assertEquals(List.of("Ärger"), titlesIn(ada, filter(title, "CONTAINS", "äRG")));
+        assertEquals(List.of("Ärger"), titlesIn(ada, filter(title, "CONTAINS", "Aerg")));
         assertEquals(List.of("Zoo"), titlesIn(ada, list + "?q=" + Visitor.encoded("MÜLL")));
         assertEquals(List.of(), titlesIn(ada, filter(title, "CONTAINS", "%")));
         assertEquals(List.of("Ärger"), titlesIn(ada, filter(sum, "AT_LEAST", "10")));

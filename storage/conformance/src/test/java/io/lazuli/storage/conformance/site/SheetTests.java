@@ -147,6 +147,16 @@ abstract class SheetTests extends ImportingTests {
     }
 
     @Test
+    void aMemberWithOtherAccentsIsTakenOnlyIfThePersonSaysSo() {
+        addMember(site, bob, "EDIT");
+        String list = newList(site, "Orders");
+        addColumn(list, "Owner", "PERSON");
+        String refused = ada.post(upload(list, "Title,Owner\nFuel,Bob Muller")).message();
+        assertTrue(refused.contains("“Bob Muller” becomes Bob Müller"), refused);
+        assertEquals("Added 1 row.", run(upload(list, "Title,Owner\nFuel,bob müller")));
+    }
+
+    @Test
     void aRepeatBesideTheFirstTryEndsWithTheReportAndAddsNothing() {
         String list = newList(site, "Orders");
         String preview = upload(list, "Title\n" + "Row\n".repeat(500));
