@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.sync.RemoteException.Reason;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -16,7 +18,8 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-/** A rename is a move in the cloud only if it is sure, and other devices follow it. It needs a disk with birth times. */
+/** A rename is a move in the cloud only if it is sure, and other devices follow it. */
+@Needs(Prerequisite.BIRTH_TIMES)
 class RenamesTest extends TwoDevices {
 
     @Test

@@ -11,6 +11,8 @@ import org.junit.jupiter.api.Assumptions;
 /** A tool or right that a test {@link Needs}. Packages have their names in Debian. {@code .ci/run} installs them. */
 public enum Prerequisite {
 
+    BIRTH_TIMES("Keep temporary files on a file system with birth times, such as ext4, XFS or APFS.",
+            "f=$(mktemp); born=$(stat -c %W \"$f\" || stat -f %B \"$f\"); rm \"$f\"; test \"$born\" -gt 0"),
     BUBBLEWRAP("Install the package bubblewrap, and allow user namespaces.", "bwrap --unshare-user --ro-bind / / true"),
     CERTUTIL("Install the package libnss3-tools.", "command -v certutil"),
     /** Only a node's own attempt shows whether it may make cgroups, so a test also calls {@link #abort}. */
