@@ -40,6 +40,8 @@ import org.junit.jupiter.api.io.TempDir;
 class SimulationTest {
 
     private static final int SCALE = LongForm.choose(1, 25);
+    /** A round settles one device and one level of folders, since a twin folder is reported again when it has become empty. */
+    private static final int MAX_TWIN_ROUNDS = 30;
     private static final List<String> PARTS = List.of("a", "b", "\u00e9.txt");
 
     private static final class Crash extends Error {}
@@ -163,7 +165,7 @@ class SimulationTest {
         }
         comeToRest();
         for (int rounds = 0; renameTwins(); rounds++) {
-            assertTrue(rounds < 10, "twins keep coming");
+            assertTrue(rounds < MAX_TWIN_ROUNDS, "twins keep coming");
             comeToRest();
         }
         Map<String, String> stored = new TreeMap<>(cloud.texts());
