@@ -67,7 +67,7 @@ class SimulationTest {
 
     @Test
     void runsThatCrashLoseNoWorkAndEndEqual() throws Exception {
-        runWithCrashes();
+        runWithCrashes(60 * SCALE);
     }
 
     @Test
@@ -76,11 +76,20 @@ class SimulationTest {
             devices.set(i, new Device(CaseBlindDisk.of(devices.get(i).root), cloud));
             devices.get(i).deletionLimit = Integer.MAX_VALUE;
         }
-        runWithCrashes();
+        for (int part = 0; part < SCALE; part++) {
+            runWithCrashes(60);
+            // Such a disk reads all files at each start, and lists a folder for each. So the folders must not grow without end.
+            Device last = devices.getLast();
+            try (Stream<Path> entries = Files.list(last.root)) {
+                for (Path entry : entries.filter(path -> !path.endsWith(StateFolder.NAME)).toList()) {
+                    discard(last, entry);
+                }
+            }
+        }
     }
 
-    private void runWithCrashes() throws Exception {
-        for (int round = 1; round <= 60 * SCALE; round++) {
+    private void runWithCrashes(int rounds) throws Exception {
+        for (int round = 1; round <= rounds; round++) {
             Device device = pick(devices);
             for (int i = random.nextInt(5); i > 0; i--) {
                 act(pick(devices));
