@@ -85,6 +85,7 @@ class SimulationTest {
                     discard(last, entry);
                 }
             }
+            comeToRest();
         }
     }
 
