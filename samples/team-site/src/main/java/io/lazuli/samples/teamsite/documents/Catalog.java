@@ -185,7 +185,10 @@ final class Catalog {
             bringBack(site, owner.get(), file.get(), trail);
             return new Done();
         }
-        return add(site, path, file.get(), trail);
+        // A file that has moved on since the look may be a document's. Its next change comes with a message.
+        boolean passing = plan.values().stream().anyMatch(outcome -> outcome instanceof FileTrail.Found found
+                && found.leadsThrough(file.get().provenance().file()));
+        return passing ? new Done() : add(site, path, file.get(), trail);
     }
 
     /**

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /**
  * Follows a document's file through the moves and saves that the storage has recorded. It never compares contents. Where the
- * record ends, the file is gone. An instance reads each path's history once, so it serves one decision.
+ * record ends, the file is gone. An instance remembers the histories that it has read, so it serves one decision.
  */
 final class FileTrail {
 
@@ -32,7 +32,12 @@ final class FileTrail {
     sealed interface Outcome {}
 
     /** @param steps that have led there, the first one first */
-    record Found(FileRef file, List<Step> steps) implements Outcome {}
+    record Found(FileRef file, List<Step> steps) implements Outcome {
+
+        boolean leadsThrough(FileRef other) {
+            return file.equals(other) || steps.stream().anyMatch(step -> step.left().provenance().file().equals(other));
+        }
+    }
 
     /** The file has a temporary name, and its own is free. */
     record BeingSaved() implements Outcome {}
@@ -61,7 +66,19 @@ final class FileTrail {
         return read.computeIfAbsent(path, storage);
     }
 
+    /**
+     * Paths are read one after the other, so a save or move in between can look like an end. A second reading has both halves.
+     */
     Outcome follow(Document document) {
+        Outcome first = trace(document);
+        if (first instanceof Gone && !document.deleted() && read.size() > 1) {
+            read.clear();
+            return trace(document);
+        }
+        return first;
+    }
+
+    private Outcome trace(Document document) {
         FileRef file = fileOf(document);
         List<Step> steps = new ArrayList<>();
         while (!history(file.path()).holds(file)) {

@@ -10,6 +10,7 @@ import io.lazuli.samples.teamsite.documents.FileTrail.Found;
 import io.lazuli.samples.teamsite.documents.FileTrail.Gone;
 import io.lazuli.testsupport.TestSeed;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +49,20 @@ class FileTrailTest {
             assertIsAt(OFFER, before);
         });
         assertIsAt(OFFER, offer);
+    }
+
+    @Test
+    void aSaveThatEndsWhileItsNamesAreReadIsNoDeletion() {
+        files.put(ADA, "7A1B2C3D");
+        files.move(ADA, OFFER, "1.tmp");
+        FileTrail trail = new FileTrail(path -> {
+            if (path.equals("1.tmp") && files.has(path)) {
+                files.move(ADA, "7A1B2C3D", OFFER);
+                files.delete(ADA, path);
+            }
+            return files.history(path);
+        }, Instant.EPOCH);
+        assertInstanceOf(Found.class, trail.follow(offer));
     }
 
     @Test

@@ -71,9 +71,11 @@ final class RecordedContainer {
     }
 
     FileTrail.Outcome follow(Document document) {
-        return new FileTrail(path -> new FileHistory(versions.getOrDefault(path, List.of()),
-                Optional.ofNullable(current.get(path))),
-                now).follow(document);
+        return new FileTrail(this::history, now).follow(document);
+    }
+
+    FileHistory history(String path) {
+        return new FileHistory(List.copyOf(versions.getOrDefault(path, List.of())), Optional.ofNullable(current.get(path)));
     }
 
     private void create(String author, String path, Optional<Library.Version> source) {
