@@ -49,7 +49,10 @@ public record Versions(Connection cloud) {
 
         /** What the name held then, or else its file under an earlier name. It is empty if there is no such version. */
         public Optional<Version> at(Instant time) {
-            return at(versions.stream().filter(one -> one.name().equals(name)).toList(), time)
+            // The current one came after all others were replaced. Its own time has only whole seconds, so it can look earlier.
+            boolean currentIsLater = versions.stream().anyMatch(one -> one.replaced().filter(time::isBefore).isPresent());
+            return at(versions.stream().filter(one -> one.name().equals(name) && !(one.current() && currentIsLater)).toList(),
+                    time)
                     .or(() -> at(versions.stream().filter(one -> !one.name().equals(name)).toList(), time));
         }
 
