@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * 5 {@link #UPDATES}, 6 {@link #ROLE_STATE}, 7 {@link #BACKUPS}, 8 {@link #INTEGRITY}, 9 {@link #BATCHES},
  * 10 {@link #WORKFLOWS}, 11 {@link #TEAMS}, 12 {@link #APPLICATIONS}, 13 {@link #SCALING}, 14 {@link #DATABASES},
  * 15 {@link #IDENTITIES}, 16 {@link #REPORTS}, 17 {@link #SYNC}, 18 {@link #ISOLATION},
- * 19 {@link #DATABASE_OPTIONS}, 20 {@link #PROVENANCE}.
+ * 19 {@link #DATABASE_OPTIONS}, 20 {@link #PROVENANCE}, 21 {@link #REWIND}.
  *
  * <p>Each node has one instance, which holds what the node knows. Its parts get it from {@link FormatLevels} or from the store.
  * Any thread may use it. It is kept in the node's directory, from where a restarted node learns it before it writes anything.
@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class FormatLevel {
 
     /** What this version of Lazuli can take part in. */
-    public static final FormatRange UNDERSTOOD = new FormatRange(2, 20);
+    public static final FormatRange UNDERSTOOD = new FormatRange(2, 21);
     /** Of data beside which no level is kept. */
     public static final int FIRST = 2;
     /**
@@ -96,6 +96,12 @@ public final class FormatLevel {
 
     /** From here on blobs and their changes may have an author, a file id and the other end of a move. */
     public static final int PROVENANCE = 20;
+
+    /**
+     * From here on workflows can be rewound, and hubs have settings and an index by name, tag and parent. Workflows of roles
+     * compensate after a limit, count the crashes of their steps, and may be held by an exception.
+     */
+    public static final int REWIND = 21;
 
     private final AtomicInteger current = new AtomicInteger(UNDERSTOOD.lowest());
 

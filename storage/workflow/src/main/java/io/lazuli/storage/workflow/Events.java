@@ -5,6 +5,7 @@ import com.google.protobuf.Timestamp;
 import io.lazuli.storage.workflow.proto.Child;
 import io.lazuli.storage.workflow.proto.Event;
 import io.lazuli.storage.workflow.proto.Execution;
+import io.lazuli.storage.workflow.proto.Failed;
 import io.lazuli.storage.workflow.proto.Failure;
 import io.lazuli.storage.workflow.proto.Nothing;
 import io.lazuli.storage.workflow.proto.ScheduleTask;
@@ -92,10 +93,27 @@ public final class Events {
         };
     }
 
-    /** Workers never hear of what the hub does by itself. The Java SDK 1.5.0 also fails a workflow on a sent signal. */
+    /** Workers never hear of what the hub does by itself. */
     public static boolean isForWorkers(Event event) {
-        return !event.hasSuspended() && !event.hasResumed() && !event.hasTerminated() && !event.hasEnded()
-                && !event.hasSignalSent();
+        return !event.hasSuspended() && !event.hasResumed() && !event.hasTerminated() && !event.hasEnded();
+    }
+
+    /** Only roles see the marks of a rewind and of a limit. The Java SDK fails a workflow on an event that it does not know. */
+    public static boolean isForSdks(Event event) {
+        return isForWorkers(event) && !event.hasRewound() && !event.hasLimitExceeded();
+    }
+
+    /** Whether it is the event of an action. */
+    public static boolean isAction(Event event) {
+        return event.hasTaskScheduled() || event.hasTimerCreated() || event.hasChildCreated() || event.hasSignalSent();
+    }
+
+    public static boolean isSuccess(Event event) {
+        return event.hasTaskCompleted() || event.hasChildCompleted();
+    }
+
+    public static Event taskFailed(int taskId, Failure failure) {
+        return Event.newBuilder().setTaskFailed(Failed.newBuilder().setTaskId(taskId).setFailure(failure)).build();
     }
 
     /** The event of an action. */

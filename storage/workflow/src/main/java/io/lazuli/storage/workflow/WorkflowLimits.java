@@ -15,6 +15,9 @@ public final class WorkflowLimits {
     /** Of one execution, with its inbox. */
     public static final int MAX_HISTORY_EVENTS = 50_000;
     public static final long MAX_HISTORY_BYTES = 32L << 20;
+    /** The workflow of a role that has passed any limit may grow to these, so that it can compensate. */
+    public static final int MAX_COMPENSATING_EVENTS = 3 * MAX_HISTORY_EVENTS;
+    public static final long MAX_COMPENSATING_BYTES = 72L << 20;
     /** Signals are refused beyond these, so that no sender can end a workflow. */
     public static final int MAX_INBOX_EVENTS = 5_000;
     public static final long MAX_INBOX_BYTES = 8L << 20;
@@ -22,8 +25,17 @@ public final class WorkflowLimits {
     public static final int MAX_OPEN_STEPS = 10_000;
     /** Of the rows that the actions of one episode make. The input of a child and a sent signal are in two rows. */
     public static final int MAX_ANSWER_BYTES = 5 << 20;
-    /** Of a work item with its history. The default of gRPC is 4 MiB. */
-    public static final int MAX_ITEM_BYTES = (4 << 20) - (16 << 10);
+    /** Of the rows of an episode with all that its children get to know of their parent, and of the rows of a rewind. */
+    public static final int MAX_COMMAND_BYTES = 13 << 19;
+    /** The default of gRPC. A hub can set more. */
+    public static final int DEFAULT_ITEM_MIB = 4;
+    public static final int MAX_ITEM_MIB = 64;
+    /** What a work item has beside its events, at most. */
+    public static final int ITEM_FRAMING_BYTES = 16 << 10;
+    /** Of the events of a work item that any worker takes. */
+    public static final int MAX_ITEM_BYTES = (DEFAULT_ITEM_MIB << 20) - ITEM_FRAMING_BYTES;
+    /** The times of so many rounds are kept. */
+    public static final int MAX_ROUNDS = 10;
 
     /** Workflows of one hub that have events for a worker. Beyond them, starts and signals are refused as busy. */
     public static final int MAX_OPEN_EPISODES = 100_000;

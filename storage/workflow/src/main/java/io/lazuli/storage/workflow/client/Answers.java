@@ -1,5 +1,6 @@
 package io.lazuli.storage.workflow.client;
 
+import io.lazuli.storage.workflow.ActionSizes;
 import io.lazuli.storage.workflow.Events;
 import io.lazuli.storage.workflow.WorkflowException;
 import io.lazuli.storage.workflow.WorkflowException.Reason;
@@ -8,7 +9,6 @@ import io.lazuli.storage.workflow.proto.Action;
 import io.lazuli.storage.workflow.proto.End;
 import io.lazuli.storage.workflow.proto.EpisodeAnswer;
 import io.lazuli.storage.workflow.proto.Event;
-import io.lazuli.storage.workflow.proto.Failed;
 import io.lazuli.storage.workflow.proto.Failure;
 import io.lazuli.storage.workflow.proto.ScheduleTask;
 import io.lazuli.storage.workflow.proto.Status;
@@ -25,8 +25,8 @@ import java.util.Set;
  */
 public final class Answers {
 
-    /** What an action adds to a batch beside its payloads: keys with ids, and a row that repeats its name. */
-    private static final int ACTION_BYTES = 160;
+    /** The most that a child is told about its parent. */
+    private static final int MAX_PARENT_BYTES = 4 * WorkflowLimits.MAX_NAME_BYTES;
     private static final int MAX_FAILURE_TEXT_CHARS = 4_096;
     private static final int MAX_CAUSES = 1;
 
@@ -39,7 +39,8 @@ public final class Answers {
                 .addActions(Action.newBuilder().setId(Events.INCOMING).setEnd(end)).build();
     }
 
-    static EpisodeAnswer fitted(EpisodeAnswer answer, String id) {
+    /** @param hubCountsParents false while a hub of an earlier version may get the answer */
+    static EpisodeAnswer fitted(EpisodeAnswer answer, String id, boolean hubCountsParents) {
         try {
             Checks.payload("a custom status", answer.getCustomStatus());
             EpisodeAnswer.Builder fitted = answer.toBuilder().clearActions();
@@ -52,12 +53,10 @@ public final class Answers {
                     throw new WorkflowException(Reason.INVALID,
                             "each step needs an id of its own from 0 on, unlike " + action.getId());
                 }
-                bytes += bytesOf(action, idBytes);
+                bytes += ActionSizes.bytesOf(action, idBytes) + (action.hasChild() && !hubCountsParents ? MAX_PARENT_BYTES : 0);
                 fitted.addActions(action);
             }
-            boolean sends = answer.getActionsList().stream().anyMatch(Action::hasSignal);
-            Checks.atMost("all that one episode schedules" + (sends ? ", with all signals that the workflow has sent," : ""),
-                    bytes, WorkflowLimits.MAX_ANSWER_BYTES);
+            Checks.atMost("all that one episode schedules", bytes, WorkflowLimits.MAX_ANSWER_BYTES);
             return fitted.build();
         } catch (WorkflowException e) {
             return failing(answer, e.reason() == Reason.LIMIT ? Events.LIMIT_EXCEEDED : "InvalidAction", e.getMessage());
@@ -68,29 +67,16 @@ public final class Answers {
     static Event outcome(TaskAnswer answer, int taskId) {
         Event.Builder event = Event.newBuilder();
         if (answer.hasFailure()) {
-            return event.setTaskFailed(Failed.newBuilder().setTaskId(taskId).setFailure(fitted(answer.getFailure()))).build();
+            return Events.taskFailed(taskId, fitted(answer.getFailure()));
         }
         try {
             Checks.payload("the result of an activity", answer.getResult());
         } catch (WorkflowException e) {
-            return event.setTaskFailed(Failed.newBuilder().setTaskId(taskId)
-                    .setFailure(Events.failure(Events.LIMIT_EXCEEDED, e.getMessage()))).build();
+            return Events.taskFailed(taskId, Events.failure(Events.LIMIT_EXCEEDED, e.getMessage()));
         }
         Succeeded.Builder completed = event.getTaskCompletedBuilder().setTaskId(taskId);
         Events.copy(answer.hasResult(), answer.getResult(), completed::setResult);
         return event.build();
-    }
-
-    private static long bytesOf(Action action, int idBytes) {
-        long own = ACTION_BYTES + 2L * idBytes + action.getSerializedSize();
-        return own + switch (action.getKindCase()) {
-            case TASK -> action.getTask().getNameBytes().size() + action.getTask().getVersion().getSerializedSize();
-            case CHILD -> action.getSerializedSize() + 4L * WorkflowLimits.MAX_NAME_BYTES;
-            case SIGNAL -> action.getSerializedSize();
-            case END -> action.getEnd().getResult().getSerializedSize()
-                    + (long) action.getEnd().getCarriedOverCount() * (ACTION_BYTES + idBytes);
-            case TIMER, TERMINATE, ENTITY_MESSAGE, KIND_NOT_SET -> 0;
-        };
     }
 
     private static Action checked(Action action) {

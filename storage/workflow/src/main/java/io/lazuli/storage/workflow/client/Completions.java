@@ -35,7 +35,7 @@ public final class Completions {
     /** @param wanted whether the worker still waits */
     public CompletionStage<Void> complete(EpisodeAnswer answer, BooleanSupplier wanted) {
         return send(answer.getToken(), true, wanted,
-                token -> Command.newBuilder().setAnswer(Answers.fitted(answer, token.id())));
+                token -> Command.newBuilder().setAnswer(Answers.fitted(answer, token.id(), hub.hubs().hasRewindLevel())));
     }
 
     /** The token alone says which activity it is. */
@@ -56,10 +56,25 @@ public final class Completions {
                 .setReason(Events.shortened(reason, MAX_REASON_CHARS))));
     }
 
+    /** Counts a crash of the role host that had this activity, from format level 21 on. It is offered again, or fails. */
+    public CompletionStage<Void> crashed(String token) {
+        return !hub.hubs().hasRewindLevel() ? CompletableFuture.completedStage(null)
+                : send(token, false, () -> true, parsed -> Command.newBuilder().setCrashed(token));
+    }
+
     /** The item is offered again after a delay. Call {@link WorkerSession#forget} first. */
     public CompletionStage<Void> abandon(String token) {
+        return release(token, false);
+    }
+
+    /** The episode continues a run that the worker has dropped. It is offered again at once, with its past. */
+    public CompletionStage<Void> uncached(String token) {
+        return release(token, true);
+    }
+
+    private CompletionStage<Void> release(String token, boolean uncached) {
         return hub.atPlace(place -> {
-            hub.hubs().needs.region().tell(new HubRequest.Release(place.partition().toString(), token));
+            hub.hubs().needs.region().tell(new HubRequest.Release(place.partition().toString(), token, uncached));
             return CompletableFuture.completedStage(null);
         });
     }

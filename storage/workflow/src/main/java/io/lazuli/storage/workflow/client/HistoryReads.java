@@ -2,6 +2,7 @@ package io.lazuli.storage.workflow.client;
 
 import io.lazuli.storage.workflow.proto.Head;
 import io.lazuli.storage.workflow.rows.History;
+import io.lazuli.storage.workflow.rows.HistoryRows;
 import io.lazuli.storage.workflow.rows.HubReader;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -17,11 +18,15 @@ final class HistoryReads {
 
     /** As {@link History#read}. It fails for a moment while others take the room. */
     CompletionStage<Optional<History>> read(HubReader rows, Head head) {
+        return readRows(rows, head).thenApply(read -> read.map(HistoryRows::joined));
+    }
+
+    CompletionStage<Optional<HistoryRows>> readRows(HubReader rows, Head head) {
         long bytes = head.getHistoryBytes() + head.getInboxList().stream().mapToLong(Math::abs).sum();
         int kib = (int) Math.min(MAX_KIB, bytes >> 10);
         if (!freeKib.tryAcquire(kib)) {
             return CompletableFuture.failedStage(new Retries.Passing("this node reads too many large histories"));
         }
-        return Retries.guarded(() -> History.read(rows, head)).whenComplete((history, failure) -> freeKib.release(kib));
+        return Retries.guarded(() -> HistoryRows.read(rows, head)).whenComplete((history, failure) -> freeKib.release(kib));
     }
 }

@@ -1,6 +1,7 @@
 package io.lazuli.storage.workflow.client;
 
 import io.lazuli.kernel.Failures;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.workflow.Events;
 import io.lazuli.storage.workflow.HubName;
@@ -91,6 +92,20 @@ public final class HubClient {
             return start(withNewId ? "" : id, former.started().orElseThrow(() -> noWorkflow(id)).toBuilder().clearExecution()
                     .clearParent().clearStartAt().build(), Events.FINISHED);
         });
+    }
+
+    /**
+     * Lets a failed workflow go on, with its failed children. It is Running when this completes. Fails with {@code WRONG_STATUS}
+     * and the reason if it has not failed, or if it or such a child has compensated.
+     *
+     * @param reason for the history; may be empty
+     */
+    public CompletionStage<Void> rewind(String id, String reason) {
+        return hub.hubs().retries.reached(FormatLevel.REWIND, "rewinds").thenCompose(reached -> get(id, false))
+                .thenApply(found -> found.orElseThrow(() -> noWorkflow(id)).head())
+                .thenCompose(head -> new RewindCheck(hub).of(head).thenCompose(
+                        allowed -> change(id, command -> command.setExecution(head.getExecution()).setRewind(remark(reason)))))
+                .thenAccept(changed -> { });
     }
 
     /** False if the workflow has finished. */
@@ -215,6 +230,24 @@ public final class HubClient {
     public CompletionStage<HubReply.OpenWork> openWork(String id) {
         return hub.atPlace(place ->
                 hub.ask(place, HubReply.OpenWork.class, (entity, replyTo) -> new HubRequest.Inspect(entity, id, replyTo)));
+    }
+
+    /** It wakes the hub, and may be a moment old. It needs format level 21. */
+    public CompletionStage<List<HubReply.WorkerView>> workers() {
+        return hub.hubs().retries.reached(FormatLevel.REWIND, "lists of workers").thenCompose(reached -> hub.atPlace(
+                place -> hub.ask(place, HubReply.Workers.class, HubRequest.ListWorkers::new)))
+                .thenApply(HubReply.Workers::workers);
+    }
+
+    /**
+     * Changes the settings for the workers of SDKs, which {@link #header} tells. A negative value keeps the present one, and 0
+     * means the default. The caller has checked the values. It needs format level 21.
+     */
+    public CompletionStage<Void> configure(long stepTimeoutMillis, int maxItemMib) {
+        return hub.hubs().retries.reached(FormatLevel.REWIND, "settings of hubs").thenCompose(reached -> hub.atPlace(
+                place -> hub.ask(place, HubReply.Done.class,
+                        (entity, replyTo) -> new HubRequest.Configure(entity, stepTimeoutMillis, maxItemMib, replyTo))))
+                .thenAccept(done -> { });
     }
 
     /** Lets a restored hub hand out work and fire timers. False if it was not paused. */

@@ -127,6 +127,10 @@ public final class Hubs {
         });
     }
 
+    boolean hasRewindLevel() {
+        return needs.store().formatLevel().hasReached(FormatLevel.REWIND);
+    }
+
     /** The remembered place may be that of a hub which is gone. */
     CompletionStage<HubPlace> locate(HubName hub, BooleanSupplier creates) {
         HubPlace known = routes.get(hub);

@@ -1,10 +1,13 @@
 package io.lazuli.storage.workflow.client;
 
 import io.lazuli.storage.workflow.Events;
+import io.lazuli.storage.workflow.proto.Ancestor;
 import io.lazuli.storage.workflow.proto.Command;
 import io.lazuli.storage.workflow.proto.Event;
 import io.lazuli.storage.workflow.proto.Head;
 import io.lazuli.storage.workflow.proto.Header;
+import io.lazuli.storage.workflow.rows.Ancestry;
+import io.lazuli.storage.workflow.rows.HubReader;
 import io.lazuli.storage.workflow.rows.HubRows;
 import io.lazuli.storage.workflow.rows.Phase;
 import java.util.List;
@@ -28,7 +31,7 @@ final class Purging {
     private final AtomicInteger purged = new AtomicInteger();
     private volatile boolean expiring;
 
-    /** @param recursive whether the finished children of the last execution go too, and theirs */
+    /** @param recursive whether the finished children of all rounds go too, and theirs */
     Purging(HubAccess hub, boolean recursive) {
         this.hub = hub;
         this.recursive = recursive;
@@ -89,17 +92,33 @@ final class Purging {
     }
 
     private CompletionStage<Void> purge(Head head) {
-        boolean withChildren = recursive && head.getHasChildren() && Phase.of(head).isFinished();
+        boolean withChildren = recursive && Ancestry.mayHaveChildren(head) && Phase.of(head).isFinished();
         return (withChildren ? children(head) : CompletableFuture.<Void>completedStage(null))
                 .thenCompose(done -> hub.change(Command.newBuilder().setId(head.getId()).setExecution(head.getExecution())
                         .setPurge(Events.NOTHING).setUnmetered(expiring)))
                 .thenAccept(changed -> purged.addAndGet(changed ? 1 : 0));
     }
 
+    /** While the hub's index is not complete, the history tells the children of the last round. */
     private CompletionStage<Void> children(Head parent) {
-        return hub.read(rows -> hub.hubs().histories.read(rows, parent), Optional::isEmpty).thenCompose(history -> finishedOf(
-                history.stream().flatMap(read -> read.past().stream()).filter(Event::hasChildCreated)
-                        .map(event -> event.getChildCreated().getId()).distinct().toList(),
-                child -> child.getParent().getExecution() == parent.getExecution()));
+        Ancestor ancestor = Ancestry.of(parent);
+        return hub.read(HubReader::header, Optional::isEmpty).thenCompose(header -> {
+            if (header.filter(Header::getIndexed).isPresent()) {
+                return indexedChildren(ancestor, new byte[0]);
+            }
+            return !parent.getHasChildren() ? CompletableFuture.completedStage(null)
+                    : hub.read(rows -> hub.hubs().histories.read(rows, parent), Optional::isEmpty).thenCompose(history ->
+                            finishedOf(history.stream().flatMap(read -> read.past().stream()).filter(Event::hasChildCreated)
+                                    .map(event -> event.getChildCreated().getId()).distinct().toList(),
+                                    child -> Ancestry.isChildOf(ancestor, child)));
+        });
+    }
+
+    private CompletionStage<Void> indexedChildren(Ancestor parent, byte[] from) {
+        return hub.atPlace(place -> hub.hubs().rows(place).page(Ancestry.children(parent.getId(), from, PAGE)))
+                .thenCompose(page -> finishedOf(page.rows().stream().map(row -> HubRows.idOf(row.key())).toList(),
+                        child -> Ancestry.isChildOf(parent, child)).thenCompose(
+                                done -> page.more() ? indexedChildren(parent, page.next())
+                                        : CompletableFuture.completedStage(null)));
     }
 }

@@ -49,6 +49,25 @@ final class Retries {
         return attempt(attempt, clock.nanos(), 1, false);
     }
 
+    /**
+     * Completes when the cloud has that level, and fails if it does not reach it in a moment.
+     *
+     * @param what such as {@code rewinds}
+     */
+    CompletionStage<Void> reached(int needed, String what) {
+        return reached(needed, what, clock.nanos(), 1);
+    }
+
+    private CompletionStage<Void> reached(int needed, String what, long startNanos, int number) {
+        if (level.hasReached(needed)) {
+            return CompletableFuture.completedStage(null);
+        }
+        return clock.nanos() - startNanos < LEVEL_PATIENCE.toNanos()
+                ? later(number, () -> reached(needed, what, startNanos, number + 1))
+                : CompletableFuture.failedStage(new WorkflowException(
+                        Reason.NODES_TOO_OLD, what + " need format level " + needed + "; upgrade all nodes first"));
+    }
+
     /** Runs something after a pause that grows with the failures. */
     <T> CompletionStage<T> later(int failures, Supplier<CompletionStage<T>> next) {
         return CompletableFuture.supplyAsync(
@@ -71,10 +90,8 @@ final class Retries {
 
     private <T> CompletionStage<T> attempt(Supplier<CompletionStage<T>> attempt, long startNanos, int number, boolean maybeDone) {
         if (!level.hasReached(FormatLevel.WORKFLOWS)) {
-            return clock.nanos() - startNanos < LEVEL_PATIENCE.toNanos()
-                    ? later(number, () -> attempt(attempt, startNanos, number + 1, false))
-                    : CompletableFuture.failedStage(new WorkflowException(Reason.NODES_TOO_OLD,
-                            "workflows need format level " + FormatLevel.WORKFLOWS + "; upgrade all nodes first"));
+            return reached(FormatLevel.WORKFLOWS, "workflows", startNanos, number)
+                    .thenCompose(reached -> attempt(attempt, startNanos, number, false));
         }
         return guarded(attempt).exceptionallyCompose(failure -> {
             Throwable cause = Failures.cause(failure);

@@ -54,6 +54,7 @@ final class SessionActor extends AbstractBehavior<SessionActor.Command> {
     private final Set<String> held;
     private final ActorRef<SessionNews> inbox;
     private final Deque<Sent> unread = new ArrayDeque<>();
+    private final ItemReading items;
     private WorkerProfile profile;
     /** Null while it is looked up. */
     private HubPlace place;
@@ -75,6 +76,7 @@ final class SessionActor extends AbstractBehavior<SessionActor.Command> {
         this.profile = profile;
         this.sink = sink;
         this.held = held;
+        this.items = new ItemReading(hub.hubs().histories);
         this.inbox = context.messageAdapter(SessionNews.class, Heard::new);
         sync();
     }
@@ -90,7 +92,12 @@ final class SessionActor extends AbstractBehavior<SessionActor.Command> {
 
     private Behavior<Command> signal(Signal signal) {
         switch (signal) {
-            case SYNC -> sync();
+            case SYNC -> {
+                sync();
+                if (held.isEmpty()) {
+                    items.forgetRows();
+                }
+            }
             case DRAIN -> {
                 profile = profile.draining();
                 sync();
@@ -133,8 +140,12 @@ final class SessionActor extends AbstractBehavior<SessionActor.Command> {
 
     private Behavior<Command> heard(SessionNews news) {
         switch (news) {
-            case SessionNews.Deliver deliver -> deliver(
-                    new Sent(HubRows.parse(Delivery.parser(), deliver.delivery()), deliver.readIndex(), deliver.syncNanos()));
+            case SessionNews.Deliver deliver -> {
+                if (deliver.hasAnswered()) {
+                    sink.hasAnswered();
+                }
+                deliver(new Sent(HubRows.parse(Delivery.parser(), deliver.delivery()), deliver.readIndex(), deliver.syncNanos()));
+            }
             case SessionNews.Obsolete obsolete -> obsolete.tokens().stream().filter(held::remove).forEach(sink::obsolete);
             case SessionNews.Dismissed dismissed when dismissed.reason() != Reason.NO_HUB -> {
                 return end(new WorkflowException(dismissed.reason(), dismissed.message()));
@@ -177,7 +188,7 @@ final class SessionActor extends AbstractBehavior<SessionActor.Command> {
                 BooleanSupplier fresh = freshness(next.delivery(), nanos());
                 HubReader rows = hub.hubs().rows(place).at(freshness(next.delivery(), next.syncNanos()).getAsBoolean()
                         ? ReadPoint.at(next.readIndex()) : ReadPoint.latest());
-                pass(place, token, ItemReading.read(rows, hub.hubs().histories, next.delivery()).thenCompose(item ->
+                pass(place, token, items.read(rows, next.delivery()).thenCompose(item ->
                         item.isPresent() && held.contains(token) ? sink.send(item.get(), fresh)
                         : CompletableFuture.completedStage(false)))
                         .whenComplete((passed, failure) -> self.tell(Signal.READ_ENDED));
@@ -202,7 +213,7 @@ final class SessionActor extends AbstractBehavior<SessionActor.Command> {
                 log.info("an item of the hub {} has not reached its worker: {}", hub.name(), Failures.cause(failure).toString());
             }
             if ((failure != null || !passed) && held.remove(token)) {
-                tell(new HubRequest.Release(from.partition().toString(), token));
+                tell(new HubRequest.Release(from.partition().toString(), token, false));
             }
         });
     }

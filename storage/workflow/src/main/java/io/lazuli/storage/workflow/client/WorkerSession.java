@@ -21,7 +21,7 @@ public final class WorkerSession implements AutoCloseable {
     public interface Sink {
 
         /**
-         * Gives an item to the worker. An episode has its whole history.
+         * Gives an item to the worker. An episode has its whole history, unless it continues a cached run.
          *
          * @param fresh a sink that changes threads asks it right before it writes. It says no after a pause of this node, in
          *     which another worker may have done the activity
@@ -31,6 +31,9 @@ public final class WorkerSession implements AutoCloseable {
 
         /** The hub needs no answer to this item any more, as after a terminate. */
         default void obsolete(String token) {}
+
+        /** The hub has taken an answer to an earlier episode of this session, at whichever node that has arrived. */
+        default void hasAnswered() {}
 
         /** The session has closed itself. */
         void end(WorkflowException reason);

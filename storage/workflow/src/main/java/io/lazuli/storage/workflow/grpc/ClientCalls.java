@@ -3,8 +3,11 @@ package io.lazuli.storage.workflow.grpc;
 import com.google.protobuf.BoolValue;
 import com.google.protobuf.Timestamp;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.Failures;
 import io.lazuli.storage.workflow.Events;
 import io.lazuli.storage.workflow.HubName;
+import io.lazuli.storage.workflow.WorkflowException;
+import io.lazuli.storage.workflow.WorkflowException.Reason;
 import io.lazuli.storage.workflow.client.HubClient;
 import io.lazuli.storage.workflow.client.Hubs;
 import io.lazuli.storage.workflow.client.Listing;
@@ -57,6 +60,11 @@ final class ClientCalls {
     private static final Duration MAX_WAIT = Duration.ofHours(1);
     /** One more event joins a chunk of a history while it has fewer. */
     private static final int CHUNK_BYTES = 1 << 20;
+    /** The actions of the Go SDK's policy of reuse. */
+    private static final int REUSE_ERROR = 0;
+    private static final int REUSE_IGNORE = 1;
+    private static final int REUSE_TERMINATE = 2;
+    private static final int MAX_IGNORING_STARTS = 3;
 
     private final Hubs hubs;
     private final Clock clock;
@@ -76,11 +84,32 @@ final class ClientCalls {
         Events.copy(request.hasTrace(), request.getTrace(), started::setTrace);
         Events.copy(Events.millis(request.getStartAt()) > 0, request.getStartAt(), started::setStartAt);
         Events.copy(request.hasExecutionId(), request.getExecutionId(), id -> started.getExecutionBuilder().setExecutionId(id));
-        List<Status> replaceable = request.getReuse().getReplaceableList().stream()
-                .filter(status -> status != Status.UNRECOGNIZED)
-                .distinct().toList();
-        return call.hub.start(request.getId(), started.build(), request.hasReuse() ? replaceable : Events.FINISHED)
-                .thenApply(ClientCalls::idReply);
+        List<Status> statuses = request.getReuse().getReplaceableList().stream()
+                .filter(status -> status != Status.UNRECOGNIZED).distinct().toList();
+        int action = request.getReuse().getAction();
+        // An action of 0 is not sent. Only the user agent tells Go's "error" from the newer policy, which replaces.
+        boolean replaces = action == REUSE_TERMINATE || (action == REUSE_ERROR && !call.header("user-agent").contains("grpc-go"));
+        return (action == REUSE_IGNORE ? startUnless(call.hub, request.getId(), started.build(), statuses, MAX_IGNORING_STARTS)
+                : call.hub.start(request.getId(), started.build(), !request.hasReuse() ? Events.FINISHED
+                        : replaces ? statuses : List.of())).thenApply(ClientCalls::idReply);
+    }
+
+    /** Leaves a workflow with one of the statuses as it is. One with another status makes the start fail. */
+    private static CompletionStage<String> startUnless(
+            HubClient hub, String id, Started started, List<Status> statuses, int attempts) {
+        return hub.start(id, started, List.of()).exceptionallyCompose(failure -> {
+            if (!(Failures.cause(failure) instanceof WorkflowException known && known.reason() == Reason.EXISTS)) {
+                return CompletableFuture.failedStage(failure);
+            }
+            return hub.get(id, false).thenCompose(found -> found.isEmpty() && attempts > 1
+                    ? startUnless(hub, id, started, statuses, attempts - 1)
+                    : found.filter(existing -> statuses.contains(existing.head().getStatus())).isPresent()
+                            ? CompletableFuture.completedStage(id) : CompletableFuture.failedStage(known));
+        });
+    }
+
+    CompletionStage<Nothing> rewind(Call<Nothing> call, PauseRequest request) {
+        return nothing(call.hub.rewind(request.getId(), request.getReason().getValue()));
     }
 
     CompletionStage<IdReply> restart(Call<IdReply> call, RestartRequest request) {
@@ -179,7 +208,8 @@ final class ClientCalls {
                 return;
             }
             read.filter(history -> execution.isEmpty() || execution.equals(history.head().getExecutionId())).ifPresentOrElse(
-                    history -> stream(call, (request.getForWorker() ? history.pastForWorkers() : history.past()).iterator()),
+                    history -> stream(call, history.past().stream().filter(
+                            request.getForWorker() ? Events::isForSdks : event -> !event.hasLimitExceeded()).iterator()),
                     () -> call.fail(
                     new CallException(GrpcStatus.NOT_FOUND, "there is no such execution of '" + request.getId() + "'")));
         }));

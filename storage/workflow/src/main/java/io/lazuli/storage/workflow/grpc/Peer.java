@@ -10,15 +10,27 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * One connection, with its calls. It remembers the items that it has carried, because the Java SDK 1.5.0 returns no token. For
- * the port's event loop.
+ * One connection, with its calls. It remembers the items that it has carried, because some workers return no token: those
+ * of the Java SDK 1.5.0, of Go and of Dapr. For the port's event loop.
  */
 final class Peer {
 
     /** An item as an answer without a token names it. */
     private record Item(HubName hub, String id, int taskId) {}
 
-    record Delivered(String token, WorkStream stream) {}
+    /** A worker does not tell this before it answers. Behind a proxy its answers may never come on this connection. */
+    private enum Tokens { UNKNOWN, RETURNED, MISSING }
+
+    /**
+     * The last delivery of an item.
+     *
+     * @param ambiguous whether it was sent while an earlier one had no answer. An answer without a token may then be of either
+     * @param unanswered deliveries of the item, with this one
+     */
+    record Delivered(String token, WorkStream stream, boolean ambiguous, int unanswered) {}
+
+    /** A worker that has been told of so many items and has answered none here, answers elsewhere. */
+    private static final int MAX_OBSOLETE_WHILE_UNKNOWN = 4_096;
 
     final String address;
     final Set<Call<?>> calls = new HashSet<>();
@@ -26,7 +38,8 @@ final class Peer {
     final Chunks chunks = new Chunks();
 
     private final Map<Item, Delivered> delivered = new HashMap<>();
-    private boolean returnsTokens;
+    private Tokens tokens = Tokens.UNKNOWN;
+    private int obsoleteWhileUnknown;
 
     Peer(String address) {
         this.address = address;
@@ -35,26 +48,43 @@ final class Peer {
     /** False if an answer to an earlier delivery of the same work may still come, and could be taken for one to this. */
     boolean deliver(HubName hub, String token, WorkStream stream) {
         Item item = itemOf(hub, token).orElseThrow();
-        if (mayLackTokens(stream) && delivered.containsKey(item)) {
+        Delivered former = tokens == Tokens.RETURNED ? null : delivered.get(item);
+        if (former != null && tokens == Tokens.MISSING) {
             return false;
         }
-        delivered.put(item, new Delivered(token, stream));
+        delivered.put(item, new Delivered(token, stream, former != null, former == null ? 1 : former.unanswered + 1));
         return true;
     }
 
-    /** The delivery that an answer belongs to. Empty if this connection has not carried it. */
+    /** The delivery that an answer belongs to, with the answers that are still to come. Empty if it was not carried here. */
     Optional<Delivered> answered(HubName hub, String token, String id, int taskId) {
-        if (token.isEmpty()) {
-            return Optional.ofNullable(delivered.remove(new Item(hub, id, taskId)));
+        tokens = token.isEmpty() ? Tokens.MISSING : Tokens.RETURNED;
+        if (!token.isEmpty()) {
+            return remove(hub, token);
         }
-        returnsTokens = true;
-        return remove(hub, token);
+        Item item = new Item(hub, id, taskId);
+        Optional<Delivered> found = Optional.ofNullable(delivered.remove(item))
+                .map(known -> new Delivered(known.token, known.stream, known.ambiguous, known.unanswered - 1));
+        found.filter(known -> known.unanswered > 0).ifPresent(known -> delivered.put(item, known));
+        return found;
+    }
+
+    /** The hub has taken an answer. If that has not come on this connection, it had a token. */
+    void answeredSomewhere() {
+        tokens = tokens == Tokens.UNKNOWN ? Tokens.RETURNED : tokens;
+    }
+
+    boolean returnsTokens() {
+        return tokens == Tokens.RETURNED;
     }
 
     /** A worker without tokens will answer all the same, so its delivery is kept. */
-    void obsolete(HubName hub, String token, WorkStream stream) {
+    void obsolete(HubName hub, String token) {
         chunks.forget(token);
-        if (!mayLackTokens(stream)) {
+        if (tokens == Tokens.UNKNOWN && ++obsoleteWhileUnknown > MAX_OBSOLETE_WHILE_UNKNOWN) {
+            tokens = Tokens.RETURNED;
+        }
+        if (returnsTokens()) {
             remove(hub, token);
         }
     }
@@ -74,11 +104,6 @@ final class Peer {
 
     void closed() {
         List.copyOf(calls).forEach(Call::lost);
-    }
-
-    /** The answers of other workers may come on another connection, as behind a proxy. */
-    private boolean mayLackTokens(WorkStream stream) {
-        return stream.isJava() && !returnsTokens;
     }
 
     private Optional<Delivered> remove(HubName hub, String token) {

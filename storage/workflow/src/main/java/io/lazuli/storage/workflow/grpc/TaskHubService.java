@@ -133,6 +133,7 @@ final class TaskHubService {
                 (Call<Nothing> call, Nothing request) -> CompletableFuture.completedStage(request));
         unary("StartInstance", Right.WRITE, StartRequest.parser(), client::start);
         unary("RestartInstance", Right.WRITE, RestartRequest.parser(), client::restart);
+        unary("RewindInstance", Right.WRITE, PauseRequest.parser(), client::rewind);
         unary("GetInstance", Right.READ, StateRequest.parser(), client::get);
         unary("WaitForInstanceStart", Right.READ, StateRequest.parser(),
                 (Call<StateReply> call, StateRequest request) -> client.await(call, request, false));
@@ -170,10 +171,7 @@ final class TaskHubService {
     }
 
     private static String whyNot(String method) {
-        if (method.contains("Entit")) {
-            return NO_ENTITIES;
-        }
-        return method.equals("RewindInstance") ? "Lazuli cannot rewind a workflow; restart it"
+        return method.contains("Entit") ? NO_ENTITIES
                 : "this port serves the Durable Task protocol, which has no such method here";
     }
 

@@ -5,6 +5,7 @@ import io.lazuli.storage.workflow.WorkflowException;
 import io.lazuli.storage.workflow.WorkflowLimits;
 import io.lazuli.storage.workflow.client.WorkerSession;
 import io.lazuli.storage.workflow.hub.WorkerProfile;
+import io.lazuli.storage.workflow.proto.EpisodeRequest;
 import io.lazuli.storage.workflow.proto.WorkFilter;
 import io.lazuli.storage.workflow.proto.WorkItem;
 import io.lazuli.storage.workflow.proto.WorkRequest;
@@ -27,11 +28,15 @@ final class WorkStream implements WorkerSession.Sink {
     /** The Java SDK runs one item after the other, so what it gets beyond a few would only wait. */
     private static final int ITEMS_OF_JAVA = 8;
     private static final int HISTORY_STREAMING = 1;
+    /** The start of its user agent. It lifts the limit that gRPC has for messages. */
+    private static final String JAVASCRIPT_SDK = "durabletask-js";
     private static final WorkItem PING = WorkItem.newBuilder().setPing(Events.NOTHING).build();
 
     private final Call<WorkItem> call;
     private final WorkerProfile profile;
     private WorkerSession session;
+    /** For the session's actor. */
+    private boolean hasAnswered;
 
     private WorkStream(Call<WorkItem> call, WorkerProfile profile) {
         this.call = call;
@@ -68,7 +73,8 @@ final class WorkStream implements WorkerSession.Sink {
         boolean java = userAgent.contains("grpc-java");
         return new WorkerProfile(address, filters, window(request.getMaxEpisodes(), java ? ITEMS_OF_JAVA : USUAL_EPISODES),
                 window(request.getMaxTasks(), java ? ITEMS_OF_JAVA : USUAL_TASKS),
-                request.getCapabilitiesList().contains(HISTORY_STREAMING), java, "");
+                request.getCapabilitiesList().contains(HISTORY_STREAMING), java, "",
+                userAgent.startsWith(JAVASCRIPT_SDK), true, "");
     }
 
     private static WorkerProfile.Filter filterOf(boolean workflow, WorkFilter filter) {
@@ -79,7 +85,7 @@ final class WorkStream implements WorkerSession.Sink {
         return wanted <= 0 ? usual : Math.min(wanted, WorkerProfile.MAX_ITEMS);
     }
 
-    boolean isJava() {
+    private boolean isJava() {
         return profile.loneSignals();
     }
 
@@ -94,13 +100,10 @@ final class WorkStream implements WorkerSession.Sink {
 
     @Override
     public CompletionStage<Boolean> send(WorkItem item, BooleanSupplier fresh) {
-        boolean streamed = profile.streamsHistory() && item.getSerializedSize() > WorkflowLimits.MAX_ITEM_BYTES;
-        WorkItem fitting = !streamed ? item
-                : item.toBuilder().setEpisode(item.getEpisode().toBuilder().clearPast().setPastIsStreamed(true)).build();
         CompletableFuture<Boolean> sent = new CompletableFuture<>();
         call.context.runOnContext(now -> {
             if (call.isOpen() && fresh.getAsBoolean() && call.peer.deliver(call.hub.name(), item.getToken(), this)) {
-                call.write(fitting).thenAccept(sent::complete);
+                call.write(fitted(item)).thenAccept(sent::complete);
             } else {
                 sent.complete(false);
             }
@@ -110,12 +113,36 @@ final class WorkStream implements WorkerSession.Sink {
 
     @Override
     public void obsolete(String token) {
-        call.context.runOnContext(now -> call.peer.obsolete(call.hub.name(), token, this));
+        call.context.runOnContext(now -> call.peer.obsolete(call.hub.name(), token));
+    }
+
+    @Override
+    public void hasAnswered() {
+        if (!hasAnswered) {
+            hasAnswered = true;
+            call.context.runOnContext(now -> call.peer.answeredSomewhere());
+        }
     }
 
     @Override
     public void end(WorkflowException reason) {
         call.context.runOnContext(now -> fail(CallException.of(reason)));
+    }
+
+    /** The Java SDK 1.5.0 fails a workflow on the event of a sent signal. Later versions return tokens. */
+    private WorkItem fitted(WorkItem item) {
+        if (!item.hasEpisode()) {
+            return item;
+        }
+        EpisodeRequest.Builder episode = item.getEpisode().toBuilder().clearShowsSentSignals().clearPast();
+        if (profile.streamsHistory() && item.getSerializedSize() > WorkflowLimits.MAX_ITEM_BYTES) {
+            episode.setPastIsStreamed(true);
+        } else {
+            boolean showsSent = !isJava() || call.peer.returnsTokens();
+            item.getEpisode().getPastList().stream()
+                    .filter(event -> Events.isForSdks(event) && (showsSent || !event.hasSignalSent())).forEach(episode::addPast);
+        }
+        return item.toBuilder().setEpisode(episode).build();
     }
 
     private void ping(Runnable readmit) {

@@ -47,6 +47,14 @@ final class WorkerCalls {
             Call<Nothing> call, String given, String id, int taskId, Function<String, CompletionStage<Void>> send) {
         Optional<Peer.Delivered> delivered = call.peer.answered(call.hub.name(), given, id, taskId);
         String token = delivered.map(Peer.Delivered::token).orElse(given);
+        if (given.isEmpty() && delivered.filter(Peer.Delivered::ambiguous).isPresent()) {
+            // It may be the answer to an earlier run. The work is offered again when none of its deliveries is out.
+            if (delivered.get().unanswered() > 0) {
+                return CompletableFuture.completedStage(Events.NOTHING);
+            }
+            delivered.get().stream().forget(token);
+            return call.hub.completions().abandon(token).thenApply(done -> Events.NOTHING);
+        }
         return send.apply(token).whenComplete((done, failure) -> delivered.ifPresent(known -> known.stream().forget(token)))
                 .thenApply(done -> Events.NOTHING);
     }

@@ -3,6 +3,7 @@ package io.lazuli.storage.workflow.hub;
 import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.storage.workflow.WorkToken;
 import io.lazuli.storage.workflow.WorkflowLimits;
+import io.lazuli.storage.workflow.proto.HubSettings;
 import io.lazuli.storage.workflow.proto.OpenEpisode;
 import io.lazuli.storage.workflow.proto.OpenTask;
 import io.lazuli.storage.workflow.proto.TaskRequest;
@@ -46,6 +47,11 @@ final class Backlog {
     /** An episode only computes. One that takes two minutes is offered again. */
     private static final int EPISODE_TICKS = 1_200;
     private static final Backoff REDELIVERY = Backoff.linear(1_000, 60_000);
+    /** Of the items of activities that wait in memory. Each counts with its objects. */
+    private static final long MAX_CACHED_TASK_BYTES = 16L << 20;
+    private static final int TASK_OBJECT_BYTES = 400;
+
+    final CachedRuns cachedRuns = new CachedRuns();
 
     private final long hub;
     private final long epoch;
@@ -56,7 +62,11 @@ final class Backlog {
     private final NavigableSet<Work> delayed =
             new TreeSet<>(Comparator.<Work>comparingLong(work -> work.dueTick).thenComparing(work -> work.key));
     private final Map<ActorRef<SessionNews>, Worker> workers = new HashMap<>();
+    /** The activities that the worker of an SDK has got, in that order. */
+    private final SequencedSet<Work> started = new LinkedHashSet<>();
     private Reserved reserved = Reserved.NOTHING;
+    private HubSettings settings = HubSettings.getDefaultInstance();
+    private long cachedTaskBytes;
     private int episodes;
     private long tick;
     private long lastNumber;
@@ -115,7 +125,20 @@ final class Backlog {
     void addTask(Work.Key key, OpenTask task, TaskRequest request) {
         Work work = add(new Work(key, task), Lane.Key.of(task));
         work.request = request;
+        cachedTaskBytes += request == null ? 0 : work.bytes + TASK_OBJECT_BYTES;
         enqueue(work);
+    }
+
+    boolean cachesMoreTasks() {
+        return cachedTaskBytes < MAX_CACHED_TASK_BYTES;
+    }
+
+    /** The item of a small activity, once. Otherwise null. */
+    TaskRequest takeRequest(Work work) {
+        TaskRequest request = work.request;
+        work.request = null;
+        cachedTaskBytes -= request == null ? 0 : work.bytes + TASK_OBJECT_BYTES;
+        return request;
     }
 
     /** Of a former writer. */
@@ -125,6 +148,8 @@ final class Backlog {
 
     void remove(Work work) {
         endLease(work);
+        takeRequest(work);
+        started.remove(work);
         delayed.remove(work);
         leaveLane(work);
         open.remove(work.key);
@@ -135,14 +160,18 @@ final class Backlog {
     Lease next(long nowMillis) {
         for (Lane lane : active) {
             Work work = lane.waiting.getFirst();
-            Worker worker = lane.freeWorker(work);
+            Worker caching = work.isEpisode() ? cachedRuns.workerOf(work.key.id()) : null;
+            Worker worker = caching != null && caching.hasRoomFor(work) && lane.workers.contains(caching) ? caching
+                    : lane.freeWorker(work);
             if (worker != null) {
                 lane.waiting.removeFirst();
                 active.remove(lane);
                 review(lane);
-                return lease(work, worker,
+                Lease lease = lease(work, worker,
                         new WorkToken(hub, epoch, ++lastNumber, work.execution, work.key.taskId(), work.key.id()).toString(),
                         nowMillis);
+                lease.alone = lane.key.suspect();
+                return lease;
             }
         }
         return null;
@@ -171,6 +200,36 @@ final class Backlog {
         }
     }
 
+    /** The worker has dropped the run that the episode was to continue. That delivery does not count. */
+    void releaseUncached(Lease lease) {
+        lease.work.deliveries--;
+        lease.work.lastWorker = 0;
+        release(lease, false);
+    }
+
+    /** The activity may be a suspect now. */
+    void releaseAfterCrash(Lease lease) {
+        Work work = lease.work;
+        Lane.Key key = Lane.Key.of(work.row());
+        endLease(work);
+        leaveLane(work);
+        joinLane(work, key);
+        enqueue(work);
+    }
+
+    /** Takes the next activity that has passed the hub's timeout. Null if there is none. */
+    Work takeTimedOut(long nowMillis) {
+        long timeoutMillis = settings.getStepTimeoutMillis();
+        return timeoutMillis == 0 || started.isEmpty() || nowMillis - started.getFirst().startedMillis < timeoutMillis ? null
+                : started.removeFirst();
+    }
+
+    /** Leases go on. */
+    void configure(HubSettings now) {
+        settings = now;
+        lanes.values().forEach(this::findWorkers);
+    }
+
     /** Leases go on. */
     void reserve(Reserved now) {
         if (!now.equals(reserved)) {
@@ -180,7 +239,7 @@ final class Backlog {
     }
 
     boolean serves(Worker worker, Lane.Key lane) {
-        return worker.profile.serves(lane, reserved);
+        return worker.profile.serves(lane, reserved, settings.getMaxItemMib());
     }
 
     boolean takes(ActorRef<SessionNews> session) {
@@ -193,7 +252,10 @@ final class Backlog {
      * @return the tokens that need no answer
      */
     List<String> sync(HubRequest.Sync sync, long nowMillis) {
-        Worker worker = workers.computeIfAbsent(sync.session(), session -> join(session, sync.profile()));
+        if (!workers.containsKey(sync.session())) {
+            workers.put(sync.session(), join(sync.session(), sync.profile(), nowMillis));
+        }
+        Worker worker = workers.get(sync.session());
         worker.profile = sync.profile();
         worker.heardTick = tick;
         worker.syncNanos = sync.sentNanos();
@@ -206,6 +268,7 @@ final class Backlog {
     void leave(ActorRef<SessionNews> session) {
         Worker worker = workers.remove(session);
         if (worker != null) {
+            worker.process.workers.remove(worker);
             List.copyOf(worker.leases.values()).forEach(lease -> release(lease, false));
             lanes.values().stream().filter(lane -> lane.workers.contains(worker)).toList().forEach(lane -> {
                 lane.workers.remove(worker);
@@ -216,6 +279,7 @@ final class Backlog {
 
     void tick() {
         tick++;
+        cachedRuns.tick();
         while (!delayed.isEmpty() && delayed.getFirst().dueTick <= tick) {
             enqueue(delayed.removeFirst());
         }
@@ -233,11 +297,15 @@ final class Backlog {
                 .limit(HubReply.Overview.MAX_LANES).toList());
     }
 
+    List<HubReply.WorkerView> workerViews() {
+        return workers.values().stream().sorted(Comparator.comparingLong(worker -> worker.number)).map(Worker::view).toList();
+    }
+
     List<HubReply.WorkView> workOf(String id) {
         return Stream.concat(Stream.ofNullable(find(id, WorkToken.EPISODE)), tasksOf(id).stream())
                 .map(work -> new HubReply.WorkView(work.key.taskId(), work.lease == null ? 0 : work.lease.sinceMillis,
                         work.deliveries, !work.lane.workers.isEmpty(), work.lane.key.large(),
-                        work.lease == null ? "" : work.lease.worker.profile.label()))
+                        work.lease == null ? "" : work.lease.worker.profile.label(), work.crashes))
                 .toList();
     }
 
@@ -264,8 +332,13 @@ final class Backlog {
         return true;
     }
 
-    private Worker join(ActorRef<SessionNews> session, WorkerProfile profile) {
-        Worker worker = new Worker(++lastNumber, session, profile);
+    private Worker join(ActorRef<SessionNews> session, WorkerProfile profile, long nowMillis) {
+        WorkerProcess process = workers.values().stream()
+                .filter(other -> profile.isRole() && !profile.process().isEmpty()
+                        && profile.process().equals(other.profile.process()))
+                .map(other -> other.process).findAny().orElseGet(WorkerProcess::new);
+        Worker worker = new Worker(++lastNumber, session, profile, process, nowMillis);
+        process.workers.add(worker);
         lanes.values().stream().filter(lane -> serves(worker, lane.key)).forEach(lane -> {
             lane.workers.add(worker);
             review(lane);
@@ -280,6 +353,11 @@ final class Backlog {
         work.lastWorker = worker.number;
         worker.leases.put(token, lease);
         worker.episodes += work.isEpisode() ? 1 : 0;
+        worker.process.suspects += work.lane.key.suspect() ? 1 : 0;
+        if (!work.isEpisode() && !worker.profile.isRole() && work.startedMillis == 0) {
+            work.startedMillis = nowMillis;
+            started.add(work);
+        }
         weigh(lease, work.bytes);
         return lease;
     }
@@ -290,6 +368,7 @@ final class Backlog {
             weigh(lease, 0);
             lease.worker.leases.remove(lease.token);
             lease.worker.episodes -= work.isEpisode() ? 1 : 0;
+            lease.worker.process.suspects -= work.lane.key.suspect() ? 1 : 0;
             work.lease = null;
         }
     }

@@ -2,13 +2,16 @@ package io.lazuli.storage.workflow.hub;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.StringValue;
+import io.lazuli.storage.store.RowPage;
 import io.lazuli.storage.workflow.Events;
 import io.lazuli.storage.workflow.WorkflowException.Reason;
 import io.lazuli.storage.workflow.WorkflowLimits;
+import io.lazuli.storage.workflow.proto.Ancestor;
 import io.lazuli.storage.workflow.proto.Command;
 import io.lazuli.storage.workflow.proto.Ended;
 import io.lazuli.storage.workflow.proto.EpisodeRow;
 import io.lazuli.storage.workflow.proto.Event;
+import io.lazuli.storage.workflow.proto.FindChildren;
 import io.lazuli.storage.workflow.proto.Head;
 import io.lazuli.storage.workflow.proto.HeadOrBuilder;
 import io.lazuli.storage.workflow.proto.Hold;
@@ -20,6 +23,7 @@ import io.lazuli.storage.workflow.proto.Started;
 import io.lazuli.storage.workflow.proto.Status;
 import io.lazuli.storage.workflow.proto.Step;
 import io.lazuli.storage.workflow.proto.TerminateRequest;
+import io.lazuli.storage.workflow.rows.Ancestry;
 import io.lazuli.storage.workflow.rows.HubRows;
 import io.lazuli.storage.workflow.rows.Phase;
 import java.util.List;
@@ -41,15 +45,16 @@ final class Commands {
             return start(change, command, mailed);
         }
         if (change.head == null) {
-            return command.hasPurge() || command.hasOutcome() || command.hasAnswer() || command.hasHold() ? HubReply.UNCHANGED
-                    : new HubReply.Rejected(Reason.NO_WORKFLOW, "there is no workflow '" + change.id + "'");
+            return command.hasPurge() || command.hasOutcome() || command.hasAnswer() || command.hasHold() || command.hasCrashed()
+                    || command.hasTerminateChildOf() ? HubReply.UNCHANGED : noWorkflow(change.id);
         }
-        if (!isMeant(change.head, command) || !change.isOpen() && !command.hasPurge()) {
+        boolean alsoForFinished = command.hasPurge() || command.hasOutcome() || command.hasTerminateChildOf();
+        if (!isMeant(change.head, command) || (!change.isOpen() && !alsoForFinished)) {
             return HubReply.UNCHANGED;
         }
         return switch (command.getKindCase()) {
             case SIGNAL -> signal(change, command.getSignal(), mailed);
-            case OUTCOME -> outcome(change, command.getOutcome());
+            case OUTCOME -> Outcomes.apply(change, command.getOutcome());
             case TERMINATE -> terminate(change, command.getTerminate());
             case SUSPEND -> suspend(change, command.getSuspend());
             case RESUME -> resume(change, command.getResume());
@@ -57,12 +62,30 @@ final class Commands {
             case ANSWER -> EpisodeRecording.apply(change, command.getAnswer());
             case HOLD -> hold(change, command.getHold());
             case BEGIN -> begin(change);
-            case START, KIND_NOT_SET -> new HubReply.Rejected(Reason.INVALID, "this node does not know the command");
+            case CRASHED -> Crashes.apply(change, command.getCrashed());
+            case TERMINATE_CHILD_OF -> terminateChild(change, command.getTerminateChildOf());
+            case START, REWIND, REJOIN, FIND_CHILDREN, KIND_NOT_SET ->
+                    new HubReply.Rejected(Reason.INVALID, "this node does not know the command");
         };
     }
 
+    static HubReply noWorkflow(String id) {
+        return new HubReply.Rejected(Reason.NO_WORKFLOW, "there is no workflow '" + id + "'");
+    }
+
+    /** Mails a page of children their end, and the terminated workflow the next page. */
+    static void terminateChildren(Transition change, FindChildren search, RowPage page) {
+        page.rows().forEach(row -> change.hub.send(
+                Command.newBuilder().setId(HubRows.idOf(row.key())).setTerminateChildOf(search.getAncestor())));
+        if (page.more()) {
+            change.hub.send(Command.newBuilder().setId(change.id)
+                    .setFindChildren(search.toBuilder().setFrom(ByteString.copyFrom(page.next()))));
+        }
+    }
+
     private static boolean isMeant(HeadOrBuilder head, Command command) {
-        return (command.getExecution() == 0 || command.getExecution() == head.getExecution())
+        return (command.getExecution() == 0 || command.getExecution() == head.getExecution()
+                || Outcomes.isOfThisRound(head, command))
                 && (!command.hasParent() || command.getParent().getExecution() == head.getParent().getExecution());
     }
 
@@ -95,6 +118,11 @@ final class Commands {
         }
         change.workflow.cached = new CachedHistory();
         change.receive(change.beginExecution(started.toBuilder()));
+        if (change.hub.hasRewindLevel()) {
+            change.head.setFirstExecution(change.head.getExecution());
+            Events.copy(started.hasParent(), started.getParent(), change.head::setParentInfo);
+            Events.copy(started.hasTrace(), started.getTrace(), change.head::setTrace);
+        }
         if (change.head.getStartMillis() > change.nowMillis) {
             byte[] key = change.hub.schedule(
                     Command.newBuilder().setId(change.id).setExecution(change.head.getExecution()).setBegin(Events.NOTHING),
@@ -114,8 +142,12 @@ final class Commands {
 
     private static HubReply signal(Transition change, Signal signal, boolean mailed) {
         Event event = change.signal(signal, change.nowMillis);
+        if (change.head.getOverLimit()) {
+            return new HubReply.Rejected(Reason.LIMIT, "the workflow '" + change.id + "' has passed a limit, and compensates");
+        }
         if (mailed) {
-            return received(change, event);
+            change.historyExcess(1, Events.bytesOf(event)).ifPresent(change::exceedLimit);
+            return change.isOpen() ? received(change, event) : saved(change);
         }
         if (change.head.getInboxCount() >= WorkflowLimits.MAX_INBOX_EVENTS
                 || Inbox.bytes(change.head) + Events.bytesOf(event) > WorkflowLimits.MAX_INBOX_BYTES) {
@@ -133,36 +165,43 @@ final class Commands {
         return received(change, event);
     }
 
-    private static HubReply outcome(Transition change, Event outcome) {
-        int step = Events.stepOf(outcome);
-        if (step < 0) {
-            return HubReply.UNCHANGED;
-        }
-        if (outcome.hasTaskCompleted() || outcome.hasTaskFailed()) {
-            Work task = change.hub.backlog.find(change.id, step);
-            if (task == null) {
-                return HubReply.UNCHANGED;
+    /** A role sees a cancellation in its next episode, also if that code has held the workflow. */
+    private static HubReply received(Transition change, Event signal) {
+        change.receive(signal);
+        if (change.head.getOfRole() && signal.getSignal().getName().equals(Events.CANCEL_SIGNAL)) {
+            if (change.head.hasHold()) {
+                change.head.getHoldBuilder().clearCodes();
             }
-            change.hub.backlog.remove(task);
-            change.hub.batch.delete(HubRows.task(change.id, step));
-        } else if (!change.closeStep(step)) {
-            return HubReply.UNCHANGED;
+            change.demandEpisode();
         }
-        if (outcome.hasTimerFired()) {
-            // So the next episode is later than the timer. Otherwise the Java SDK would set it again.
-            long firedMillis = Events.millis(outcome.getTimerFired().getFireAt());
-            change.head.setEpisodeMillis(Math.max(change.head.getEpisodeMillis(), firedMillis));
-        }
-        return received(change, Events.at(change.nowMillis).mergeFrom(outcome).build());
-    }
-
-    private static HubReply received(Transition change, Event event) {
-        change.historyExcess(1, Events.bytesOf(event)).ifPresentOrElse(change::failForLimit, () -> change.receive(event));
         return saved(change);
     }
 
+    /** The children of one that has finished may still run. */
+    private static HubReply terminateChild(Transition change, Ancestor ancestor) {
+        if (!Ancestry.isChildOf(ancestor, change.head)) {
+            return HubReply.UNCHANGED;
+        }
+        if (change.isOpen()) {
+            return terminate(change, TerminateRequest.newBuilder().setRecursive(true).build());
+        }
+        findChildren(change);
+        return HubReply.UNCHANGED;
+    }
+
+    private static void findChildren(Transition change) {
+        if (Ancestry.mayHaveChildren(change.head)) {
+            change.hub.send(Command.newBuilder().setId(change.id)
+                    .setFindChildren(FindChildren.newBuilder().setAncestor(Ancestry.of(change.head))));
+        }
+    }
+
     private static HubReply terminate(Transition change, TerminateRequest request) {
-        if (request.getRecursive()) {
+        if (request.getRecursive() && change.hub.hasRewindLevel()) {
+            findChildren(change);
+        }
+        // Open children need not wait until the index is complete.
+        if (request.getRecursive() && !change.hub.header.getIndexed()) {
             Parent parent = Parent.newBuilder().setExecution(change.head.getExecution()).build();
             change.workflow.steps.values().stream().map(Step::getChildId).filter(child -> !child.isEmpty()).forEach(
                     child -> change.hub.send(Command.newBuilder().setId(child).setParent(parent)
@@ -220,6 +259,7 @@ final class Commands {
         if (lease == null || !lease.work.isEpisode()) {
             return HubReply.UNCHANGED;
         }
+        change.head.setOfRole(change.hub.hasRewindLevel());
         Hold former = change.head.getHold();
         List<String> codes = Stream.concat(former.getCodesList().stream(), Stream.of(request.getCode())).toList();
         change.head.setHold(Hold.newBuilder().setReason(request.getReason())
@@ -230,7 +270,7 @@ final class Commands {
     }
 
     /** The history keeps the start of a reason. */
-    private static Remark remark(StringValue text) {
+    static Remark remark(StringValue text) {
         return text.getValue().isEmpty() ? Remark.getDefaultInstance()
                 : Remark.newBuilder().setText(Events.text(Events.shortened(text.getValue(), MAX_REMARK_CHARS))).build();
     }

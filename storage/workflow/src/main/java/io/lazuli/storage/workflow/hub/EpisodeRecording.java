@@ -2,6 +2,7 @@ package io.lazuli.storage.workflow.hub;
 
 import com.google.protobuf.ByteString;
 import io.lazuli.kernel.CloudClock;
+import io.lazuli.storage.workflow.ActionSizes;
 import io.lazuli.storage.workflow.Events;
 import io.lazuli.storage.workflow.WorkflowLimits;
 import io.lazuli.storage.workflow.proto.Action;
@@ -14,16 +15,16 @@ import io.lazuli.storage.workflow.proto.EpisodeRow;
 import io.lazuli.storage.workflow.proto.Event;
 import io.lazuli.storage.workflow.proto.Execution;
 import io.lazuli.storage.workflow.proto.Head;
-import io.lazuli.storage.workflow.proto.OpenTask;
+import io.lazuli.storage.workflow.proto.HeadOrBuilder;
 import io.lazuli.storage.workflow.proto.Parent;
 import io.lazuli.storage.workflow.proto.ParentInfo;
+import io.lazuli.storage.workflow.proto.Round;
 import io.lazuli.storage.workflow.proto.SendSignal;
 import io.lazuli.storage.workflow.proto.Signal;
 import io.lazuli.storage.workflow.proto.SignalSent;
 import io.lazuli.storage.workflow.proto.Start;
 import io.lazuli.storage.workflow.proto.Started;
 import io.lazuli.storage.workflow.proto.Status;
-import io.lazuli.storage.workflow.proto.Step;
 import io.lazuli.storage.workflow.rows.HubRows;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,9 +37,6 @@ final class EpisodeRecording {
 
     /** One more event joins a row while it has fewer. */
     private static final int ROW_BYTES = 256 << 10;
-    /** A larger activity, or one behind so many others, is read from the rows when its turn comes. */
-    private static final int MAX_CACHED_TASK_BYTES = 4 << 10;
-    private static final int MAX_CACHED_TASKS = 4_096;
 
     private final Transition change;
     private final Head.Builder head;
@@ -56,7 +54,7 @@ final class EpisodeRecording {
 
     static HubReply apply(Transition change, EpisodeAnswer answer) {
         Lease lease = change.hub.backlog.leaseOf(answer.getToken());
-        if (lease == null || !lease.work.isEpisode() || lease.taken == 0) {
+        if (lease == null || !lease.work.isEpisode() || lease.startedMillis == 0) {
             return HubReply.UNCHANGED;
         }
         if (change.hub.backlog.tasks() >= WorkflowLimits.MAX_OPEN_TASKS
@@ -64,6 +62,7 @@ final class EpisodeRecording {
             change.hub.backlog.release(lease, true);
             return HubReply.UNCHANGED;
         }
+        lease.worker.hasAnswered = true;
         new EpisodeRecording(change, lease, answer).record();
         change.save();
         return HubReply.CHANGED;
@@ -72,12 +71,19 @@ final class EpisodeRecording {
     private void record() {
         change.dropEpisode();
         head.clearHold().setStatus(Status.RUNNING).setEpisodeMillis(Math.max(head.getEpisodeMillis(), lease.startedMillis));
+        if (lease.worker.profile.isRole() && change.hub.hasRewindLevel()) {
+            head.setOfRole(true);
+        }
+        if (head.getOfRole() && ending.filter(EpisodeRecording::replacesTooLargeAnswer).isPresent()) {
+            change.exceedLimit(ending.get().getEnd().getFailure().getMessage());
+            return;
+        }
         setCustomStatus(answer.getCustomStatus().getValueBytes());
         List<Action> actions = answer.getActionsList().stream().filter(this::counts).toList();
         List<Event> events = actions.stream().map(this::eventOf).toList();
         Optional<String> excess = excess(actions, events);
         if (excess.isPresent()) {
-            change.failForLimit(excess.get());
+            change.exceedLimit(excess.get());
             return;
         }
         change.hub.meterActions(actions.size());
@@ -91,6 +97,17 @@ final class EpisodeRecording {
         answer.getActionsList().stream().filter(Action::hasTerminate).map(Action::getTerminate)
                 .forEach(request -> change.hub.send(Command.newBuilder().setId(request.getId()).setTerminate(request)));
         ending.ifPresent(this::end);
+        if (ending.isEmpty() && answer.getCached() && lease.worker.profile.isRole()) {
+            change.hub.backlog.cachedRuns.add(lease, head);
+            if (change.workflow.cached == null && head.getInboxCount() == 0) {
+                change.workflow.cached = CachedHistory.withoutPast();
+            }
+        }
+    }
+
+    /** The node of the worker makes such an end. */
+    private static boolean replacesTooLargeAnswer(Action end) {
+        return end.getId() == Events.INCOMING && end.getEnd().getFailure().getType().equals(Events.LIMIT_EXCEEDED);
     }
 
     /** Nobody would take the outcome of an activity or timer of the last episode. */
@@ -104,6 +121,10 @@ final class EpisodeRecording {
     }
 
     private Optional<String> excess(List<Action> actions, List<Event> events) {
+        if (actions.stream().anyMatch(Action::hasChild) && rowBytes() > WorkflowLimits.MAX_COMMAND_BYTES) {
+            return Optional.of("all that one episode schedules has at most " + WorkflowLimits.MAX_COMMAND_BYTES
+                    + " bytes with the ids and names that its children get, not " + rowBytes());
+        }
         if (ending.isPresent()) {
             return Optional.empty();
         }
@@ -119,6 +140,14 @@ final class EpisodeRecording {
                     + " open activities, timers and children");
         }
         return change.historyExcess(1 + events.size(), events.stream().mapToLong(Events::bytesOf).sum());
+    }
+
+    private long rowBytes() {
+        int idBytes = head.getIdBytes().size();
+        int parentBytes = parentInfo(head, WorkflowLimits.MAX_HISTORY_EVENTS).getSerializedSize();
+        return head.getCustomStatusBytes() + answer.getActionsList().stream().mapToLong(action ->
+                ActionSizes.bytesOf(action, idBytes)
+                        + (action.hasChild() ? parentBytes + action.getChild().getIdBytes().size() : 0)).sum();
     }
 
     private Event eventOf(Action action) {
@@ -146,7 +175,7 @@ final class EpisodeRecording {
         head.setHistoryEvents(head.getHistoryEvents() + 1 + Inbox.events(head, taken))
                 .setHistoryBytes(head.getHistoryBytes() + Inbox.bytes(head, taken)
                         + Events.bytesOf(Events.episodeStarted(lease.startedMillis)))
-                .setInboxFrom(head.getInboxFrom() + taken).clearInbox().addAllInbox(rest);
+                .setInboxFrom(head.getInboxFrom() + taken).clearInbox().addAllInbox(rest).clearEpisodeDue();
         if (change.workflow.cached != null) {
             change.workflow.cached.record(lease.startedMillis, taken, events);
         }
@@ -169,9 +198,9 @@ final class EpisodeRecording {
 
     private void begin(Event event, int row) {
         switch (event.getKindCase()) {
-            case TASK_SCHEDULED -> beginTask(event, row);
+            case TASK_SCHEDULED -> change.openTask(event, row);
             case TIMER_CREATED -> beginTimer(event);
-            case CHILD_CREATED -> beginChild(event);
+            case CHILD_CREATED -> change.hub.send(change.openChild(event).setStart(startOfChild(head, event)));
             default -> {
                 SignalSent sent = event.getSignalSent();
                 Signal.Builder signal = Signal.newBuilder().setName(sent.getName());
@@ -187,42 +216,22 @@ final class EpisodeRecording {
         }
     }
 
-    private void beginTask(Event event, int row) {
-        OpenTask task = OpenTask.newBuilder().setName(event.getTaskScheduled().getName())
-                .setVersion(event.getTaskScheduled().getVersion().getValue()).setExecution(head.getExecution()).setEpisodeRow(row)
-                .setBytes(Events.bytesOf(event)).setSinceMillis(change.nowMillis).build();
-        change.hub.batch.put(HubRows.task(change.id, event.getId()), task.toByteArray());
-        boolean cached = task.getBytes() <= MAX_CACHED_TASK_BYTES && change.hub.backlog.tasks() < MAX_CACHED_TASKS;
-        change.hub.backlog.addTask(new Work.Key(change.id, event.getId()), task,
-                cached ? Events.taskRequest(change.id, head.getExecutionId(), event) : null);
-    }
-
     /** A workflow that has seen a clock far ahead keeps that time. Its timers then take as long as they would have. */
     private void beginTimer(Event event) {
         long aheadMillis = lease.startedMillis - change.nowMillis;
-        long dueMillis =
-                Events.millis(event.getTimerCreated().getFireAt()) - (aheadMillis > CloudClock.NEAR_MILLIS ? aheadMillis : 0);
-        Event fired = Event.newBuilder().setTimerFired(event.getTimerCreated().toBuilder().setTimerId(event.getId())).build();
-        byte[] key = change.hub.schedule(Command.newBuilder().setId(change.id).setExecution(head.getExecution())
-                .setOutcome(fired),
-                dueMillis, change.nowMillis);
-        change.openStep(event.getId(), Step.newBuilder().setMailKey(ByteString.copyFrom(key)));
+        change.openTimer(event,
+                Events.millis(event.getTimerCreated().getFireAt()) - (aheadMillis > CloudClock.NEAR_MILLIS ? aheadMillis : 0));
     }
 
-    private void beginChild(Event event) {
-        Child child = event.getChildCreated();
-        Start.Builder start = Start.newBuilder().setStarted(Events.started(child).setParent(parentInfo(event.getId())))
-                .addAllReplaceable(Events.FINISHED);
-        change.hub.send(Command.newBuilder().setId(child.getId()).setStart(start)
-                .setParent(Parent.newBuilder().setId(change.id).setExecution(head.getExecution()).setTaskId(event.getId())));
-        change.openStep(event.getId(), Step.newBuilder().setChildId(child.getId()));
-        head.setHasChildren(true);
+    static Start startOfChild(HeadOrBuilder parent, Event created) {
+        return Start.newBuilder().addAllReplaceable(Events.FINISHED)
+                .setStarted(Events.started(created.getChildCreated()).setParent(parentInfo(parent, created.getId()))).build();
     }
 
-    private ParentInfo parentInfo(int taskId) {
-        ParentInfo.Builder parent = ParentInfo.newBuilder().setTaskId(taskId).setName(Events.text(head.getName()))
-                .setExecution(Execution.newBuilder().setId(change.id).setExecutionId(Events.text(head.getExecutionId())));
-        return (head.hasVersion() ? parent.setVersion(head.getVersion()) : parent).build();
+    private static ParentInfo parentInfo(HeadOrBuilder parent, int taskId) {
+        ParentInfo.Builder info = ParentInfo.newBuilder().setTaskId(taskId).setName(Events.text(parent.getName()))
+                .setExecution(Execution.newBuilder().setId(parent.getId()).setExecutionId(Events.text(parent.getExecutionId())));
+        return (parent.hasVersion() ? info.setVersion(parent.getVersion()) : info).build();
     }
 
     private void setCustomStatus(ByteString status) {
@@ -239,6 +248,9 @@ final class EpisodeRecording {
         if (end.getStatus() == Status.CONTINUED_AS_NEW) {
             continueAsNew(end, carriedOver(end));
             return;
+        }
+        if (head.getOfRole()) {
+            head.setCompensationValue(end.getCompensationValue());
         }
         Ended.Builder ended = Ended.newBuilder().setStatus(end.getStatus());
         if (end.hasResult()) {
@@ -257,6 +269,7 @@ final class EpisodeRecording {
 
     /** The new start and what is carried over go in front of the signals that no episode has taken. */
     private void continueAsNew(End end, List<Event> carried) {
+        noteRound();
         change.closeAllSteps();
         change.deleteHistory(head.getInboxFrom());
         List<Integer> rest = new ArrayList<>(head.getInboxList());
@@ -273,7 +286,10 @@ final class EpisodeRecording {
         if (!end.getNewVersion().getValue().isEmpty() || head.hasVersion()) {
             started.setVersion(end.getNewVersion().getValue().isEmpty() ? head.getVersion() : end.getNewVersion());
         }
-        if (head.hasParent()) {
+        Events.copy(head.hasTrace(), head.getTrace(), started::setTrace);
+        if (head.hasParentInfo()) {
+            started.setParent(head.getParentInfo());
+        } else if (head.hasParent()) {
             started.setParent(ParentInfo.newBuilder().setTaskId(head.getParent().getTaskId())
                     .setExecution(Execution.newBuilder().setId(head.getParent().getId())));
         }
@@ -284,5 +300,15 @@ final class EpisodeRecording {
         carried.forEach(signal -> change.receive(change.signal(signal.getSignal(), change.nowMillis)));
         head.addAllInbox(rest);
         change.hub.meterActions(1);
+    }
+
+    private void noteRound() {
+        if (head.getRoundMillis() != 0) {
+            head.addRounds(Round.newBuilder().setStartedMillis(head.getRoundMillis()).setEndedMillis(change.nowMillis)
+                    .setHistoryEvents(head.getHistoryEvents()));
+        }
+        if (head.getRoundsCount() > WorkflowLimits.MAX_ROUNDS) {
+            head.removeRounds(0);
+        }
     }
 }

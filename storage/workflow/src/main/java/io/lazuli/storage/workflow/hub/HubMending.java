@@ -23,7 +23,8 @@ import java.util.stream.Stream;
  */
 public final class HubMending {
 
-    private static final byte[] DERIVED = {HubRows.FINISHED, HubRows.OPEN_EPISODE, HubRows.LONG_HISTORY, HubRows.INDEX};
+    private static final byte[] DERIVED =
+            {HubRows.FINISHED, HubRows.OPEN_EPISODE, HubRows.LONG_HISTORY, HubRows.INDEX, HubRows.TERM};
     private static final byte[] OF_WORKFLOWS =
             {HubRows.TASK, HubRows.CUSTOM_STATUS, HubRows.EVENT, HubRows.EPISODE, HubRows.END, HubRows.STEP};
 
@@ -34,7 +35,8 @@ public final class HubMending {
     private HubMending(RecoveredStore store, PartitionId partition, Header found) {
         this.store = store;
         this.partition = partition;
-        this.header = found.toBuilder().clearCounts().clearBytes();
+        // The hub builds the index of terms again.
+        this.header = found.toBuilder().clearCounts().clearBytes().clearIndexed().clearIndexedTo();
     }
 
     /**
@@ -76,7 +78,7 @@ public final class HubMending {
         }
         Optional.ofNullable(Inbox.openEpisode(head)).ifPresent(open -> rows.add(new RowOp.Put(
                 HubRows.openEpisode(head.getId()),
-                open.toBuilder().setSinceMillis(head.getUpdatedMillis()).build().toByteArray())));
+                open.toBuilder().clearLargeMib().setSinceMillis(head.getUpdatedMillis()).build().toByteArray())));
         store.write(partition, rows);
         header.putCounts(phase.code(), header.getCountsOrDefault(phase.code(), 0) + 1)
                 .setBytes(header.getBytes() + Transition.bytesOf(head));

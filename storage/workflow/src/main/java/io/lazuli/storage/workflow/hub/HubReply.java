@@ -53,6 +53,27 @@ public sealed interface HubReply extends WireMessage {
      * @param outSinceMillis 0 unless a worker has it
      * @param deliveries since the hub's actor has started
      * @param worker the label of the one that has it
+     * @param crashes of role hosts that have run it
      */
-    record WorkView(int taskId, long outSinceMillis, int deliveries, boolean served, boolean large, String worker) {}
+    record WorkView(int taskId, long outSinceMillis, int deliveries, boolean served, boolean large, String worker,
+            int crashes) {}
+
+    /** @param workers in the order in which they have come */
+    record Workers(List<WorkerView> workers) implements HubReply {}
+
+    /**
+     * One connected worker.
+     *
+     * @param label the instance of a role, or the address of a program
+     * @param code the version of a role; empty for a program
+     * @param sinceMillis since when the hub's actor knows it
+     * @param episodes that it has now, as {@code tasks}
+     * @param maxTasks 0 while it drains
+     * @param silent whether its node is late
+     * @param isolated whether it is kept free for a step that may have crashed its instance
+     * @param filters how many names it serves; 0 for all
+     * @param names the first of those
+     */
+    record WorkerView(String label, String code, long sinceMillis, int episodes, int tasks, int maxTasks, boolean silent,
+            boolean isolated, int filters, List<String> names) {}
 }

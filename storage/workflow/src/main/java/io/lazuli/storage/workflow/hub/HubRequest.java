@@ -40,6 +40,12 @@ public sealed interface HubRequest extends HubCommand, PartitionRequest, WireMes
     /** Asks for the {@link HubReply.OpenWork} of one workflow. */
     record Inspect(String entityId, String id, ActorRef<HubReply> replyTo) implements Asked {}
 
+    /** Asks for the hub's {@link HubReply.Workers}. From format level 21 on. */
+    record ListWorkers(String entityId, ActorRef<HubReply> replyTo) implements Asked {}
+
+    /** Changes the hub's settings. A negative value keeps the present one. From format level 21 on. */
+    record Configure(String entityId, long stepTimeoutMillis, int maxItemMib, ActorRef<HubReply> replyTo) implements Asked {}
+
     /** Ends the pause of a restored hub. */
     record Resume(String entityId, ActorRef<HubReply> replyTo) implements Asked {}
 
@@ -50,8 +56,12 @@ public sealed interface HubRequest extends HubCommand, PartitionRequest, WireMes
     record Sync(String entityId, ActorRef<SessionNews> session, WorkerProfile profile, List<String> held, long sentNanos)
             implements HubRequest {}
 
-    /** The item is offered again, after a delay that grows with its deliveries. */
-    record Release(String entityId, String token) implements HubRequest {}
+    /**
+     * The item is offered again, after a delay that grows with its deliveries.
+     *
+     * @param uncached whether the worker has dropped the run that the episode continues. It comes again at once, with its past
+     */
+    record Release(String entityId, String token, boolean uncached) implements HubRequest {}
 
     /** The worker is gone. */
     record Leave(String entityId, ActorRef<SessionNews> session) implements HubRequest {}

@@ -1,10 +1,12 @@
 package io.lazuli.storage.workflow.hub;
 
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.partition.writer.OpenBatch;
 import io.lazuli.storage.partition.writer.SealedBatch;
 import io.lazuli.storage.partition.writer.UsageCounter;
 import io.lazuli.storage.store.Increment;
+import io.lazuli.storage.workflow.Events;
 import io.lazuli.storage.workflow.proto.Command;
 import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.proto.OpenEpisode;
@@ -38,6 +40,7 @@ final class HubState {
     final Mailbox longMail = new Mailbox(HubRows.LONG_MAIL);
     final OpenBatch batch = new OpenBatch();
     final Header.Builder header;
+    final TermIndex terms = new TermIndex(this);
 
     private final RandomGenerator random;
     private long sealedBatches;
@@ -48,6 +51,7 @@ final class HubState {
         this.header = header.toBuilder();
         this.backlog = backlog;
         this.random = random;
+        backlog.configure(header.getSettings());
     }
 
     /** @param backlog an empty one, which gets the open work */
@@ -63,6 +67,33 @@ final class HubState {
                         .forEach(entry -> backlog.putEpisode(entry.getKey(), entry.getValue())))
                 .thenCompose(read -> rows.header())
                 .thenApply(header -> new HubState(header.orElse(Header.getDefaultInstance()), backlog, random));
+    }
+
+    /** Whether it writes the forms of {@link FormatLevel#REWIND}. */
+    boolean hasRewindLevel() {
+        return header.getFormatLevel() >= FormatLevel.REWIND;
+    }
+
+    /** The next batch stores it. */
+    void reachRewindLevel() {
+        if (!hasRewindLevel()) {
+            header.setFormatLevel(FormatLevel.REWIND)
+                    .setIndexed(header.getCountsMap().values().stream().allMatch(count -> count == 0));
+        }
+    }
+
+    /** A negative value keeps the present one. */
+    void configure(long stepTimeoutMillis, int maxItemMib) {
+        reachRewindLevel();
+        Events.copy(stepTimeoutMillis >= 0, stepTimeoutMillis, header.getSettingsBuilder()::setStepTimeoutMillis);
+        Events.copy(maxItemMib >= 0, maxItemMib, header.getSettingsBuilder()::setMaxItemMib);
+        backlog.configure(header.getSettings());
+        saveHeader();
+    }
+
+    /** Begins a batch, if nothing else has. */
+    void saveHeader() {
+        batch.put(HubRows.header(), header.build().toByteArray());
     }
 
     long nextNumber() {
@@ -134,7 +165,8 @@ final class HubState {
             header.setPauseMillis(header.getPauseMillis() + Math.max(0, nowMillis - header.getPausedSinceMillis()))
                     .setResumedMillis(nowMillis).clearPausedSinceMillis();
         }
-        batch.put(HubRows.header(), header.setPaused(false).build().toByteArray());
+        header.setPaused(false);
+        saveHeader();
     }
 
     /** The number of the batch that has all decisions so far. */
@@ -143,7 +175,7 @@ final class HubState {
     }
 
     SealedBatch seal() {
-        batch.put(HubRows.header(), header.build().toByteArray());
+        saveHeader();
         return new SealedBatch(++sealedBatches, batch.take());
     }
 

@@ -1,6 +1,8 @@
 package io.lazuli.storage.workflow.hub;
 
+import io.lazuli.storage.workflow.Events;
 import io.lazuli.storage.workflow.WorkflowLimits;
+import io.lazuli.storage.workflow.proto.Event;
 import io.lazuli.storage.workflow.proto.Head;
 import io.lazuli.storage.workflow.proto.HeadOrBuilder;
 import io.lazuli.storage.workflow.proto.OpenEpisode;
@@ -15,6 +17,11 @@ final class Inbox {
     private static final int MAX_EPISODE_BYTES = 256 << 10;
 
     private Inbox() {}
+
+    /** What the head keeps of an event. */
+    static int entryOf(Event event) {
+        return event.hasSignal() || event.hasStarted() ? Events.bytesOf(event) : -Events.bytesOf(event);
+    }
 
     /** Of the first places. */
     static long bytes(HeadOrBuilder head, int places) {
@@ -74,8 +81,12 @@ final class Inbox {
             return null;
         }
         long bytes = bytes(head, nextEpisode(head, false));
-        return bytes == 0 ? null : OpenEpisode.newBuilder().setName(head.getName()).setVersion(head.getVersion().getValue())
-                .setLarge(head.getHistoryBytes() + bytes > WorkflowLimits.MAX_ITEM_BYTES)
-                .addAllHeldBy(head.getHold().getCodesList()).build();
+        if (bytes == 0 && !head.getEpisodeDue()) {
+            return null;
+        }
+        int itemMib = (int) Math.ceilDiv(head.getHistoryBytes() + bytes + WorkflowLimits.ITEM_FRAMING_BYTES, 1 << 20);
+        boolean large = itemMib > WorkflowLimits.DEFAULT_ITEM_MIB;
+        return OpenEpisode.newBuilder().setName(head.getName()).setVersion(head.getVersion().getValue()).setLarge(large)
+                .setLargeMib(large ? itemMib : 0).addAllHeldBy(head.getHold().getCodesList()).build();
     }
 }

@@ -11,9 +11,11 @@ final class Lease {
     long bytes;
     /** When the item was sent; {@link Long#MAX_VALUE} until then. */
     long sentTick = Long.MAX_VALUE;
-    /** Of an episode: how many places of the inbox it takes, and its time. */
+    /** Of an episode: how many places of the inbox it takes, and its time. That is 0 until the item is made. */
     int taken;
     long startedMillis;
+    /** Of a suspect: whether the process of its worker has no other work. That is not known of one that was adopted. */
+    boolean alone;
 
     Lease(Work work, Worker worker, String token, long sinceMillis) {
         this.work = work;

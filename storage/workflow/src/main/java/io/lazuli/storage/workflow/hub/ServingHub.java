@@ -1,6 +1,7 @@
 package io.lazuli.storage.workflow.hub;
 
 import io.lazuli.kernel.Failures;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.partition.writer.Calls;
@@ -13,13 +14,17 @@ import io.lazuli.storage.workflow.WorkflowLimits;
 import io.lazuli.storage.workflow.directory.HubPlace;
 import io.lazuli.storage.workflow.proto.Command;
 import io.lazuli.storage.workflow.proto.Delivery;
+import io.lazuli.storage.workflow.proto.Head;
 import io.lazuli.storage.workflow.proto.OpenEpisode;
 import io.lazuli.storage.workflow.rows.HubReader;
 import io.lazuli.storage.workflow.rows.HubRows;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.PreRestart;
@@ -49,6 +54,13 @@ final class ServingHub {
     /** Three minutes without a request, a worker or a change. */
     private static final int MAX_IDLE_TICKS = 1_800;
 
+    /**
+     * A command that waits for its {@link Lookup}.
+     *
+     * @param finish is given the reply
+     */
+    private record Pending(Command command, Consumer<HubReply> finish, Runnable refuse) {}
+
     private final ActorContext<HubCommand> context;
     private final HubPlace place;
     private final PartitionId partition;
@@ -60,6 +72,11 @@ final class ServingHub {
     private final Turns<HubReply> turns;
     private final WorkingSet workflows = new WorkingSet();
     private final Waiters waiters = new Waiters();
+    /** One is read at a time, since each may hold a whole history. */
+    private final Deque<Pending> lookups = new ArrayDeque<>();
+    /** A mail that needs a lookup. It waits for all earlier mail, and all later mail waits for it. */
+    private Mailbox.Mail barrier;
+    private boolean barrierBegun;
     /** Reads what is durable. */
     private HubReader rows;
     private long durableBatch;
@@ -92,6 +109,8 @@ final class ServingHub {
                 .onMessage(Hub.TurnSettled.class, this::turnSettled)
                 .onMessage(Hub.Loaded.class, loaded -> afterRead(loaded.error(), () -> workflows.loaded(loaded.workflow())))
                 .onMessage(Hub.Refilled.class, read -> afterRead(read.error(), () -> read.mailbox().refilled(read.page())))
+                .onMessage(Hub.HeadsRead.class, read -> afterRead(read.error(), () -> state.terms.read(read.page())))
+                .onMessage(Hub.LookedUp.class, read -> afterRead(read.error(), () -> lookedUp(read.found())))
                 .onMessage(Hub.Checked.class, checked -> checked.named() ? Behaviors.same() : leave())
                 .onMessage(Hub.RolesRead.class, this::rolesRead)
                 .onMessageEquals(Hub.Tick.TICK, this::tick)
@@ -108,7 +127,7 @@ final class ServingHub {
             case HubRequest.Sync sync -> sync(sync);
             case HubRequest.Release release ->
                     Optional.ofNullable(state.backlog.leaseOf(release.token()))
-                    .ifPresent(lease -> state.backlog.release(lease, true));
+                    .ifPresent(release.uncached() ? state.backlog::releaseUncached : lease -> state.backlog.release(lease, true));
             case HubRequest.Leave leave -> state.backlog.leave(leave.session());
         }
         return work();
@@ -129,6 +148,12 @@ final class ServingHub {
                     turns.add(describe.replyTo()::tell, state.backlog.overview(state.header.getPaused()), 0);
             case HubRequest.Inspect inspect -> turns.add(inspect.replyTo()::tell,
                     new HubReply.OpenWork(state.header.getPaused(), state.backlog.workOf(inspect.id())), 0);
+            case HubRequest.ListWorkers list ->
+                    turns.add(list.replyTo()::tell, new HubReply.Workers(state.backlog.workerViews()), 0);
+            case HubRequest.Configure configure -> {
+                turns.add(configure.replyTo()::tell, HubReply.CHANGED, 0);
+                state.configure(configure.stepTimeoutMillis(), configure.maxItemMib());
+            }
             case HubRequest.Resume resume -> {
                 turns.add(resume.replyTo()::tell, new HubReply.Done(state.header.getPaused()), 0);
                 state.resume(needs.clock().epochMillis());
@@ -138,8 +163,21 @@ final class ServingHub {
 
     /** A full disk refuses new work. It takes the results of what has run, and all that ends or deletes. */
     private void change(HubRequest.Change request, Command command) {
-        if ((command.hasStart() || command.hasSignal()) && !hasRoom()) {
+        if ((command.hasStart() || command.hasSignal() || command.hasRewind()) && !hasRoom()) {
             request.replyTo().tell(NO_ROOM);
+            return;
+        }
+        if (command.hasRewind() || command.hasCrashed()) {
+            // The sender knows that the cloud has reached the level.
+            state.reachRewindLevel();
+        }
+        if (command.hasRewind()) {
+            calls.begin(request.call(), request.replyTo());
+            pendingRequests++;
+            lookUp(new Pending(command, reply -> {
+                pendingRequests--;
+                turns.add(request.call(), request.replyTo(), reply, 0);
+            }, () -> calls.answer(request.call(), request.replyTo(), Hub.ENDING)));
             return;
         }
         submit(request, command.getId(), request.command().length,
@@ -217,9 +255,41 @@ final class ServingHub {
     }
 
     private HubReply apply(Workflow workflow, Command command, boolean mailed) {
-        HubReply reply = Commands.apply(new Transition(state, workflow, needs.clock().epochMillis()), command, mailed);
+        return apply(workflow, change -> Commands.apply(change, command, mailed));
+    }
+
+    private HubReply apply(Workflow workflow, Function<Transition, HubReply> decide) {
+        HubReply reply = decide.apply(new Transition(state, workflow, needs.clock().epochMillis()));
         waiters.takeOver(workflow).forEach(this::endWait);
         return reply;
+    }
+
+    private void lookUp(Pending pending) {
+        lookups.add(pending);
+        if (lookups.size() == 1) {
+            beginLookup();
+        }
+    }
+
+    private void beginLookup() {
+        Command command = lookups.element().command();
+        submit(command.getId(), workflow -> {
+            Head head = workflow.head;
+            boolean indexed = state.header.getIndexed();
+            afterTurn(() -> context.pipeToSelf(Lookup.read(rows, place.name(), command, head, indexed),
+                    (found, error) -> new Hub.LookedUp(epoch, found, error)));
+        });
+    }
+
+    private void lookedUp(Lookup.Result found) {
+        submit(lookups.element().command().getId(), workflow -> {
+            if (found.isCurrent().test(workflow.head)) {
+                lookups.remove().finish().accept(apply(workflow, found.apply()));
+            }
+            if (!lookups.isEmpty()) {
+                beginLookup();
+            }
+        });
     }
 
     private Behavior<HubCommand> turnSettled(Hub.TurnSettled settled) {
@@ -280,26 +350,38 @@ final class ServingHub {
 
     /** Does whatever can be done now. */
     private Behavior<HubCommand> work() {
+        if (needs.store().formatLevel().hasReached(FormatLevel.REWIND)) {
+            state.reachRewindLevel();
+        }
         do {
             boolean progress = !stopping;
             while (progress && !turns.isFull() && state.batch.bytes() < MAX_TURN_BYTES) {
-                progress = workflows.runNext(state::latestBatch) || !state.header.getPaused() && (deliverMail() || handOut());
+                progress = workflows.runNext(state::latestBatch)
+                        || (!state.header.getPaused() && (deliverMail() || timeOut() || handOut())) || state.terms.addNext();
             }
             if (!stopping) {
                 refill(state.mail);
                 refill(state.longMail);
+                backfill();
             }
         } while (startTurn());
         return stopping && turns.isEmpty() && state.batch.isEmpty() ? Behaviors.stopped() : Behaviors.same();
     }
 
     private boolean deliverMail() {
+        if (barrier != null) {
+            return beginBarrier();
+        }
         if (state.mail.inDelivery() + state.longMail.inDelivery() >= MAX_MAIL_IN_DELIVERY
                 || state.backlog.episodes() >= MAX_EPISODES_FOR_MAIL) {
             return false;
         }
         Mailbox.Mail mail = state.takeMail(needs.clock());
-        if (mail != null) {
+        if (mail != null && Lookup.isNeededBy(mail.command())) {
+            idleTicks = 0;
+            barrier = mail;
+            barrierBegun = false;
+        } else if (mail != null) {
             idleTicks = 0;
             submit(mail.command().getId(), workflow -> {
                 state.deleteMail(mail.key());
@@ -311,6 +393,37 @@ final class ServingHub {
         return mail != null;
     }
 
+    private boolean beginBarrier() {
+        if (barrierBegun || state.mail.inDelivery() + state.longMail.inDelivery() > 1) {
+            return false;
+        }
+        barrierBegun = true;
+        lookUp(new Pending(barrier.command(), reply -> {
+            state.deleteMail(barrier.key());
+            barrier = null;
+        }, () -> { }));
+        return true;
+    }
+
+    private boolean timeOut() {
+        Work task = state.backlog.takeTimedOut(needs.clock().epochMillis());
+        if (task != null) {
+            Command failure = Command.newBuilder().setId(task.key.id()).setExecution(task.execution)
+                    .setOutcome(Outcomes.timedOut(task.key.taskId(), state.header.getSettings().getStepTimeoutMillis())).build();
+            submit(task.key.id(), workflow -> apply(workflow, failure, true));
+        }
+        return task != null;
+    }
+
+    private void backfill() {
+        if (!state.header.getIndexed() && hasRoom()) {
+            state.terms.beginPage().ifPresent(range -> {
+                idleTicks = 0;
+                afterTurn(() -> context.pipeToSelf(rows.page(range), (page, error) -> new Hub.HeadsRead(epoch, page, error)));
+            });
+        }
+    }
+
     private boolean handOut() {
         Lease lease = state.backlog.hasWorkers() && hasRoom() ? state.backlog.next(needs.clock().epochMillis()) : null;
         if (lease == null) {
@@ -319,7 +432,7 @@ final class ServingHub {
         if (lease.work.isEpisode()) {
             submit(lease.work.key.id(), workflow -> sendEpisode(lease, workflow));
         } else {
-            Delivery delivery = Deliveries.ofTask(lease);
+            Delivery delivery = Deliveries.ofTask(lease, state.backlog.takeRequest(lease.work));
             afterTurn(() -> send(lease, delivery));
         }
         return true;
@@ -336,9 +449,12 @@ final class ServingHub {
             state.batch.delete(HubRows.openEpisode(workflow.id));
         } else if (!state.backlog.serves(lease.worker, Lane.Key.of(open))) {
             state.backlog.release(lease, false);
+            state.backlog.putEpisode(workflow.id, open);
         } else {
-            Delivery delivery = Deliveries.ofEpisode(lease, workflow, needs.clock().epochMillis());
-            state.backlog.weigh(lease, workflow.head.getHistoryBytes() + Inbox.bytes(workflow.head, lease.taken));
+            String continues = state.backlog.cachedRuns.take(lease, workflow.head);
+            Delivery delivery = Deliveries.ofEpisode(lease, workflow, continues, needs.clock().epochMillis());
+            state.backlog.weigh(lease,
+                    (continues.isEmpty() ? workflow.head.getHistoryBytes() : 0) + Inbox.bytes(workflow.head, lease.taken));
             if (delivery.hasItem()) {
                 send(lease, delivery);
             } else {
@@ -350,7 +466,8 @@ final class ServingHub {
     private void send(Lease lease, Delivery delivery) {
         if (lease.isValid()) {
             state.backlog.sent(lease);
-            lease.worker.session.tell(new SessionNews.Deliver(rows.at().index(), lease.worker.syncNanos, delivery.toByteArray()));
+            lease.worker.session.tell(new SessionNews.Deliver(
+                    rows.at().index(), lease.worker.syncNanos, delivery.toByteArray(), lease.worker.hasAnswered));
         }
     }
 
@@ -401,6 +518,8 @@ final class ServingHub {
 
     private void refuseUndecided() {
         workflows.refuseAll();
+        lookups.forEach(pending -> pending.refuse().run());
+        lookups.clear();
         waiters.takeAll().forEach(waiter -> waiter.replyTo().tell(Hub.ENDING));
     }
 }

@@ -15,8 +15,9 @@ public sealed interface SessionNews extends WireMessage {
      * @param readIndex from which on the rows have all that the item names
      * @param syncNanos of the session's last sync that the hub had got. It tells the session how old this message is at most
      * @param delivery a {@code Delivery} of {@code stored.proto}
+     * @param hasAnswered whether the hub has taken an answer to an earlier item of this session
      */
-    record Deliver(long readIndex, long syncNanos, byte[] delivery) implements SessionNews {}
+    record Deliver(long readIndex, long syncNanos, byte[] delivery, boolean hasAnswered) implements SessionNews {}
 
     /** These items need no answer any more. */
     record Obsolete(List<String> tokens) implements SessionNews {}

@@ -1,5 +1,6 @@
 package io.lazuli.storage.workflow.hub;
 
+import com.google.protobuf.ByteString;
 import io.lazuli.storage.workflow.Events;
 import io.lazuli.storage.workflow.WorkToken;
 import io.lazuli.storage.workflow.WorkflowLimits;
@@ -10,7 +11,9 @@ import io.lazuli.storage.workflow.proto.Event;
 import io.lazuli.storage.workflow.proto.Execution;
 import io.lazuli.storage.workflow.proto.Head;
 import io.lazuli.storage.workflow.proto.OpenEpisode;
+import io.lazuli.storage.workflow.proto.OpenTask;
 import io.lazuli.storage.workflow.proto.Parent;
+import io.lazuli.storage.workflow.proto.Remark;
 import io.lazuli.storage.workflow.proto.Signal;
 import io.lazuli.storage.workflow.proto.Started;
 import io.lazuli.storage.workflow.proto.Status;
@@ -24,7 +27,12 @@ import java.util.Optional;
 /** One change of one workflow. It has the moves that commands and episodes share, and {@link #save} keeps the indexes in line. */
 final class Transition {
 
+    /** The start of the message of a history's limits. */
+    static final String HISTORY_LIMIT = "a history has at most ";
+
     private static final int NANOS_PER_MILLI = 1_000_000;
+    /** A larger activity, or one behind others of so many bytes, is read from the rows when its turn comes. */
+    private static final int MAX_CACHED_TASK_BYTES = 4 << 10;
 
     final HubState hub;
     final Workflow workflow;
@@ -50,7 +58,12 @@ final class Transition {
         String executionId = started.getExecution().getExecutionId().getValue();
         head.setExecution(hub.nextNumber()).setExecutionId(executionId.isEmpty() ? hub.randomId() : executionId)
                 .setName(started.getName()).clearVersion().clearEpisodeRows().clearHistoryEvents().clearHistoryBytes()
-                .clearSentBelow().clearHasChildren();
+                .clearSentBelow().clearRewoundFrom().clearOverLimit();
+        if (hub.hasRewindLevel()) {
+            head.setRoundMillis(nowMillis);
+        } else {
+            head.clearHasChildren();
+        }
         if (started.hasVersion()) {
             head.setVersion(started.getVersion());
         }
@@ -78,7 +91,7 @@ final class Transition {
     /** Appends to the inbox. */
     void receive(Event event) {
         hub.batch.put(HubRows.event(id, head.getInboxFrom() + head.getInboxCount()), event.toByteArray());
-        head.addInbox(event.hasSignal() || event.hasStarted() ? Events.bytesOf(event) : -Events.bytesOf(event));
+        head.addInbox(Inbox.entryOf(event));
         if (workflow.cached != null) {
             workflow.cached.inbox.add(event);
         }
@@ -96,11 +109,55 @@ final class Transition {
     /** Says which limit the history would pass with so much more. */
     Optional<String> historyExcess(int moreEvents, long moreBytes) {
         String advice = "; a workflow that goes on for long has to continue as new";
-        if (head.getHistoryEvents() + head.getInboxCount() + moreEvents > WorkflowLimits.MAX_HISTORY_EVENTS) {
-            return Optional.of("a history has at most " + WorkflowLimits.MAX_HISTORY_EVENTS + " events" + advice);
+        int maxEvents = head.getOverLimit() ? WorkflowLimits.MAX_COMPENSATING_EVENTS : WorkflowLimits.MAX_HISTORY_EVENTS;
+        long maxBytes = head.getOverLimit() ? WorkflowLimits.MAX_COMPENSATING_BYTES : WorkflowLimits.MAX_HISTORY_BYTES;
+        if (head.getHistoryEvents() + head.getInboxCount() + moreEvents > maxEvents) {
+            return Optional.of(HISTORY_LIMIT + maxEvents + " events" + advice);
         }
-        return head.getHistoryBytes() + Inbox.bytes(head) + moreBytes > WorkflowLimits.MAX_HISTORY_BYTES
-                ? Optional.of("a history has at most " + WorkflowLimits.MAX_HISTORY_BYTES + " bytes" + advice) : Optional.empty();
+        return head.getHistoryBytes() + Inbox.bytes(head) + moreBytes > maxBytes
+                ? Optional.of(HISTORY_LIMIT + maxBytes + " bytes" + advice) : Optional.empty();
+    }
+
+    /** Appends a mark for roles to the history. The next episode sees it, even if nothing has come in. */
+    void mark(Event.Builder mark) {
+        Event event = mark.build();
+        record(EpisodeRow.newBuilder().addEvents(event));
+        if (workflow.cached != null) {
+            workflow.cached.addToPast(List.of(event));
+        }
+        demandEpisode();
+    }
+
+    void demandEpisode() {
+        head.setEpisodeDue(true);
+        dropEpisode();
+    }
+
+    /** Offers the activity that the event of this row has scheduled. */
+    void openTask(Event event, int row) {
+        OpenTask task = OpenTask.newBuilder().setName(event.getTaskScheduled().getName())
+                .setVersion(event.getTaskScheduled().getVersion().getValue()).setExecution(head.getExecution()).setEpisodeRow(row)
+                .setBytes(Events.bytesOf(event)).setSinceMillis(nowMillis).build();
+        hub.batch.put(HubRows.task(id, event.getId()), task.toByteArray());
+        boolean cached = task.getBytes() <= MAX_CACHED_TASK_BYTES && hub.backlog.cachesMoreTasks();
+        hub.backlog.addTask(
+                new Work.Key(id, event.getId()), task, cached ? Events.taskRequest(id, head.getExecutionId(), event) : null);
+    }
+
+    void openTimer(Event event, long dueMillis) {
+        Event fired = Event.newBuilder().setTimerFired(event.getTimerCreated().toBuilder().setTimerId(event.getId())).build();
+        byte[] key = hub.schedule(
+                Command.newBuilder().setId(id).setExecution(head.getExecution()).setOutcome(fired), dueMillis, nowMillis);
+        openStep(event.getId(), Step.newBuilder().setMailKey(ByteString.copyFrom(key)));
+    }
+
+    /** Waits for the child that the event has created, and returns the start of a mail to it. */
+    Command.Builder openChild(Event event) {
+        String childId = event.getChildCreated().getId();
+        openStep(event.getId(), Step.newBuilder().setChildId(childId));
+        head.setHasChildren(true);
+        return Command.newBuilder().setId(childId)
+                .setParent(Parent.newBuilder().setId(id).setExecution(head.getExecution()).setTaskId(event.getId()));
     }
 
     void openStep(int taskId, Step.Builder step) {
@@ -138,7 +195,13 @@ final class Transition {
         }
     }
 
-    void failForLimit(String message) {
+    /** The workflow of a role is told to compensate, once. Any other fails at once. */
+    void exceedLimit(String message) {
+        if (head.getOfRole() && !head.getOverLimit()) {
+            head.setOverLimit(true);
+            mark(Events.at(nowMillis).setLimitExceeded(Remark.newBuilder().setText(Events.text(message))));
+            return;
+        }
         end(Events.INCOMING,
                 Ended.newBuilder().setStatus(Status.FAILED).setFailure(Events.failure(Events.LIMIT_EXCEEDED, message)).build());
     }
@@ -148,7 +211,7 @@ final class Transition {
         Event event = Events.at(nowMillis).setId(actionId).setEnded(ended).build();
         hub.batch.put(HubRows.ending(id), event.toByteArray());
         head.setStatus(ended.getStatus()).setCompletedMillis(nowMillis).setEndBytes(Events.bytesOf(event)).clearHold()
-                .clearAwaitsStart();
+                .clearAwaitsStart().clearEpisodeDue();
         workflow.cached = null;
         if (head.hasParent()) {
             tellParent(head.getParent(), ended);
@@ -197,8 +260,13 @@ final class Transition {
         } else {
             hub.batch.put(HubRows.head(id), after.toByteArray());
         }
-        if (after == null || bytesOf(after) > CachedHistory.MAX_BYTES) {
+        if (workflow.cached != null && (after == null || !workflow.cached.trimTo(after))) {
             workflow.cached = null;
+        }
+        if (before == null && after != null) {
+            hub.terms.add(after);
+        } else if (before != null && after == null) {
+            hub.terms.remove(before);
         }
         hub.header.setBytes(hub.header.getBytes() + bytesOf(after) - bytesOf(before));
         if (before == null || after == null || Phase.of(before) != Phase.of(after)) {
@@ -246,7 +314,7 @@ final class Transition {
         }
         OpenEpisode dated = after.toBuilder().setSinceMillis(nowMillis).build();
         if (!after.equals(before)) {
-            hub.batch.put(HubRows.openEpisode(id), dated.toByteArray());
+            hub.batch.put(HubRows.openEpisode(id), dated.toBuilder().clearLargeMib().build().toByteArray());
         }
         hub.backlog.putEpisode(id, dated);
     }

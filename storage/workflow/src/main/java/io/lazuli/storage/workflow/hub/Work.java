@@ -30,6 +30,10 @@ final class Work {
     /** Null unless it is out. */
     Lease lease;
     int deliveries;
+    /** Of an activity, as in its row. */
+    int crashes;
+    /** When the worker of an SDK first got the activity; 0 until then. */
+    long startedMillis;
     /** The number of the worker that had it last. */
     long lastWorker;
     /** While it is delayed, the tick at which it joins its lane. */
@@ -45,9 +49,16 @@ final class Work {
         this.execution = task.getExecution();
         this.episodeRow = task.getEpisodeRow();
         this.bytes = task.getBytes();
+        this.crashes = task.getCrashes();
     }
 
     boolean isEpisode() {
         return key.taskId == WorkToken.EPISODE;
+    }
+
+    /** The row of an activity. */
+    OpenTask row() {
+        return OpenTask.newBuilder().setName(lane.key.name()).setVersion(lane.key.version()).setExecution(execution)
+                .setEpisodeRow(episodeRow).setBytes(bytes).setSinceMillis(sinceMillis).setCrashes(crashes).build();
     }
 }

@@ -9,9 +9,12 @@ final class Worker {
 
     /** Of the items that are out. One more is sent while there are fewer. */
     private static final long WINDOW_BYTES = 16L << 20;
+    private static final int MAX_SHOWN_NAMES = 10;
 
     final long number;
     final ActorRef<SessionNews> session;
+    final WorkerProcess process;
+    final long sinceMillis;
     final Map<String, Lease> leases = new HashMap<>();
     /** Only its window may change. */
     WorkerProfile profile;
@@ -22,18 +25,34 @@ final class Worker {
     /** Its session is late, so it gets nothing new. */
     boolean silent;
 
-    Worker(long number, ActorRef<SessionNews> session, WorkerProfile profile) {
+    /** Whether the hub has taken an answer to one of its items. */
+    boolean hasAnswered;
+
+    Worker(long number, ActorRef<SessionNews> session, WorkerProfile profile, WorkerProcess process, long sinceMillis) {
         this.number = number;
         this.session = session;
+        this.process = process;
+        this.sinceMillis = sinceMillis;
         this.profile = profile;
     }
 
     boolean hasRoomFor(Work work) {
-        return !silent && bytes < WINDOW_BYTES
+        return !silent && !process.isIsolated() && bytes < WINDOW_BYTES
                 && (work.isEpisode() ? episodes < profile.maxEpisodes() : leases.size() - episodes < profile.maxTasks());
     }
 
     int loadFor(Work work) {
         return work.lastWorker == number ? Integer.MAX_VALUE : leases.size();
+    }
+
+    /** False if it is silent or drains. */
+    boolean takesWork() {
+        return !silent && profile.maxTasks() > 0;
+    }
+
+    HubReply.WorkerView view() {
+        return new HubReply.WorkerView(profile.label(), profile.code(), sinceMillis, episodes, leases.size() - episodes,
+                profile.maxTasks(), silent, process.isIsolated(), profile.filters().size(),
+                profile.filters().stream().limit(MAX_SHOWN_NAMES).map(WorkerProfile.Filter::name).toList());
     }
 }

@@ -12,9 +12,12 @@ import java.util.List;
  * @param loneSignals whether each signal needs an episode of its own. The Java SDK 1.5.0 carries over all signals of its last
  *     episode, also those that it has consumed
  * @param code names the version of a role's code; empty for a worker that never holds a workflow
+ * @param anyItemSize whether its SDK has no limit for messages by default
+ * @param takesSentSignals false for the session of an earlier version, which would pass them on to any worker
+ * @param process the same for the instances of a role that share a JVM; otherwise empty
  */
 public record WorkerProfile(String label, List<Filter> filters, int maxEpisodes, int maxTasks, boolean streamsHistory,
-        boolean loneSignals, String code) {
+        boolean loneSignals, String code, boolean anyItemSize, boolean takesSentSignals, String process) {
 
     public static final int MAX_FILTERS = 2_000;
     /** Of each kind. */
@@ -27,17 +30,25 @@ public record WorkerProfile(String label, List<Filter> filters, int maxEpisodes,
      */
     public record Filter(boolean workflow, String name, List<String> versions) {}
 
+    public WorkerProfile {
+        // A node of an earlier version sends none.
+        process = process == null ? "" : process;
+    }
+
     /** The same worker, which takes nothing new. */
     public WorkerProfile draining() {
-        return new WorkerProfile(label, filters, 0, 0, streamsHistory, loneSignals, code);
+        return new WorkerProfile(label, filters, 0, 0, streamsHistory, loneSignals, code, anyItemSize, takesSentSignals,
+                process);
     }
 
     boolean isRole() {
         return !code.isEmpty();
     }
 
-    boolean serves(Lane.Key lane, Reserved reserved) {
-        if (lane.large() && !streamsHistory || lane.heldBy().contains(code)) {
+    /** @param maxItemMib the hub's setting; 0 for none */
+    boolean serves(Lane.Key lane, Reserved reserved, int maxItemMib) {
+        boolean fits = streamsHistory || (maxItemMib == 0 ? anyItemSize || !lane.large() : lane.largeMib() <= maxItemMib);
+        if (!fits || lane.heldBy().contains(code)) {
             return false;
         }
         if (filters.isEmpty()) {

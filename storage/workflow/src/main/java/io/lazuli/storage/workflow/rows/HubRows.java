@@ -9,6 +9,7 @@ import io.lazuli.storage.workflow.WorkflowLimits;
 import io.lazuli.storage.workflow.proto.Head;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.List;
 
 /**
  * The keys of a hub's rows. A durable format. Numbers are big-endian, and ids have no NUL.
@@ -28,6 +29,7 @@ import java.util.Arrays;
  * o id                       the Event that has ended it
  * r id                       OpenEpisode
  * s id NUL task(4)           Step
+ * t term(16) created(8) id   nothing: the index of all workflows by each {@link Term}
  * w id                       nothing: the index of open workflows with {@link #hasLongHistory long histories}
  * x phase(1) created(8) id   the code of its Phase: the index of all workflows
  * </pre>
@@ -47,6 +49,7 @@ public final class HubRows {
     public static final byte EPISODE = 'h';
     public static final byte END = 'o';
     public static final byte STEP = 's';
+    public static final byte TERM = 't';
     public static final byte LONG_HISTORY = 'w';
     public static final byte INDEX = 'x';
 
@@ -141,6 +144,7 @@ public final class HubRows {
         int from = switch (key[0]) {
             case INDEX -> 2 + Long.BYTES;
             case FINISHED -> 1 + Long.BYTES;
+            case TERM -> 1 + Term.BYTES + Long.BYTES;
             default -> 1;
         };
         int to = key.length - switch (key[0]) {
@@ -155,15 +159,26 @@ public final class HubRows {
         return ByteBuffer.allocate(1 + 2 * Long.BYTES).put(tag).putLong(dueMillis).putLong(number).array();
     }
 
-    /** Of the key of a mail or of an entry of either index. */
+    /** Of the key of a mail or of an entry of an index. */
     public static long millisOf(byte[] key) {
-        return ByteBuffer.wrap(key).getLong(key[0] == INDEX ? 2 : 1);
+        return ByteBuffer.wrap(key).getLong(key[0] == INDEX ? 2 : key[0] == TERM ? 1 + Term.BYTES : 1);
     }
 
     public static byte[] index(Phase phase, long createdMillis, String id) {
         byte[] text = id.getBytes(UTF_8);
         return ByteBuffer.allocate(2 + Long.BYTES + text.length).put(INDEX).put((byte) phase.code()).putLong(createdMillis)
                 .put(text).array();
+    }
+
+    public static byte[] term(Term term, long createdMillis, String id) {
+        byte[] text = id.getBytes(UTF_8);
+        return ByteBuffer.allocate(1 + Term.BYTES + Long.BYTES + text.length).put(TERM).putLong(term.high()).putLong(term.low())
+                .putLong(createdMillis).put(text).array();
+    }
+
+    /** The entries of a workflow in the index of terms. They stay the same for all its life. */
+    public static List<byte[]> terms(Head head) {
+        return Term.of(head).map(term -> term(term, head.getCreatedMillis(), head.getId())).toList();
     }
 
     public static byte[] finished(long completedMillis, String id) {

@@ -104,7 +104,7 @@ class HubPropertyTest {
         String megabyte = "m".repeat(WorkflowLimits.MAX_PAYLOAD_BYTES);
         for (int step = 0; hub.workflow("loop").isOpen(); step++) {
             Lease lease = hub.lease();
-            Deliveries.ofEpisode(lease, hub.workflow("loop"), hub.clock.epochMillis());
+            Deliveries.ofEpisode(lease, hub.workflow("loop"), "", hub.clock.epochMillis());
             hub.apply(Command.newBuilder().setId("loop").setAnswer(EpisodeAnswer.newBuilder().setToken(lease.token).addActions(
                     Action.newBuilder().setId(step)
                     .setTask(ScheduleTask.newBuilder().setName("poll").setInput(Events.text(megabyte))))));

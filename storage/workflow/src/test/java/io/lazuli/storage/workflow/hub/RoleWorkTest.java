@@ -21,8 +21,8 @@ import org.junit.jupiter.api.Test;
 /** What a hub does only for the workflows of roles. */
 class RoleWorkTest {
 
-    private static final WorkerProfile ROLE =
-            new WorkerProfile("", List.of(new WorkerProfile.Filter(true, "order", List.of())), 1, 1, true, false, "code");
+    private static final WorkerProfile ROLE = new WorkerProfile(
+            "", List.of(new WorkerProfile.Filter(true, "order", List.of())), 1, 1, true, false, "code", false, true, "");
 
     private final SimulatedHub hub = new SimulatedHub(Seeds.random());
 

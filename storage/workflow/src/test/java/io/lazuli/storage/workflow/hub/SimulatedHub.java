@@ -10,7 +10,9 @@ import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.store.MemoryRowStore;
 import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.store.RowBatch;
+import io.lazuli.storage.store.RowRange;
 import io.lazuli.storage.store.StoreLimits;
+import io.lazuli.storage.workflow.HubName;
 import io.lazuli.storage.workflow.proto.Command;
 import io.lazuli.storage.workflow.proto.Delivery;
 import io.lazuli.storage.workflow.proto.EpisodeRequest;
@@ -21,6 +23,7 @@ import io.lazuli.storage.workflow.rows.HubReader;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -30,6 +33,8 @@ final class SimulatedHub {
 
     private static final PartitionId PARTITION = new PartitionId(0, PartitionKind.MAP, "hub test/test/1");
 
+    private static final HubName NAME = HubName.ofDeployment("test", "shop");
+
     final ManualClock clock = new ManualClock(1_700_000_000_000L);
     final HubReader rows;
     HubState state;
@@ -38,8 +43,15 @@ final class SimulatedHub {
     private final Map<String, Workflow> inMemory = new HashMap<>();
     private final RandomGenerator random;
     private long epoch;
+    private boolean hasRewindLevel;
 
     SimulatedHub(RandomGenerator random) {
+        this(random, true);
+    }
+
+    /** @param hasRewindLevel false for a hub that writes the forms of the release before, until {@link #upgrade} */
+    SimulatedHub(RandomGenerator random, boolean hasRewindLevel) {
+        this.hasRewindLevel = hasRewindLevel;
         this.random = random;
         this.rows = new HubReader(store, PARTITION, ReadPoint.latest(), Runnable::run);
         restart();
@@ -50,6 +62,25 @@ final class SimulatedHub {
         epoch = Blocking.await(store.claim(PARTITION)).epoch();
         inMemory.clear();
         state = Blocking.await(HubState.read(rows, new Backlog(1, epoch), random));
+        if (hasRewindLevel) {
+            state.reachRewindLevel();
+        }
+    }
+
+    void upgrade() {
+        hasRewindLevel = true;
+        restart();
+    }
+
+    /** Adds all workflows to the index of terms. */
+    void backfill() {
+        for (Optional<RowRange> page = state.terms.beginPage(); page.isPresent(); page = state.terms.beginPage()) {
+            state.terms.read(Blocking.await(rows.page(page.get())));
+            while (state.terms.addNext()) {
+                commit();
+            }
+            commit();
+        }
     }
 
     Workflow workflow(String id) {
@@ -79,7 +110,7 @@ final class SimulatedHub {
 
     /** Leases the next work to one worker that takes everything, and has lost what it had. Null if none waits. */
     Lease lease() {
-        return lease(new WorkerProfile("", List.of(), 1_000, 1_000, true, false, ""));
+        return lease(new WorkerProfile("", List.of(), 1_000, 1_000, true, false, "", false, true, ""));
     }
 
     Lease lease(WorkerProfile profile) {
@@ -95,7 +126,7 @@ final class SimulatedHub {
     /** The events of an episode. Those of the hub's memory must be those of the rows. */
     List<Event> eventsOf(Lease lease) {
         Workflow workflow = workflow(lease.work.key.id());
-        Delivery delivery = Deliveries.ofEpisode(lease, workflow, clock.epochMillis());
+        Delivery delivery = Deliveries.ofEpisode(lease, workflow, "", clock.epochMillis());
         Head taking = workflow.head.toBuilder().clearInbox().addAllInbox(workflow.head.getInboxList().subList(0, lease.taken))
                 .build();
         History history = Blocking.await(History.read(rows, taking)).orElseThrow();
@@ -114,12 +145,19 @@ final class SimulatedHub {
     }
 
     private HubReply apply(Command command, boolean mailed) {
-        HubReply reply = Commands.apply(new Transition(state, workflow(command.getId()), clock.epochMillis()), command, mailed);
+        Workflow workflow = workflow(command.getId());
+        Transition change = new Transition(state, workflow, clock.epochMillis());
+        HubReply reply = !Lookup.isNeededBy(command) ? Commands.apply(change, command, mailed) : Blocking.await(
+                Lookup.read(rows, NAME, command, workflow.head, state.header.getIndexed())).apply().apply(change);
+        commit();
+        return reply;
+    }
+
+    private void commit() {
         if (!state.batch.isEmpty()) {
             assertTrue(state.batch.bytes() < StoreLimits.MAX_BATCH_BYTES - (1 << 20), "a batch of " + state.batch.bytes()
                     + " bytes");
             Blocking.await(store.commit(new RowBatch(PARTITION, epoch, state.seal().ops())));
         }
-        return reply;
     }
 }

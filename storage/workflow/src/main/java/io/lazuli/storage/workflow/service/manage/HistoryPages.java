@@ -79,6 +79,8 @@ public final class HistoryPages {
                     .payload(event.getSignal().hasInput(), event.getSignal().getInput()).as("Signal");
             case SUSPENDED -> parts.remark(event.getSuspended()).as("Suspended");
             case RESUMED -> parts.remark(event.getResumed()).as("Resumed");
+            case REWOUND -> parts.remark(event.getRewound()).as("Rewound");
+            case LIMIT_EXCEEDED -> parts.remark(event.getLimitExceeded()).as("LimitExceeded");
             case TERMINATED -> parts.remark(event.getTerminated()).as("Terminated");
             case ENDED -> parts.end(event.getEnded()).as("Ended");
             case KIND_NOT_SET -> parts.as("Unknown");

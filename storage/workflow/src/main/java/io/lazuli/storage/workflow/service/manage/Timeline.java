@@ -76,6 +76,8 @@ final class Timeline {
             case SIGNAL_SENT -> moment("sent", event);
             case SUSPENDED -> moment("suspended", event);
             case RESUMED -> moment("resumed", event);
+            case REWOUND -> moment("rewound", event);
+            case LIMIT_EXCEEDED -> moment("limit", event);
             case ENDED -> moment("ended", event);
             // The end that follows a termination tells the same.
             case TERMINATED, KIND_NOT_SET -> { }

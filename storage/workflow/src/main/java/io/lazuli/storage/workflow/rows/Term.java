@@ -1,0 +1,45 @@
+package io.lazuli.storage.workflow.rows;
+
+import io.lazuli.storage.workflow.proto.Head;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** A name, a tag or a parent by which workflows are indexed, as the start of its SHA-256. A durable format. */
+public record Term(long high, long low) {
+
+    static final int BYTES = 2 * Long.BYTES;
+
+    /** Letter case does not count. */
+    public static Term ofName(String name) {
+        return of("name " + name.toLowerCase(Locale.ROOT));
+    }
+
+    public static Term ofTag(String key, String value) {
+        return of("tag " + key.length() + " " + key + value);
+    }
+
+    /** It also has the children of earlier workflows with that id. {@link Ancestry} tells them apart. */
+    public static Term ofParent(String id) {
+        return of("parent " + id);
+    }
+
+    static Stream<Term> of(Head head) {
+        Stream<Term> own = head.hasParent() ? Stream.of(ofName(head.getName()), ofParent(head.getParent().getId()))
+                : Stream.of(ofName(head.getName()));
+        return Stream.concat(own, head.getTagsMap().entrySet().stream().map(tag -> ofTag(tag.getKey(), tag.getValue())));
+    }
+
+    private static Term of(String text) {
+        try {
+            ByteBuffer digest =
+                    ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(text.getBytes(StandardCharsets.UTF_8)));
+            return new Term(digest.getLong(), digest.getLong());
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
+        }
+    }
+}
