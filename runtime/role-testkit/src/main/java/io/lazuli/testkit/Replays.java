@@ -41,7 +41,7 @@ final class Replays {
                     ? new HistoryEvent.Started(begun(started.version()), started.input()) : event).toList();
             List<Object> before = deedsOf(recorded.decision());
             List<Object> now =
-                    deedsOf(replay(new Episode(run.id, run.executionId, past.subList(0, recorded.pastEvents()), fresh)));
+                    deedsOf(replay(new Episode(run.id, run.executionId, past.subList(0, recorded.pastEvents()), fresh, false)));
             for (int i = 0; i < before.size(); i++) {
                 if (!before.get(i).equals(now.get(i))) {
                     throw new AssertionError("a replay of the workflow '" + run.id + "' differs from its run, which had "
@@ -64,7 +64,7 @@ final class Replays {
                     Stream.concat(saved.history().stream(), saved.inbox().stream()).mapToLong(Event::timeMillis).max()
                     .orElse(0))));
             fresh.addAll(eventsOf(saved, saved.inbox()));
-            replay(new Episode(saved.id(), saved.executionId(), past, fresh));
+            replay(new Episode(saved.id(), saved.executionId(), past, fresh, false));
             return;
         }
         int last = past.size() - 1;
@@ -73,8 +73,8 @@ final class Replays {
         }
         List<HistoryEvent> fresh = past.stream().skip(Math.max(0, last)).filter(event -> !(event instanceof HistoryEvent.Taken))
                 .toList();
-        List<Action> actions = replay(new Episode(saved.id(), saved.executionId(), past.subList(0, Math.max(0, last)), fresh))
-                .actions();
+        List<Action> actions = replay(
+                new Episode(saved.id(), saved.executionId(), past.subList(0, Math.max(0, last)), fresh, false)).actions();
         Object deed = actions.isEmpty() ? "a wait" : deedOf(actions.getLast());
         boolean completed = end.get().failure() == null;
         if (actions.isEmpty() || !(completed ? actions.getLast() instanceof Action.Complete

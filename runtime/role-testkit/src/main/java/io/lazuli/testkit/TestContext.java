@@ -202,7 +202,7 @@ final class TestContext implements RoleContext {
     }
 
     WorkflowCode codeOf(WorkflowRole<?, ?> workflow) {
-        return new WorkflowCode(workflow, this, () -> node().json, this::workflowRoleOf);
+        return new WorkflowCode(workflow, this, () -> node().json, this::workflowRoleOf, false);
     }
 
     private WorkflowClient workflows() {

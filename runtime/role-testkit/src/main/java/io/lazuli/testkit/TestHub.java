@@ -98,7 +98,7 @@ final class TestHub {
         run.taken = true;
         List<HistoryEvent> fresh = new ArrayList<>(List.of(new HistoryEvent.EpisodeStarted(clock.millis())));
         fresh.addAll(run.inbox);
-        return new Episode(run.id, run.executionId, List.copyOf(run.past), List.copyOf(fresh));
+        return new Episode(run.id, run.executionId, List.copyOf(run.past), List.copyOf(fresh), false);
     }
 
     /** Follows each {@link #take(TestRun)}, with or without a decision. */

@@ -125,7 +125,7 @@ class ReplayPropertiesTest {
     }
 
     private WorkflowCode codeOf(Program program) {
-        return new WorkflowCode(program, context, () -> context.node().json, type -> "flow");
+        return new WorkflowCode(program, context, () -> context.node().json, type -> "flow", false);
     }
 
     /** A hub that does all at random. */
@@ -148,7 +148,7 @@ class ReplayPropertiesTest {
             for (int time = 0; time < MAX_EPISODES; time++) {
                 random.ints(random.nextInt(4)).forEach(any -> inbox.add(nextEvent()));
                 inbox.addFirst(new HistoryEvent.EpisodeStarted(time));
-                Episode episode = new Episode("w", "e", List.copyOf(past), List.copyOf(inbox));
+                Episode episode = new Episode("w", "e", List.copyOf(past), List.copyOf(inbox), false);
                 List<Action> actions = decide(episode).actions();
                 past.addAll(inbox);
                 inbox.clear();

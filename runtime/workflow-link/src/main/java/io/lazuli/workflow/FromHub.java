@@ -74,7 +74,10 @@ final class FromHub {
             case TIMER_FIRED -> new HistoryEvent.TimerFired(step);
             case SIGNAL -> new HistoryEvent.Signaled(
                     event.getSignal().getName(), payload(event.getSignal().hasInput(), event.getSignal().getInput()));
-            case SIGNAL_SENT, SUSPENDED, RESUMED, TERMINATED, ENDED, KIND_NOT_SET -> null;
+            case SIGNAL_SENT -> new HistoryEvent.SignalSent(event.getId(), event.getSignalSent().getName());
+            case REWOUND -> new HistoryEvent.Rewound();
+            case LIMIT_EXCEEDED -> new HistoryEvent.LimitExceeded(event.getLimitExceeded().getText().getValue());
+            case SUSPENDED, RESUMED, TERMINATED, ENDED, KIND_NOT_SET -> null;
         });
     }
 
@@ -109,8 +112,8 @@ final class FromHub {
 
         @Override
         public WorkflowMessage.Work next() {
-            Episode page =
-                    new Episode(episode.getId(), episode.getExecutionId().getValue(), new ArrayList<>(), new ArrayList<>());
+            Episode page = new Episode(episode.getId(), episode.getExecutionId().getValue(), new ArrayList<>(), new ArrayList<>(),
+                    episode.getShowsSentSignals());
             int end = position + PAGE_EVENTS;
             for (long bytes = 0; hasNext() && position < end && bytes < PAGE_BYTES; position++) {
                 boolean past = position < episode.getPastCount();
@@ -118,7 +121,7 @@ final class FromHub {
                 event(event).ifPresent((past ? page.past() : page.fresh())::add);
                 bytes += Events.bytesOf(event);
             }
-            return new WorkflowMessage.Replay(token, page, !hasNext());
+            return new WorkflowMessage.Replay(token, episode.getContinues(), page, !hasNext());
         }
     }
 }

@@ -40,6 +40,7 @@ final class RoleSession implements WorkerSession.Sink {
     private final HubName hub;
     private final InstanceSpec instance;
     private final Link link;
+    private final String nodeId;
     private final CompletableFuture<Reply> served = new CompletableFuture<>();
     /** Null until the run asks for work. Guarded by this object, as the next two. */
     private WorkerSession session;
@@ -47,11 +48,12 @@ final class RoleSession implements WorkerSession.Sink {
     /** Items whose answers the hub has not got. */
     private int open;
 
-    RoleSession(Hubs hubs, HubName hub, InstanceSpec instance, Link link) {
+    RoleSession(Hubs hubs, HubName hub, InstanceSpec instance, Link link, String nodeId) {
         this.hubs = hubs;
         this.hub = hub;
         this.instance = instance;
         this.link = link;
+        this.nodeId = nodeId;
     }
 
     /** As {@link WorkflowRequest.Serve}. */
@@ -66,8 +68,10 @@ final class RoleSession implements WorkerSession.Sink {
         }
         List<WorkerProfile.Filter> filters = Stream.concat(Stream.of(new WorkerProfile.Filter(true, role, List.of())),
                 taskNames.stream().map(name -> new WorkerProfile.Filter(false, name, List.of()))).toList();
-        session = hubs.creatingClient(hub).serve(new WorkerProfile(
-                instance.key().toString(), filters, MAX_EPISODES, instance.options().maxSteps(), true, false, code()), this);
+        // A node has one role host for each generation of a role.
+        String process = nodeId + "/" + role + "/" + instance.roleGeneration();
+        session = hubs.creatingClient(hub).serve(new WorkerProfile(instance.key().toString(), filters, MAX_EPISODES,
+                instance.options().maxSteps(), true, false, code(), true, true, process), this);
         link.closed().thenRun(this::drain);
         return served;
     }
@@ -144,9 +148,11 @@ final class RoleSession implements WorkerSession.Sink {
     private final class Answering {
 
         private final String token;
+        private final boolean isStep;
 
         Answering(WorkItem item) {
             this.token = item.getToken();
+            this.isStep = item.hasTask();
         }
 
         /** @param failure null if there is an answer */
@@ -154,13 +160,15 @@ final class RoleSession implements WorkerSession.Sink {
             Completions completions = hubs.client(hub).completions();
             return CompletableFuture.completedStage(answer)
                     .thenCompose(given -> failure == null ? complete(completions, given)
-                            : CompletableFuture.failedStage(failure))
+                            : countCrash(completions).thenCompose(counted -> CompletableFuture.<Void>failedStage(failure)))
                     .handle((recorded, refusal) -> {
                         if (refusal != null) {
                             LOG.info("work of {} is offered again: {}", instance.key(), RequestException.messageOf(refusal));
                         }
                         forget(token);
-                        if ((refusal != null || answer instanceof WorkflowMessage.Abandoned) && isLinked()) {
+                        if (answer instanceof WorkflowMessage.Uncached) {
+                            completions.uncached(token);
+                        } else if ((refusal != null || answer instanceof WorkflowMessage.Abandoned) && isLinked()) {
                             completions.abandon(token);
                         }
                         return null;
@@ -169,14 +177,22 @@ final class RoleSession implements WorkerSession.Sink {
 
         private CompletionStage<Void> complete(Completions completions, WorkflowMessage answer) {
             return switch (answer) {
-                case WorkflowMessage.Decided(Decision.Proceed proceed) ->
-                        completions.complete(ToHub.answer(token, proceed), () -> true);
-                case WorkflowMessage.Decided(Decision.Hold hold) -> completions.hold(token, hold.reason(), code(), () -> true);
+                case WorkflowMessage.Decided(Decision.Proceed proceed, boolean cached) ->
+                        completions.complete(ToHub.answer(token, proceed, cached), () -> true);
+                case WorkflowMessage.Decided(Decision.Hold hold, boolean cached) ->
+                        completions.hold(token, hold.reason(), code(), () -> true);
                 case WorkflowMessage.TooLarge tooLarge -> completions.complete(ToHub.tooLarge(token), () -> true);
                 case WorkflowMessage.Ran ran -> completions.complete(ToHub.answer(token, ran.outcome()), () -> true);
+                case WorkflowMessage.Uncached uncached -> CompletableFuture.completedStage(null);
                 case WorkflowMessage.Abandoned abandoned -> CompletableFuture.completedStage(null);
                 default -> RequestException.failed("a reply does not fit its request");
             };
+        }
+
+        /** The session still holds the step, so the hub hears of the crash before it offers that again. */
+        private CompletionStage<Void> countCrash(Completions completions) {
+            return !isStep || isLinked() ? CompletableFuture.completedStage(null) : link.endedByCrash()
+                    .thenCompose(crashed -> crashed ? completions.crashed(token) : CompletableFuture.completedStage(null));
         }
 
         private boolean isLinked() {

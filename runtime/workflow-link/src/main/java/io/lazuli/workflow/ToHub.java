@@ -5,6 +5,7 @@ import io.lazuli.storage.workflow.Events;
 import io.lazuli.storage.workflow.WorkflowLimits;
 import io.lazuli.storage.workflow.client.Answers;
 import io.lazuli.storage.workflow.proto.Action;
+import io.lazuli.storage.workflow.proto.Compensation;
 import io.lazuli.storage.workflow.proto.End;
 import io.lazuli.storage.workflow.proto.EpisodeAnswer;
 import io.lazuli.storage.workflow.proto.Execution;
@@ -29,8 +30,8 @@ final class ToHub {
 
     private ToHub() {}
 
-    static EpisodeAnswer answer(String token, Decision.Proceed decision) {
-        EpisodeAnswer.Builder answer = EpisodeAnswer.newBuilder().setToken(token);
+    static EpisodeAnswer answer(String token, Decision.Proceed decision, boolean cached) {
+        EpisodeAnswer.Builder answer = EpisodeAnswer.newBuilder().setToken(token).setCached(cached);
         payload(decision.customStatus(), answer::setCustomStatus);
         decision.actions().forEach(action -> write(action, answer.addActionsBuilder().setId(action.step())));
         return answer.build();
@@ -46,7 +47,7 @@ final class ToHub {
         return answer.build();
     }
 
-    /** Fails the workflow, in place of an answer that cannot pass the link. */
+    /** Tells the hub of the limit, in place of an answer that cannot pass the link. */
     static EpisodeAnswer tooLarge(String token) {
         return Answers.failing(EpisodeAnswer.newBuilder().setToken(token).build(), Events.LIMIT_EXCEEDED,
                 "all that one episode schedules has at most " + WorkflowLimits.MAX_ANSWER_BYTES + " bytes and "
@@ -70,7 +71,8 @@ final class ToHub {
             case SendSignal signal -> payload(signal.payload(), action.getSignalBuilder()
                     .setName(signal.name()).setTarget(Execution.newBuilder().setId(signal.workflowId()))::setInput);
             case Complete complete -> payload(complete.result(), action.getEndBuilder().setStatus(Status.COMPLETED)::setResult);
-            case Fail fail -> action.getEndBuilder().setStatus(Status.FAILED).setFailure(failure(fail.failure()));
+            case Fail fail -> action.getEndBuilder().setStatus(Status.FAILED).setFailure(failure(fail.failure()))
+                    .setCompensation(fail.compensated() ? Compensation.COMPENSATION_BEGUN : Compensation.COMPENSATION_NOT_BEGUN);
             case Cancel cancel -> action.getEndBuilder().setStatus(Status.CANCELED).setFailure(failure(cancel.failure()));
             case ContinueAsNew next -> write(next, action.getEndBuilder().setStatus(Status.CONTINUED_AS_NEW));
         }

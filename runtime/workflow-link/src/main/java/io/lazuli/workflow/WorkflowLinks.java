@@ -14,6 +14,7 @@ import io.lazuli.support.link.RequestException;
 import io.lazuli.support.link.WorkflowRequest;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
@@ -23,6 +24,8 @@ final class WorkflowLinks implements NodeServices.OfWorkflows {
 
     private final Hubs hubs;
     private final DeploymentHubs names;
+    /** Tells the role hosts of this node from those of others. */
+    private final String nodeId = UUID.randomUUID().toString();
     /** The names of the workflow roles, by deployment. */
     private volatile Map<String, List<String>> roles = Map.of();
 
@@ -42,7 +45,7 @@ final class WorkflowLinks implements NodeServices.OfWorkflows {
         String deployment = instance.key().deployment();
         HubName hub = names.nameOf(instance);
         RoleCalls calls = new RoleCalls(hubs, hub, () -> roles.getOrDefault(deployment, List.of()));
-        RoleSession session = new RoleSession(hubs, hub, instance, link);
+        RoleSession session = new RoleSession(hubs, hub, instance, link, nodeId);
         return request -> switch (request) {
             case WorkflowRequest.Call asked when WorkflowMessage.of(asked.body()) instanceof WorkflowMessage.Call call ->
                     calls.answer(call).thenApply(WorkflowMessage::toReply);

@@ -8,6 +8,7 @@ import io.lazuli.support.link.RequestException;
 import io.lazuli.support.link.WorkflowRequest;
 import io.lazuli.support.workflow.Decision;
 import io.lazuli.support.workflow.Episode;
+import io.lazuli.support.workflow.RunCache;
 import io.lazuli.support.workflow.Task;
 import io.lazuli.support.workflow.TaskOutcome;
 import io.lazuli.support.workflow.WorkflowCode;
@@ -29,6 +30,7 @@ final class WorkflowThreads implements Endpoint {
     private static final CompletionStage<Reply> TAKEN = CompletableFuture.completedStage(Reply.Result.HANDLED);
 
     private final WorkflowCode code;
+    private final RunCache runs;
     /** The hub does not count a step that it has given up, but that step may be slow to yield to its interrupt. */
     private final Semaphore stepSlots;
     private final System.Logger log;
@@ -40,6 +42,7 @@ final class WorkflowThreads implements Endpoint {
 
     WorkflowThreads(WorkflowCode code, int maxSteps, System.Logger log, ThreadFactory threads) {
         this.code = code;
+        this.runs = new RunCache(code, RunCache.USUAL_MIN_EVENTS);
         this.stepSlots = new Semaphore(maxSteps);
         this.log = log;
         this.threads = threads;
@@ -53,7 +56,7 @@ final class WorkflowThreads implements Endpoint {
         }
         return switch (work) {
             case WorkflowMessage.Replay page ->
-                    collect(page).map(whole -> start(page.token(), () -> replay(whole))).orElse(TAKEN);
+                    collect(page).map(whole -> start(page.token(), () -> replay(page, whole))).orElse(TAKEN);
             case WorkflowMessage.RunStep step -> start(step.token(), () -> run(step.task()));
             case WorkflowMessage.Obsolete obsolete -> interrupt(obsolete.token());
         };
@@ -70,6 +73,7 @@ final class WorkflowThreads implements Endpoint {
         List<Thread> left;
         synchronized (this) {
             closed = true;
+            runs.close();
             left = List.copyOf(running.values());
             abandonAll();
         }
@@ -83,7 +87,8 @@ final class WorkflowThreads implements Endpoint {
         Episode page = replay.page();
         Episode all = incomplete.computeIfAbsent(
                 replay.token(),
-                first -> new Episode(page.workflowId(), page.executionId(), new ArrayList<>(), new ArrayList<>()));
+                first -> new Episode(
+                        page.workflowId(), page.executionId(), new ArrayList<>(), new ArrayList<>(), page.showsSentSignals()));
         all.past().addAll(page.past());
         all.fresh().addAll(page.fresh());
         return replay.last() ? Optional.of(incomplete.remove(replay.token())) : Optional.empty();
@@ -124,12 +129,16 @@ final class WorkflowThreads implements Endpoint {
         return TAKEN;
     }
 
-    private WorkflowMessage replay(Episode episode) throws InterruptedException {
-        Decision decision = code.replay(episode);
+    private WorkflowMessage replay(WorkflowMessage.Replay request, Episode episode) throws InterruptedException {
+        Optional<RunCache.Decided> decided = runs.decide(request.token(), request.continues(), episode);
+        if (decided.isEmpty()) {
+            return new WorkflowMessage.Uncached();
+        }
+        Decision decision = decided.get().decision();
         if (decision instanceof Decision.Hold hold) {
             log.log(Level.WARNING, "workflow " + episode.workflowId() + " is held: " + hold.reason());
         }
-        return new WorkflowMessage.Decided(decision);
+        return new WorkflowMessage.Decided(decision, decided.get().cached());
     }
 
     private WorkflowMessage run(Task task) throws InterruptedException {

@@ -35,7 +35,7 @@ final class WorkflowWorker implements WorkerRole {
         this.spec = spec;
         this.role = role;
         this.instance = instance;
-        this.code = new WorkflowCode(role, instance, instance.node()::json, instance.node()::roleOf);
+        this.code = new WorkflowCode(role, instance, instance.node()::json, instance.node()::roleOf, false);
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
         this.threads = new WorkflowThreads(code, spec.options().maxSteps(), instance.logger(), work -> Thread.ofVirtual()
                 .name(spec.instanceId()).unstarted(() -> {

@@ -106,6 +106,14 @@ public final class Link implements Endpoint {
         return closed;
     }
 
+    /**
+     * On the node's side, it completes soon after the link has closed. It is true only if the JVM of the run has ended by itself,
+     * and not by a stop, an update or the end of its node.
+     */
+    public CompletionStage<Boolean> endedByCrash() {
+        return closed.thenApply(why -> false);
+    }
+
     /** The first reason counts. */
     public void close(String why) {
         List<Open> failed;

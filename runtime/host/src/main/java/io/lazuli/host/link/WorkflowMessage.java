@@ -43,10 +43,12 @@ public sealed interface WorkflowMessage {
     sealed interface Work extends WorkflowMessage {}
 
     /**
-     * A history may not fit into a frame, so it comes in pages. The last is answered {@link Decided}, {@link TooLarge} or
-     * {@link Abandoned}.
+     * A history may not fit into a frame, so it comes in pages. The last is answered {@link Decided}, {@link TooLarge},
+     * {@link Uncached} or {@link Abandoned}.
+     *
+     * @param continues the token of the episode whose cached run this one continues without its past; otherwise empty
      */
-    record Replay(String token, Episode page, boolean last) implements Work {}
+    record Replay(String token, String continues, Episode page, boolean last) implements Work {}
 
     /** Answered {@link Ran} or {@link Abandoned}. */
     record RunStep(String token, Task task) implements Work {}
@@ -54,7 +56,8 @@ public sealed interface WorkflowMessage {
     /** The hub needs no answer to this work any more. */
     record Obsolete(String token) implements Work {}
 
-    record Decided(Decision decision) implements WorkflowMessage {
+    /** @param cached whether the next episode may come without its past */
+    record Decided(Decision decision, boolean cached) implements WorkflowMessage {
 
         /** More than a hub takes, and less than a frame. */
         private static final int MAX_BYTES = 6 << 20;
@@ -70,6 +73,9 @@ public sealed interface WorkflowMessage {
 
     /** The decision is beyond the limits of a hub. Each replay would make the same. */
     record TooLarge() implements WorkflowMessage {}
+
+    /** The run that the episode continues is not cached any more. */
+    record Uncached() implements WorkflowMessage {}
 
     record Ran(TaskOutcome outcome) implements WorkflowMessage {}
 

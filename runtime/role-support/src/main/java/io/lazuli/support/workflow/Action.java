@@ -20,7 +20,8 @@ public sealed interface Action {
 
     record Complete(int step, String result) implements Action {}
 
-    record Fail(int step, Failure failure) implements Action {}
+    /** @param compensated whether it has begun to undo something, so that it cannot be rewound */
+    record Fail(int step, Failure failure, boolean compensated) implements Action {}
 
     /** Ends as Canceled. The failure has the reason, and is stored as that of a failed workflow is. */
     record Cancel(int step, Failure failure) implements Action {}

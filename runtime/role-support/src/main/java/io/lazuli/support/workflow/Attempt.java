@@ -63,7 +63,7 @@ public final class Attempt implements StepContext {
 
     TaskOutcome runInTime() throws InterruptedException {
         FutureTask<TaskOutcome> outcome = new FutureTask<>(() -> call(step().body()));
-        Thread thread = code.newThread("step " + task.name(), outcome);
+        Thread thread = code.newThread("step " + task.name(), outcome, false);
         thread.start();
         try {
             return outcome.get(step().timeout().toMillis(), TimeUnit.MILLISECONDS);

@@ -28,7 +28,7 @@ final class ChildCall<T> extends Call<T> implements Child<T> {
 
     @Override
     void stop() {
-        execution.take(step -> new Action.SendSignal(step, id, HistoryEvent.Signaled.CANCEL, execution.cancelPayload()));
+        execution.cancel(this);
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.lazuli.support.workflow;
 
 import io.lazuli.role.CanceledException;
+import io.lazuli.role.PermanentException;
 import io.lazuli.role.StepFailedException;
 import io.lazuli.role.WorkflowRole;
 import java.lang.System.Logger.Level;
@@ -14,25 +15,33 @@ import java.util.stream.Stream;
 final class Course {
 
     private static final String INVALID_INPUT = "InvalidInput";
+    private static final String LIMIT_EXCEEDED = "LimitExceeded";
+    /** With one of these among its causes, an exception is no bug. */
+    private static final List<Class<? extends Exception>> INTENDED =
+            List.of(StepFailedException.class, CanceledException.class, PermanentException.class, Payloads.TooLarge.class);
     private static final int MAX_CAUSES = 10;
     private static final int MAX_NAMED_COMPENSATIONS = 5;
 
     private final Replay replay;
     private final WorkflowCode code;
     private final Execution execution;
+    /** Whether it has canceled a child or begun a compensation on its way to the end. */
+    private boolean compensated;
 
-    Course(Replay replay) {
+    Course(Replay replay, Episode episode) {
         this.replay = replay;
         this.code = replay.code;
-        this.execution = new Execution(replay);
+        this.execution = new Execution(replay, episode);
     }
 
     /** Returns if the workflow ends in this episode. A wait or a hold leaves with {@link Replay.Exit}. */
     Decision follow() {
         execution.await("its start", () -> execution.started != null);
-        execution.take(end());
+        IntFunction<Action> end = end();
+        execution.passRewind();
+        execution.take(end);
         Decision.Proceed last = execution.proceed();
-        return CarryOver.excess(replay.episode.workflowId(), last).<Decision>map(Decision.Hold::new).orElse(last);
+        return CarryOver.excess(replay.workflowId, last).<Decision>map(Decision.Hold::new).orElse(last);
     }
 
     private IntFunction<Action> end() {
@@ -64,13 +73,18 @@ final class Course {
             Object value = role.run(input, flow);
             replay.check();
             result = code.payloads.write(value, code.types.result(), "the result");
-        } catch (Exception e) {
+        } catch (Exception | Execution.OverLimit e) {
             replay.check();
-            return abort(flow, e);
+            execution.oddity = "; before, it has thrown " + Failure.of(e, true).summary() + Replay.placeIn(e.getStackTrace());
+            execution.passRewind();
+            return abort(flow, code.holdsOnException && isBug(e) ? holdUntilCanceled(e) : e);
         }
         for (Call<?> call : execution.calls) {
             // A hub would drop a task of the last episode, but it keeps children.
             execution.await(call, () -> call.isOver() || call instanceof ChildCall);
+        }
+        if (execution.limit != null) {
+            return abort(flow, new Execution.OverLimit(execution.limit));
         }
         return flow.continuation != null ? continueWith(flow.continuation.input()) : step -> new Action.Complete(step, result);
     }
@@ -87,25 +101,59 @@ final class Course {
         return step -> new Action.ContinueAsNew(step, input, Integer.toString(code.version), execution.leftOver());
     }
 
-    private IntFunction<Action> abort(Flow flow, Exception thrown) {
-        Failure failure = Failure.of(thrown, true);
-        execution.oddity = "; before, it has thrown " + failure.summary() + Replay.placeIn(thrown.getStackTrace());
+    private boolean isBug(Throwable thrown) {
+        return execution.limit == null && !execution.wasCanceled()
+                && causesOf(thrown).noneMatch(cause -> INTENDED.stream().anyMatch(type -> type.isInstance(cause)));
+    }
+
+    /**
+     * Returns what the workflow ends with, once a cancellation or a limit has come. It also returns where the history goes on
+     * with actions. Those are compensations from a time without the key, or else they are a mismatch.
+     */
+    private Throwable holdUntilCanceled(Throwable bug) {
+        execution.calls.stream().filter(StepCall.class::isInstance).forEach(Call::windDown);
+        execution.await("other code", () -> {
+            boolean ends = execution.hasUnseenCancellation() || execution.limit != null || execution.script.expectsActions();
+            if (!ends && execution.script.isFresh()) {
+                throw replay.decided(new Decision.Hold("the code has thrown " + Failure.of(bug, true).summary()
+                        + Replay.placeIn(bug.getStackTrace()) + "; deploy other code, or cancel the workflow"));
+            }
+            return ends;
+        });
+        try {
+            execution.throwIfCanceled();
+            return bug;
+        } catch (CanceledException | Execution.OverLimit cause) {
+            return cause;
+        }
+    }
+
+    private IntFunction<Action> abort(Flow flow, Throwable thrown) {
+        // A limit that only the way to the end has passed does not replace its cause.
+        boolean byLimit = causesOf(thrown).anyMatch(Execution.OverLimit.class::isInstance);
+        Failure failure = byLimit ? new Failure(LIMIT_EXCEEDED, execution.limit, "", true) : Failure.of(thrown, true);
+        compensated = execution.wasCanceled()
+                || execution.calls.stream().anyMatch(call -> call instanceof ChildCall && !call.isOver());
         execution.beginCompensation();
         execution.calls.forEach(Call::windDown);
         for (Call<?> call : execution.calls) {
             // Any compensation may be meant for a call that was given up.
             execution.await(call, () -> !call.isAtWork() || call.isOver() && flow.compensations.isEmpty());
         }
+        execution.await("its children", execution::hasCanceledAllChildren);
         List<String> problems = compensate(flow);
         if (!problems.isEmpty()) {
             String message = failure.message() + "; compensations that have failed: " + problems.size() + "; "
                     + String.join("; ", problems.subList(0, Math.min(problems.size(), MAX_NAMED_COMPENSATIONS)));
             return failWith(new Failure(failure.type(), message, failure.stackTrace(), true));
         }
-        boolean canceled = execution.wasCanceled() && Stream.<Throwable>iterate(thrown, Objects::nonNull, Throwable::getCause)
-                .limit(MAX_CAUSES).anyMatch(CanceledException.class::isInstance);
+        boolean canceled = execution.wasCanceled() && causesOf(thrown).anyMatch(CanceledException.class::isInstance);
         return canceled ? step -> new Action.Cancel(step, new Failure(failure.type(), failure.message(), "", true))
                 : failWith(failure);
+    }
+
+    private static Stream<Throwable> causesOf(Throwable thrown) {
+        return Stream.iterate(thrown, Objects::nonNull, Throwable::getCause).limit(MAX_CAUSES);
     }
 
     /** Returns what has failed. */
@@ -114,6 +162,7 @@ final class Course {
         for (Flow.Compensation compensation : flow.compensations.reversed()) {
             try {
                 if (compensation.isDue().getAsBoolean()) {
+                    compensated = true;
                     new StepCall<>(flow, compensation.step(), compensation.input().get()).get();
                 }
             } catch (StepFailedException | IllegalArgumentException e) {
@@ -125,6 +174,6 @@ final class Course {
 
     private IntFunction<Action> failWith(Failure failure) {
         execution.log.log(Level.WARNING, "it has failed: " + failure.summary());
-        return step -> new Action.Fail(step, failure);
+        return step -> new Action.Fail(step, failure, compensated);
     }
 }

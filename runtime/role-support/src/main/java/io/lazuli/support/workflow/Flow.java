@@ -49,7 +49,7 @@ final class Flow implements Workflow {
 
     @Override
     public String id() {
-        return replay.episode.workflowId();
+        return replay.workflowId;
     }
 
     @Override
@@ -64,12 +64,14 @@ final class Flow implements Workflow {
             execution.throwIfCanceled();
         }
         Steps.Declared declared = declared(step);
-        return new StepCall<>(this, declared, inputOf(declared, input));
+        String json = inputOf(declared, input);
+        execution.admitCleanup(json);
+        return new StepCall<>(this, declared, json);
     }
 
     @Override
     public <I, O> Child<O> startChild(Class<? extends WorkflowRole<I, O>> role, I input) {
-        return startChild(role, Ids.ofChild(id(), replay.episode.executionId(), execution.script.nextStep()), input);
+        return startChild(role, Ids.ofChild(id(), replay.executionId, execution.script.nextStep()), input);
     }
 
     @Override
@@ -140,6 +142,7 @@ final class Flow implements Workflow {
     @Override
     public <T> void send(String workflowId, Signal<T> signal, T value) {
         replay.check();
+        execution.throwIfOverLimit();
         String receiver = Ids.checked(workflowId);
         String payload = code.payloads.write(signal, value);
         execution.take(step -> new Action.SendSignal(step, receiver, signal.name(), payload));
@@ -217,7 +220,7 @@ final class Flow implements Workflow {
     }
 
     private UUID derived(String purpose) {
-        return Ids.derived(id(), replay.episode.executionId(), purpose);
+        return Ids.derived(id(), replay.executionId, purpose);
     }
 
     private void checkStart() {

@@ -24,6 +24,17 @@ public sealed interface HistoryEvent {
 
     record ChildCreated(int step, String name, String workflowId) implements Taken {}
 
+    record SignalSent(int step, String name) implements Taken {}
+
+    /** It stands between two episodes, and is for the later one. */
+    sealed interface Mark extends HistoryEvent {}
+
+    /** The episode before has ended in a failure that is undone, so the code may go on there with further actions. */
+    record Rewound() implements Mark {}
+
+    /** The workflow has to compensate and fail. */
+    record LimitExceeded(String message) implements Mark {}
+
     /** Of a task or a child. */
     record Completed(int step, String result) implements HistoryEvent {}
 

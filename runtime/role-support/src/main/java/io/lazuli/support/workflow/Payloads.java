@@ -12,6 +12,13 @@ public final class Payloads {
     /** As in a hub. */
     static final int MAX_BYTES = 1 << 20;
 
+    /** The cause by which a value that is too large is told from a bug. */
+    static final class TooLarge extends Exception {
+        TooLarge() {
+            super("the limit of payloads", null, false, false);
+        }
+    }
+
     private final Supplier<Json> json;
 
     public Payloads(Supplier<Json> json) {
@@ -31,7 +38,7 @@ public final class Payloads {
         }
         if (bytes.length > MAX_BYTES) {
             throw new IllegalArgumentException(what + " has at most " + MAX_BYTES + " bytes of JSON, not " + bytes.length
-                    + "; put it into a blob and pass the blob's name");
+                    + "; put it into a blob and pass the blob's name", new TooLarge());
         }
         return new String(bytes, StandardCharsets.UTF_8);
     }

@@ -1,15 +1,19 @@
 package io.lazuli.support.workflow;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.function.IntFunction;
 
 /**
  * A history, read one episode at a time. In a recorded episode the code has to take the recorded actions. In the last one, which
  * is fresh, its actions are collected.
+ *
+ * <p>A rewind has cut the history behind its last action. The code may go on there, and what it does belongs to the next episode.
  */
 final class Script {
 
@@ -21,34 +25,46 @@ final class Script {
         }
     }
 
-    private final Episode episode;
     private final Steps steps;
-    /** The actions of this episode that the code has not taken yet. */
-    private final Deque<HistoryEvent.Taken> recorded = new ArrayDeque<>();
+    private final boolean showsSentSignals;
+    /** The episodes behind the present one. */
+    private final Deque<Scene> ahead;
+    private final NavigableSet<Integer> recordedSteps = new TreeSet<>();
     private final List<Action> actions = new ArrayList<>();
-    private int position;
-    private int events;
+    private Scene present = new Scene();
     private int sentSignals;
     private int nextStep;
-    private boolean fresh;
     private long nowMillis;
 
     Script(Episode episode, Steps steps) {
-        this.episode = episode;
         this.steps = steps;
+        this.showsSentSignals = episode.showsSentSignals();
+        this.ahead = Scene.of(episode, 0);
+        ahead.forEach(scene -> recordedSteps.addAll(scene.recorded.keySet()));
     }
 
     boolean isFresh() {
-        return fresh;
+        return ahead.isEmpty();
     }
 
+    /** Whether this episode has actions that the code has not taken yet. */
+    boolean expectsActions() {
+        return !present.recorded.isEmpty();
+    }
+
+    /** Whether the code has come to the place at which a rewind has cut the history. */
+    boolean isAtRewind() {
+        return !expectsActions() && !isFresh() && ahead.getFirst().followsRewind;
+    }
+
+    /** Behind a rewind it is the time of that, so that new timers are not over at once. */
     long nowMillis() {
-        return nowMillis;
+        return isAtRewind() ? Math.max(nowMillis, ahead.getFirst().timeMillis) : nowMillis;
     }
 
-    /** The events before this episode, those that have come in for it, and the sent signals, which a hub does not show. */
+    /** The events before this episode, those that have come in for it, and the signals that the code has sent so far. */
     int events() {
-        return events + sentSignals;
+        return present.events + sentSignals;
     }
 
     int nextStep() {
@@ -59,6 +75,14 @@ final class Script {
         return List.copyOf(actions);
     }
 
+    /** The hub has recorded the fresh episode with its actions, and this one follows. */
+    void append(Episode following) {
+        int recorded = (int) actions.stream().filter(action -> !(action instanceof Action.SendSignal)).count();
+        ahead.addAll(Scene.of(following, present.events + recorded));
+        actions.clear();
+        recordedSteps.clear();
+    }
+
     /**
      * Leaves a recorded episode, or begins the first.
      *
@@ -66,56 +90,55 @@ final class Script {
      * @return what has come in for the next episode
      */
     List<HistoryEvent> next(Object awaited) throws Mismatch {
-        if (!recorded.isEmpty()) {
-            throw mismatch("waits for " + awaited);
+        if (expectsActions()) {
+            throw mismatch(present, "waits for " + awaited);
         }
-        List<HistoryEvent> past = episode.past();
-        fresh = position == past.size();
-        int from = position;
-        if (!fresh) {
-            do {
-                position++;
-            } while (position < past.size() && !(past.get(position) instanceof HistoryEvent.EpisodeStarted));
-        }
-        List<HistoryEvent> incoming = new ArrayList<>();
-        for (HistoryEvent event : fresh ? episode.fresh() : past.subList(from, position)) {
-            switch (event) {
-                case HistoryEvent.EpisodeStarted started -> nowMillis = Math.max(nowMillis, started.timeMillis());
-                case HistoryEvent.Taken taken -> recorded.add(taken);
-                default -> incoming.add(event);
-            }
-        }
-        events = from + 1 + incoming.size();
-        return incoming;
+        present = ahead.remove();
+        nowMillis = Math.max(nowMillis, present.timeMillis);
+        return present.incoming;
     }
 
     /** Gives the action its id, and returns that. */
     int take(IntFunction<Action> maker) throws Mismatch {
         Action action = maker.apply(nextStep);
-        Optional<HistoryEvent.Taken> expected = Optional.ofNullable(recorded.peek()).filter(event -> event.step() == nextStep);
-        if (fresh) {
-            actions.add(action);
-        } else if (!expected.equals(eventOf(action)) || expected.isEmpty() && !(action instanceof Action.SendSignal)) {
-            throw mismatch(describe(action));
-        } else if (expected.isPresent()) {
-            recorded.remove();
+        Scene scene = present;
+        for (Iterator<Scene> later = ahead.iterator(); !scene.recorded.containsKey(nextStep) && later.hasNext();) {
+            Scene following = later.next();
+            if (!following.followsRewind) {
+                break;
+            }
+            scene = following;
         }
+        HistoryEvent.Taken expected = scene.recorded.get(nextStep);
+        if (isFresh() || scene == ahead.getLast()) {
+            actions.add(action);
+        } else if (expected == null ? !isUnrecordedSignal(action) : !eventOf(action).equals(Optional.of(expected))) {
+            throw mismatch(scene, describe(action));
+        }
+        scene.recorded.remove(nextStep);
         sentSignals += action instanceof Action.SendSignal ? 1 : 0;
         return nextStep++;
     }
 
-    /** Empty for an end, and for a sent signal, which a hub does not show. */
+    /** Earlier versions let new code send a signal in a recorded episode. That has left a gap among the ids. */
+    private boolean isUnrecordedSignal(Action action) {
+        return action instanceof Action.SendSignal
+                && (!showsSentSignals || (!recordedSteps.contains(nextStep) && recordedSteps.higher(nextStep) != null));
+    }
+
+    /** Empty for an end. */
     private static Optional<HistoryEvent.Taken> eventOf(Action action) {
         return Optional.ofNullable(switch (action) {
             case Action.ScheduleTask task -> new HistoryEvent.TaskScheduled(task.step(), task.name());
             case Action.CreateTimer timer -> new HistoryEvent.TimerCreated(timer.step());
             case Action.StartChild child -> new HistoryEvent.ChildCreated(child.step(), child.name(), child.workflowId());
+            case Action.SendSignal signal -> new HistoryEvent.SignalSent(signal.step(), signal.name());
             default -> null;
         });
     }
 
-    private Mismatch mismatch(String deed) {
-        HistoryEvent.Taken event = recorded.peek();
+    private Mismatch mismatch(Scene scene, String deed) {
+        HistoryEvent.Taken event = scene.recorded.values().stream().findFirst().orElse(null);
         String had = event == null ? "a wait" : event.step() == nextStep ? describe(event)
                 : "a sent signal and then " + describe(event);
         return new Mismatch("as action " + nextStep + " the history has " + had + ", but the code " + deed);
@@ -125,6 +148,7 @@ final class Script {
         return switch (event) {
             case HistoryEvent.TaskScheduled task -> "the step '" + steps.nameIn(task.name()) + "'";
             case HistoryEvent.TimerCreated timer -> "a timer";
+            case HistoryEvent.SignalSent signal -> "the sent signal '" + signal.name() + "'";
             case HistoryEvent.ChildCreated child -> "the child '" + child.workflowId() + "' of the role " + child.name();
         };
     }

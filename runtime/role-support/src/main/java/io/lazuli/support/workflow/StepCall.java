@@ -14,6 +14,7 @@ final class StepCall<T> extends Call<T> {
         super(flow, declared.types().result());
         this.declared = declared;
         this.input = input;
+        execution.replay.weigh(input);
         this.firstStep = execution.script.nextStep();
         resume();
     }

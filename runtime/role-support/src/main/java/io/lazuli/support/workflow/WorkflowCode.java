@@ -16,7 +16,9 @@ import java.util.function.Supplier;
 public final class WorkflowCode {
 
     /** Each is a second. */
-    private static final int MAX_REPLAY_TICKS = 60;
+    static final int MAX_REPLAY_TICKS = 60;
+    /** Before this version of Java, a virtual thread that parks inside {@code synchronized} keeps its carrier. */
+    private static final int JAVA_WITHOUT_PINNING = 24;
 
     final WorkflowRole<?, ?> role;
     final RoleContext context;
@@ -25,15 +27,19 @@ public final class WorkflowCode {
     final Signature types;
     final Steps steps;
     final int version;
+    final boolean holdsOnException;
 
     /**
      * Finds the role's steps.
      *
      * @param context its {@link RoleContext#role()} is the name of the workflow
      * @param roleNames gives the role of a child's class, or throws {@link IllegalArgumentException}
+     * @param holdsOnException whether an exception from {@code run} that looks like a bug holds the workflow
      * @throws IllegalArgumentException with a message for the author, if the class or one of its steps is not declared properly
      */
-    public WorkflowCode(WorkflowRole<?, ?> role, RoleContext context, Supplier<Json> json, Function<Class<?>, String> roleNames) {
+    public WorkflowCode(WorkflowRole<?, ?> role, RoleContext context, Supplier<Json> json, Function<Class<?>, String> roleNames,
+            boolean holdsOnException) {
+        this.holdsOnException = holdsOnException;
         this.role = role;
         this.context = context;
         // A package whose Jackson does not fit fails here, and not in each of its workflows.
@@ -66,7 +72,7 @@ public final class WorkflowCode {
      * @throws OutOfMemoryError if the code had one, which says nothing about this workflow; the episode should be abandoned
      */
     public Decision replay(Episode episode) throws InterruptedException {
-        return new Replay(this, episode).decide(MAX_REPLAY_TICKS);
+        return new Replay(this, episode, new RunCache(this, Integer.MAX_VALUE)).decide(episode, MAX_REPLAY_TICKS);
     }
 
     /**
@@ -86,9 +92,14 @@ public final class WorkflowCode {
         return steps.ofTask(task.name()).map(declared -> new Attempt(this, task, declared));
     }
 
-    /** A thread for role code that is not started yet. */
-    Thread newThread(String name, Runnable code) {
-        Thread thread = Thread.ofVirtual().name(name).unstarted(code);
+    /**
+     * A thread for role code that is not started yet.
+     *
+     * @param mayPark whether it may park for long inside that code
+     */
+    Thread newThread(String name, Runnable code, boolean mayPark) {
+        boolean pins = mayPark && Runtime.version().feature() < JAVA_WITHOUT_PINNING;
+        Thread thread = (pins ? Thread.ofPlatform().daemon() : Thread.ofVirtual()).name(name).unstarted(code);
         thread.setContextClassLoader(role.getClass().getClassLoader());
         return thread;
     }

@@ -67,7 +67,7 @@ class WorkflowCodeTest {
             });
     private final WorkflowCode code =
             new WorkflowCode(role, context, () -> new JacksonJson(getClass().getClassLoader(), (name, key) -> null),
-            type -> "flow");
+            type -> "flow", false);
 
     @Test
     void anAttemptIsInterruptedAtItsTimeoutAndOnlyTheLastIsPermanent() throws InterruptedException {
@@ -92,17 +92,13 @@ class WorkflowCodeTest {
 
     @Test
     void codeThatBlocksIsHeld() throws InterruptedException {
-        Episode episode =
-                new Episode("w", "e", List.of(), List.of(new HistoryEvent.EpisodeStarted(1), new HistoryEvent.Started("", null)));
-        String reason = assertInstanceOf(Decision.Hold.class, new Replay(code, episode).decide(0)).reason();
+        String reason = assertInstanceOf(Decision.Hold.class, decide("w", 0)).reason();
         assertTrue(reason.endsWith("belongs in a step"), reason);
     }
 
     @Test
     void codeThatSpinsOnEachCarrierIsHeld() throws InterruptedException, ExecutionException {
-        Episode episode = new Episode(
-                "spins", "e", List.of(), List.of(new HistoryEvent.EpisodeStarted(1), new HistoryEvent.Started("", null)));
-        Callable<Decision> replay = () -> new Replay(code, episode).decide(1);
+        Callable<Decision> replay = () -> decide("spins", 1);
         try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
             for (Future<Decision> one
                     : threads.invokeAll(Collections.nCopies(Runtime.getRuntime().availableProcessors(), replay))) {
@@ -122,6 +118,12 @@ class WorkflowCodeTest {
     void derivedIdsNeverChange() {
         assertEquals("3b227dbe-52b2-32b5-a89d-231b821a1265", task(role.brief, 2).idempotencyKey());
         assertEquals("w:7e6cffefff82", Ids.ofChild("w", "e", 3));
+    }
+
+    private Decision decide(String id, int maxTicks) throws InterruptedException {
+        Episode episode = new Episode(
+                id, "e", List.of(), List.of(new HistoryEvent.EpisodeStarted(1), new HistoryEvent.Started("", null)), true);
+        return new Replay(code, episode, new RunCache(code, RunCache.USUAL_MIN_EVENTS)).decide(episode, maxTicks);
     }
 
     private Failure failureOf(Task task) throws InterruptedException {

@@ -1,0 +1,55 @@
+package io.lazuli.support.workflow;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/** One episode of a history, as a {@link Script} reads it. */
+final class Scene {
+
+    long timeMillis;
+    /** What has come in, behind the mark of a limit. */
+    final List<HistoryEvent> incoming = new ArrayList<>();
+    /** The actions that the code has not taken yet, by their ids. */
+    final NavigableMap<Integer, HistoryEvent.Taken> recorded = new TreeMap<>();
+    /** The events before it, its start and what has come in. Marks and sent signals do not count. */
+    int events;
+    boolean followsRewind;
+
+    /**
+     * The last one is the fresh episode.
+     *
+     * @param eventsBefore counted as {@link #events} is, with the actions
+     */
+    static Deque<Scene> of(Episode episode, int eventsBefore) {
+        Deque<Scene> scenes = new ArrayDeque<>();
+        Scene next = new Scene();
+        int events = eventsBefore;
+        for (List<HistoryEvent> part : List.of(episode.past(), episode.fresh())) {
+            for (HistoryEvent event : part) {
+                switch (event) {
+                    case HistoryEvent.Rewound rewound -> next.followsRewind = true;
+                    case HistoryEvent.LimitExceeded limit -> next.incoming.add(limit);
+                    case HistoryEvent.EpisodeStarted started -> {
+                        next.timeMillis = started.timeMillis();
+                        next.events = ++events;
+                        scenes.add(next);
+                        next = new Scene();
+                    }
+                    case HistoryEvent.Taken taken -> {
+                        scenes.getLast().recorded.put(taken.step(), taken);
+                        events += taken instanceof HistoryEvent.SignalSent ? 0 : 1;
+                    }
+                    default -> {
+                        scenes.getLast().incoming.add(event);
+                        scenes.getLast().events = ++events;
+                    }
+                }
+            }
+        }
+        return scenes;
+    }
+}
