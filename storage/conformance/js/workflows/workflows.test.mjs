@@ -203,3 +203,74 @@ test('a scheduled start is not early', async t => {
 test('durable entities are refused with a sentence', async t => {
   await assert.rejects(hub(t).client.getEntity(new sdk.EntityInstanceId('counter', 'one')), /no durable entities/);
 });
+
+test('a rewind runs only the failed steps again, also those of children and after retries', async t => {
+  const own = hub(t);
+  const runs = [];
+  let mended = false;
+  const retry = new sdk.RetryPolicy({ maxNumberOfAttempts: 2, firstRetryIntervalInMilliseconds: 10 });
+  await own.serve({
+    async *order(flow) {
+      yield flow.callActivity('step', 'charge');
+      flow.sendEvent('nobody', 'placed');
+      return yield sdk.whenAll([flow.callActivity('step', 'pack', { retry }), flow.callSubOrchestrator('parcel')]);
+    },
+    async *parcel(flow) {
+      yield flow.callActivity('step', 'label');
+      return yield flow.callActivity('step', 'ship');
+    },
+  }, {
+    step(context, name) {
+      runs.push(name);
+      if (!mended && ['pack', 'ship'].includes(name)) throw new Error(`cannot ${name}`);
+      return name;
+    },
+  });
+  const id = await own.client.scheduleNewOrchestration('order');
+  assert.equal((await own.finished(id)).runtimeStatus, Status.FAILED);
+  mended = true;
+  runs.length = 0;
+  await own.client.rewindInstance(id, 'mended');
+  assert.deepEqual(await own.result(id), ['pack', 'ship']);
+  assert.deepEqual(runs.sort(), ['pack', 'ship']);
+});
+
+test('a refunded order does not ship after a rewind, and a bug behind a caught failure is passed', async t => {
+  const own = hub(t);
+  const runs = [];
+  let mended = false;
+  await own.serve({
+    async *order(flow) {
+      try {
+        return yield flow.callActivity('step', 'ship');
+      } catch {
+        yield flow.callActivity('step', 'refund');
+        if (!mended) throw new Error('a bug');
+        return 'refunded';
+      }
+    },
+  }, {
+    step(context, name) {
+      runs.push(name);
+      if (!mended && name === 'ship') throw new Error('no stock');
+    },
+  });
+  const id = await own.client.scheduleNewOrchestration('order');
+  await own.finished(id);
+  mended = true;
+  await own.client.rewindInstance(id, 'mended');
+  assert.equal(await own.result(id), 'refunded');
+  assert.deepEqual(runs, ['ship', 'refund']);
+});
+
+test('a history may exceed 4 MiB', async t => {
+  const own = hub(t);
+  await own.serve({
+    async *large(flow) {
+      let chars = 0;
+      for (let step = 0; step < 6; step++) chars += (yield flow.callActivity('fill')).length;
+      return chars;
+    },
+  }, { fill: () => 'x'.repeat(1e6) });
+  assert.equal(await own.result(own.client.scheduleNewOrchestration('large')), 6e6);
+});

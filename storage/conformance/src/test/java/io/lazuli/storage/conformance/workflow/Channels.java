@@ -18,6 +18,11 @@ public final class Channels {
         return ManagedChannelBuilder.forTarget(URI.create(endpoint).getAuthority()).usePlaintext().build();
     }
 
+    /** @param userAgent goes in front of the library's own */
+    public static ManagedChannel plain(String endpoint, String userAgent) {
+        return ManagedChannelBuilder.forTarget(URI.create(endpoint).getAuthority()).usePlaintext().userAgent(userAgent).build();
+    }
+
     /** @param token empty for none */
     public static Channel toHub(Channel channel, String hub, String token) {
         Metadata headers = new Metadata();

@@ -18,6 +18,7 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
@@ -181,6 +182,73 @@ public final class FlowRoles {
             List<String> results = flow.all(IntStream.range(0, STEPS).mapToObj(i -> flow.start(FILL, text)).toList());
             return results.stream().mapToInt(String::length).sum();
         }
+    }
+
+    /** It charges, and ships once the file {@code ID.stock} exists. With the input true it notes a refund. */
+    public static final class Shipping implements WorkflowRole<Boolean, String> {
+
+        private static final Step<Void, Void> CHARGE = noting("charge");
+        private static final Step<Void, Void> REFUND = noting("refund");
+        private static final Step<UUID, String> SHIP = Step.named("ship").returns((parcel, step) -> {
+            note(step.context(), step.workflowId() + ".shipped", parcel + " " + step.idempotencyKey());
+            return Files.readString(file(step.context(), step.workflowId() + ".stock"));
+        });
+
+        @Override
+        public String run(Boolean refunds, Workflow flow) {
+            flow.call(CHARGE, null);
+            if (refunds) {
+                flow.compensateWith(REFUND, null);
+            }
+            return flow.call(SHIP, flow.newId());
+        }
+    }
+
+    /** Its child has the id {@code ID-child}. */
+    public static final class Forwarding implements WorkflowRole<Boolean, String> {
+        @Override
+        public String run(Boolean refunds, Workflow flow) {
+            return flow.startChild(Shipping.class, flow.id() + "-child", refunds).get();
+        }
+    }
+
+    /** It notes a refund, and goes beyond the limit that its id names. With the id {@code long} it only has many steps. */
+    public static final class Excessive implements WorkflowRole<Void, Integer> {
+
+        static final int STEPS = 200;
+
+        private static final Step<Void, Void> REFUND = noting("refund");
+        private static final Step<Integer, String> FILL = Step.named("fill").returns((chars, step) -> "x".repeat(chars));
+
+        @Override
+        public Integer run(Void none, Workflow flow) {
+            flow.compensateWith(REFUND, null);
+            switch (flow.id()) {
+                case "children" -> IntStream.rangeClosed(0, 10_000).forEach(i -> flow.startChild(Twice.class, i));
+                case "history" -> IntStream.range(0, 40).forEach(i -> flow.call(FILL, 1_000_000));
+                default -> IntStream.range(0, STEPS).forEach(i -> flow.call(FILL, 1));
+            }
+            return flow.historySize();
+        }
+    }
+
+    /** It sends a signal before its wait and one after it. */
+    public static class Sending implements WorkflowRole<Void, Void> {
+        @Override
+        public Void run(Void none, Workflow flow) {
+            if (getClass() == Sending.class) {
+                flow.send("warehouse", Signal.of("placed"), Signal.None.NONE);
+            }
+            flow.send("warehouse", APPROVED, flow.awaitSignal(APPROVED));
+            return null;
+        }
+    }
+
+    /** A later version of {@link Sending} without the first signal. */
+    public static final class SendingLess extends Sending {}
+
+    private static Step<Void, Void> noting(String name) {
+        return Step.named(name).runs((none, step) -> note(step.context(), step.workflowId() + ".steps", name));
     }
 
     private static Path file(RoleContext context, String name) {

@@ -1,6 +1,8 @@
 package io.lazuli.storage.conformance.workflow;
 
+import static io.lazuli.storage.conformance.workflow.RawHub.child;
 import static io.lazuli.storage.conformance.workflow.RawHub.end;
+import static io.lazuli.storage.conformance.workflow.RawHub.failure;
 import static io.lazuli.storage.conformance.workflow.RawHub.refusal;
 import static io.lazuli.storage.conformance.workflow.RawHub.task;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -15,8 +17,10 @@ import io.lazuli.storage.workflow.Events;
 import io.lazuli.storage.workflow.proto.AbandonRequest;
 import io.lazuli.storage.workflow.proto.Action;
 import io.lazuli.storage.workflow.proto.Child;
+import io.lazuli.storage.workflow.proto.End;
 import io.lazuli.storage.workflow.proto.EpisodeAnswer;
 import io.lazuli.storage.workflow.proto.Event;
+import io.lazuli.storage.workflow.proto.Execution;
 import io.lazuli.storage.workflow.proto.Failure;
 import io.lazuli.storage.workflow.proto.Nothing;
 import io.lazuli.storage.workflow.proto.PurgeReply;
@@ -24,6 +28,8 @@ import io.lazuli.storage.workflow.proto.PurgeRequest;
 import io.lazuli.storage.workflow.proto.Query;
 import io.lazuli.storage.workflow.proto.QueryReply;
 import io.lazuli.storage.workflow.proto.QueryRequest;
+import io.lazuli.storage.workflow.proto.ReusePolicy;
+import io.lazuli.storage.workflow.proto.SendSignal;
 import io.lazuli.storage.workflow.proto.StartRequest;
 import io.lazuli.storage.workflow.proto.Status;
 import io.lazuli.storage.workflow.proto.TaskAnswer;
@@ -201,6 +207,136 @@ class ProtocolTest {
     }
 
     @Test
+    void aRecursiveEndReachesEarlierRoundsAndFinishedChildrenAndSparesStrangers() {
+        RawHub.Worker worker = hub.work();
+        hub.start("root", "flow");
+        hub.answer(worker.next(), child(0, "finished"), child(1, "reused"), Action.newBuilder().setId(2)
+                .setEnd(End.newBuilder().setStatus(Status.CONTINUED_AS_NEW)).build());
+        for (WorkItem item : Stream.generate(worker::next).limit(3).toList()) {
+            switch (item.getEpisode().getId()) {
+                case "finished" -> hub.answer(item, child(0, "grandchild"), end(""));
+                case "reused" -> hub.answer(item, end(""));
+                default -> hub.answer(item);
+            }
+        }
+        hub.start("reused", "flow");
+
+        hub.terminate("root");
+
+        Await.until("the grandchild ends", () -> hub.get("grandchild").getState().getStatus() == Status.TERMINATED);
+        assertEquals(Status.PENDING, hub.get("reused").getState().getStatus());
+        hub.terminate("reused");
+        assertEquals(3, purgeWithDescendants("root"));
+        assertTrue(hub.get("reused").getExists());
+    }
+
+    @Test
+    void aPurgeSparesOpenDescendants() {
+        RawHub.Worker worker = hub.work();
+        hub.start("root", "flow");
+        hub.answer(worker.next(), child(0, "open"), end(""));
+        worker.next();
+
+        assertEquals(1, purgeWithDescendants("root"));
+        assertTrue(hub.get("open").getExists());
+    }
+
+    @Test
+    void manyFailedChildrenGoOnWithTheirParentButNotAlone() {
+        int children = 300;
+        RawHub.Worker worker = hub.work();
+        hub.start("root", "flow");
+        hub.answer(worker.next(), IntStream.range(0, children).mapToObj(i -> child(i, "child " + i)).toArray(Action[]::new));
+        endChildrenAndParent(worker, children, failure("a bug"));
+        assertRefused(Code.FAILED_PRECONDITION, "is a child of 'root'", () -> hub.rewind("child 0"));
+
+        hub.rewind("root");
+
+        assertEquals(Status.RUNNING, hub.get("root").getState().getStatus());
+        endChildrenAndParent(worker, children, end("mended"));
+        assertEquals(children, hub.history("root", false).stream().filter(Event::hasChildCompleted).count());
+        assertTrue(hub.history("root", true).stream().noneMatch(event -> event.hasRewound() || event.hasChildFailed()));
+    }
+
+    @Test
+    void aParentWhoseFailedChildWasPurgedIsNotRewound() {
+        RawHub.Worker worker = hub.work();
+        hub.start("root", "flow");
+        hub.answer(worker.next(), child(0, "child"));
+        endChildrenAndParent(worker, 1, failure("a bug"));
+        purgeWithDescendants("child");
+
+        assertRefused(Code.FAILED_PRECONDITION, "its child 'child' was purged", () -> hub.rewind("root"));
+    }
+
+    @Test
+    void aWorkerWithoutTokensGivesANewRunNoResultOfATerminatedOne() {
+        RawHub.Worker worker = hub.work();
+        WorkItem old = stepOfNewRun(worker, "Ada");
+        hub.terminate("offer");
+        hub.start("offer", "flow");
+        hub.answer(withoutToken(worker.next()), task(0, "quote", "Bob"));
+
+        hub.complete(withoutToken(old), "for Ada");
+        hub.complete(withoutToken(worker.next()), "for Bob");
+
+        assertEquals("for Bob", worker.next().getEpisode().getFreshList().getLast().getTaskCompleted().getResult().getValue());
+    }
+
+    @Test
+    void aFirstAnswerWithoutATokenThatMayBeOfEitherRunCountsForNone() {
+        RawHub.Worker worker = hub.work();
+        hub.start("offer", "flow");
+        WorkItem old = worker.next();
+        hub.terminate("offer");
+        hub.start("offer", "flow");
+        WorkItem fresh = worker.next();
+
+        hub.answer(withoutToken(old), end("old"));
+        hub.answer(withoutToken(fresh), end("either"));
+        hub.answer(withoutToken(worker.next()), end("new"));
+
+        assertEquals("new", hub.finished("offer").getOutput().getValue());
+    }
+
+    @Test
+    void aWorkerWithTokensMayAnswerOnAnotherConnectionAndThenSeesSentSignals() {
+        RawHub.Worker worker = hub.work();
+        try (RawHub proxy = new RawHub(cloud.workflowEndpoint("node-1"), name)) {
+            hub.start("one", "flow");
+            worker.next();
+            hub.terminate("one");
+            hub.start("one", "flow");
+            proxy.answer(worker.next(), sent(), task(1, "step", ""));
+            proxy.complete(worker.next(), "");
+
+            assertTrue(worker.next().getEpisode().getPastList().stream().anyMatch(Event::hasSignalSent));
+        }
+    }
+
+    @Test
+    void aJavaWorkerWithoutTokensSeesNoSentSignal() {
+        RawHub.Worker worker = hub.work();
+        hub.start("one", "flow");
+        hub.answer(withoutToken(worker.next()), sent(), task(1, "step", ""));
+        hub.complete(withoutToken(worker.next()), "");
+
+        assertTrue(worker.next().getEpisode().getPastList().stream().noneMatch(Event::hasSignalSent));
+    }
+
+    @Test
+    void thePolicyOfReuseIsReadAsItsSdkMeansIt() {
+        hub.start("one", "first");
+        try (RawHub go = new RawHub(Channels.plain(cloud.workflowEndpoint("node-1"), "grpc-go/1.65.0"), name, "")) {
+            assertRefused(Code.ALREADY_EXISTS, "is Pending", () -> reuse(go, "error", 0, Status.PENDING));
+            assertRefused(Code.ALREADY_EXISTS, "is Pending", () -> reuse(go, "ignore", 1, Status.RUNNING));
+            assertEquals(List.of("first", "first", "terminate", "newer"), List.of(reuse(go, "ignore", 1, Status.PENDING),
+                    reuse(hub, "ignore", 1, Status.PENDING), reuse(go, "terminate", 2, Status.PENDING),
+                    reuse(hub, "newer", 0, Status.PENDING)));
+        }
+    }
+
+    @Test
     void startTerminateAndSignalAtOnceOnOneIdAlwaysLeadToAnEnd() throws Exception {
         RawHub.Worker worker = hub.work();
         hub.start("raced", "flow");
@@ -239,7 +375,8 @@ class ProtocolTest {
                 () -> hub.call("QueryInstances",
                 QueryRequest.newBuilder().setQuery(Query.newBuilder().setCursor(Events.text("?")))));
         assertRefused(Code.UNIMPLEMENTED, "no durable entities", () -> hub.call("SignalEntity", Nothing.newBuilder()));
-        assertRefused(Code.UNIMPLEMENTED, "cannot rewind", () -> hub.call("RewindInstance", Nothing.newBuilder()));
+        assertRefused(Code.NOT_FOUND, "there is no workflow 'none'", () -> hub.rewind("none"));
+        assertRefused(Code.FAILED_PRECONDITION, "only a failed workflow", () -> hub.rewind("one"));
         try (RawHub odd = new RawHub(cloud.workflowEndpoint("node-1"), "my_hub")) {
             assertRefused(Code.INVALID_ARGUMENT, "3 to 45 letters and digits", () -> odd.start("one", "flow"));
         }
@@ -312,6 +449,43 @@ class ProtocolTest {
     private static UnknownFieldSet field(int number, ByteString value) {
         return UnknownFieldSet.newBuilder().addField(number, UnknownFieldSet.Field.newBuilder().addLengthDelimited(value).build())
                 .build();
+    }
+
+    /** Ends each child so, and then their parent. */
+    private void endChildrenAndParent(RawHub.Worker worker, int children, Action end) {
+        for (long ended = 0; ended < children;) {
+            WorkItem item = worker.next();
+            boolean ofParent = item.getEpisode().getId().equals("root");
+            ended += ofParent ? item.getEpisode().getFreshList().stream().filter(event -> Events.stepOf(event) >= 0).count() : 0;
+            hub.answer(item, ofParent && ended < children ? new Action[0] : new Action[] {end});
+        }
+    }
+
+    private int purgeWithDescendants(String id) {
+        return hub.call("PurgeInstances", PurgeRequest.newBuilder().setId(id).setRecursive(true), PurgeReply.getDefaultInstance())
+                .getPurged();
+    }
+
+    private WorkItem stepOfNewRun(RawHub.Worker worker, String input) {
+        hub.start("offer", "flow");
+        hub.answer(withoutToken(worker.next()), task(0, "quote", input));
+        return worker.next();
+    }
+
+    private static WorkItem withoutToken(WorkItem item) {
+        return item.toBuilder().clearToken().build();
+    }
+
+    private static Action sent() {
+        return Action.newBuilder()
+                .setSignal(SendSignal.newBuilder().setName("hi").setTarget(Execution.newBuilder().setId("none"))).build();
+    }
+
+    /** Returns the name of the workflow that has the id then. */
+    private static String reuse(RawHub client, String workflow, int action, Status status) {
+        client.call("StartInstance", StartRequest.newBuilder().setId("one").setName(workflow)
+                .setReuse(ReusePolicy.newBuilder().setAction(action).addReplaceable(status)));
+        return client.get("one").getState().getName();
     }
 
     private void startUnlessOpen() {

@@ -14,12 +14,14 @@ import io.grpc.stub.ClientCalls;
 import io.grpc.stub.StreamObserver;
 import io.lazuli.storage.workflow.Events;
 import io.lazuli.storage.workflow.proto.Action;
+import io.lazuli.storage.workflow.proto.Child;
 import io.lazuli.storage.workflow.proto.End;
 import io.lazuli.storage.workflow.proto.EpisodeAnswer;
 import io.lazuli.storage.workflow.proto.Event;
 import io.lazuli.storage.workflow.proto.HistoryChunk;
 import io.lazuli.storage.workflow.proto.HistoryRequest;
 import io.lazuli.storage.workflow.proto.IdReply;
+import io.lazuli.storage.workflow.proto.PauseRequest;
 import io.lazuli.storage.workflow.proto.ScheduleTask;
 import io.lazuli.storage.workflow.proto.SignalRequest;
 import io.lazuli.storage.workflow.proto.StartRequest;
@@ -114,6 +116,15 @@ public final class RawHub implements AutoCloseable {
                 .build();
     }
 
+    public static Action child(int id, String childId) {
+        return Action.newBuilder().setId(id).setChild(Child.newBuilder().setId(childId).setName("flow")).build();
+    }
+
+    public static Action failure(String message) {
+        return Action.newBuilder().setId(Short.MAX_VALUE)
+                .setEnd(End.newBuilder().setStatus(Status.FAILED).setFailure(Events.failure("E", message))).build();
+    }
+
     public static Action end(String result) {
         return Action.newBuilder().setId(Short.MAX_VALUE)
                 .setEnd(End.newBuilder().setStatus(Status.COMPLETED).setResult(Events.text(result))).build();
@@ -153,6 +164,10 @@ public final class RawHub implements AutoCloseable {
 
     public void signal(String id, String name, String input) {
         call("RaiseEvent", SignalRequest.newBuilder().setId(id).setName(name).setInput(Events.text(input)));
+    }
+
+    public void rewind(String id) {
+        call("RewindInstance", PauseRequest.newBuilder().setId(id));
     }
 
     public void terminate(String id) {
@@ -201,6 +216,10 @@ public final class RawHub implements AutoCloseable {
     public void complete(WorkItem task, String result) {
         call("CompleteActivityTask", TaskAnswer.newBuilder().setId(task.getTask().getExecution().getId())
                 .setTaskId(task.getTask().getTaskId()).setToken(task.getToken()).setResult(Events.text(result)));
+    }
+
+    public void fail(WorkItem task, String message) {
+        call("CompleteActivityTask", TaskAnswer.newBuilder().setToken(task.getToken()).setFailure(Events.failure("E", message)));
     }
 
     @Override

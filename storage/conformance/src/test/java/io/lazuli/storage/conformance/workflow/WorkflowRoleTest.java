@@ -19,6 +19,8 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AutoClose;
@@ -26,6 +28,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Roles of the kind workflow, in a cloud that requires tokens and TLS. The test reaches the hub of a deployment with what the
@@ -56,6 +60,8 @@ class WorkflowRoleTest {
                 workflow("twice", FlowRoles.Twice.class, IN_NODE), workflow("unlinking", FlowRoles.Unlinking.class, IN_NODE),
                 workflow("gated", FlowRoles.Gated.class, ""), workflow("bulky", FlowRoles.Bulky.class, ""),
                 workflow("hasty", FlowRoles.Gated.class, IN_NODE + ", stop-timeout = 1 s, concurrency = 1"),
+                workflow("shipping", FlowRoles.Shipping.class, IN_NODE), workflow("via", FlowRoles.Forwarding.class, IN_NODE),
+                workflow("wide", FlowRoles.Excessive.class, IN_NODE),
                 role("caller", "worker", FlowRoles.Caller.class, IN_NODE));
         shop = hubOf("shop");
     }
@@ -65,7 +71,7 @@ class WorkflowRoleTest {
         assertEquals(List.of("NOT_FOUND: there is no workflow 'größe/1'", "false", "true", "false", "TIMED_OUT",
                 "72 yes ✓ attempt 2", "waits", "CANCELED",
                 "REFUSED: the deployment has no role 'ordre' of kind workflow; "
-                        + "it has bulky, gated, hasty, order, twice, unlinking"),
+                        + "it has bulky, gated, hasty, order, shipping, twice, unlinking, via, wide"),
                 lines("calls", 1));
     }
 
@@ -93,6 +99,61 @@ class WorkflowRoleTest {
             assertEquals("\"charged yes\"", hub.finished("old").getOutput().getValue());
             assertEquals(List.of("once"), lines("old.charged", 1));
         }
+    }
+
+    @Test
+    void anUpdateThatRemovesASentSignalHoldsTheWorkflow() throws IOException {
+        deploy("sends", program("sends"), workflow("flow", FlowRoles.Sending.class, IN_NODE));
+        try (RawHub hub = hubOf("sends")) {
+            hub.start("order", "flow");
+            Await.until("it waits", () -> hub.get("order").getState().getStatus() == Status.RUNNING);
+            deploy("sends", program("sends"), workflow("flow", FlowRoles.SendingLess.class, IN_NODE));
+            hub.signal("order", "approved", "\"yes\"");
+
+            Await.until("show tells why", () -> cloud.command("workflow", "show", "order", "--deployment", "sends").text()
+                    .matches("(?s).*Held.*the sent signal 'placed'.*"));
+        }
+    }
+
+    @Test
+    void aRewindRunsOnlyTheFailedStepOfTheChildAgainWithItsIdsAndItsKey() throws IOException {
+        cloud.command("workflow", "start", "via", "false", "--id", "parcel", "--deployment", "shop");
+        assertEquals(Status.FAILED, shop.finished("parcel").getStatus());
+        Files.writeString(files.resolve("parcel-child.stock"), "shipped");
+
+        shop.rewind("parcel");
+
+        assertEquals("\"shipped\"", shop.finished("parcel").getOutput().getValue());
+        assertEquals(List.of("charge"), lines("parcel-child.steps", 1));
+        assertEquals(1, Set.copyOf(lines("parcel-child.shipped", 2)).size());
+    }
+
+    @Test
+    void aRefundedOrderIsNotRewoundAndNeitherIsItsParent() {
+        Map.of("shipping", "the workflow 'shipping' ", "via", "its child 'via-child' ").forEach((role, subject) -> {
+            cloud.command("workflow", "start", role, "true", "--id", role, "--deployment", "shop");
+            assertEquals(Status.FAILED, shop.finished(role).getStatus());
+
+            String refusal = RawHub.refusal(() -> shop.rewind(role)).getDescription();
+
+            assertTrue(refusal.startsWith(subject + "has begun to compensate"), refusal);
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"children", "history"})
+    void aLimitEndsAWorkflowAfterItsCompensations(String limit) {
+        shop.start(limit, "wide");
+
+        assertEquals("LimitExceeded", shop.finished(limit).getFailure().getType());
+        assertEquals(List.of("refund"), lines(limit + ".steps", 1));
+    }
+
+    @Test
+    void aCachedRunCountsItsHistoryAsAReplayDoes() {
+        shop.start("long", "wide");
+
+        assertEquals(Integer.toString(2 + 3 * FlowRoles.Excessive.STEPS), shop.finished("long").getOutput().getValue());
     }
 
     @Test

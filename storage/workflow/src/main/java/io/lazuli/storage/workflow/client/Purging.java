@@ -1,13 +1,14 @@
 package io.lazuli.storage.workflow.client;
 
 import io.lazuli.storage.workflow.Events;
+import io.lazuli.storage.workflow.hub.HubReply;
+import io.lazuli.storage.workflow.hub.HubRequest;
 import io.lazuli.storage.workflow.proto.Ancestor;
 import io.lazuli.storage.workflow.proto.Command;
 import io.lazuli.storage.workflow.proto.Event;
 import io.lazuli.storage.workflow.proto.Head;
 import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.rows.Ancestry;
-import io.lazuli.storage.workflow.rows.HubReader;
 import io.lazuli.storage.workflow.rows.HubRows;
 import io.lazuli.storage.workflow.rows.Phase;
 import java.util.List;
@@ -99,19 +100,26 @@ final class Purging {
                 .thenAccept(changed -> purged.addAndGet(changed ? 1 : 0));
     }
 
-    /** While the hub's index is not complete, the history tells the children of the last round. */
+    /** Below format level 21 the history tells the children, and only those of the last round. */
     private CompletionStage<Void> children(Head parent) {
         Ancestor ancestor = Ancestry.of(parent);
-        return hub.read(HubReader::header, Optional::isEmpty).thenCompose(header -> {
-            if (header.filter(Header::getIndexed).isPresent()) {
-                return indexedChildren(ancestor, new byte[0]);
-            }
-            return !parent.getHasChildren() ? CompletableFuture.completedStage(null)
-                    : hub.read(rows -> hub.hubs().histories.read(rows, parent), Optional::isEmpty).thenCompose(history ->
-                            finishedOf(history.stream().flatMap(read -> read.past().stream()).filter(Event::hasChildCreated)
-                                    .map(event -> event.getChildCreated().getId()).distinct().toList(),
-                                    child -> Ancestry.isChildOf(ancestor, child)));
-        });
+        if (hub.hubs().hasRewindLevel()) {
+            return awaitIndex().thenCompose(complete -> indexedChildren(ancestor, new byte[0]));
+        }
+        return !parent.getHasChildren() ? CompletableFuture.completedStage(null)
+                : hub.read(rows -> hub.hubs().histories.read(rows, parent), Optional::isEmpty).thenCompose(history -> finishedOf(
+                        history.stream().flatMap(read -> read.past().stream()).filter(Event::hasChildCreated)
+                                .map(event -> event.getChildCreated().getId()).distinct().toList(),
+                        child -> Ancestry.isChildOf(ancestor, child)));
+    }
+
+    /** A hub completes its index only while it is awake. */
+    private CompletionStage<Void> awaitIndex() {
+        return hub.atPlace(place -> hub.hubs().rows(place).header().thenCompose(header ->
+                header.isEmpty() || header.get().getIndexed() ? CompletableFuture.completedStage(null)
+                        : hub.ask(place, HubReply.Overview.class, HubRequest.Describe::new).thenAccept(awake -> {
+                            throw new Retries.Passing("the hub still indexes the children of its workflows; try again");
+                        })));
     }
 
     private CompletionStage<Void> indexedChildren(Ancestor parent, byte[] from) {

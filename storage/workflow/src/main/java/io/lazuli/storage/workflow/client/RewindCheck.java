@@ -55,19 +55,19 @@ record RewindCheck(HubAccess hub) {
             });
             List<String> ids = plan.children().stream().filter(RewindPlan.Rejoined::rewinds)
                     .map(child -> child.created().event().getChildCreated().getId()).toList();
-            return children(head, ids, plan.restartsChildren());
+            return children(head, ids);
         });
     }
 
     /** One after the other, because each reads a history. */
-    private CompletionStage<Void> children(Head parent, List<String> ids, boolean restarts) {
+    private CompletionStage<Void> children(Head parent, List<String> ids) {
         CompletionStage<Void> checked = CompletableFuture.completedStage(null);
         for (String id : ids) {
             String subject = "its child '" + id + "' ";
             checked = checked.thenCompose(before -> hub.read(rows -> rows.head(id), Optional::isEmpty)).thenCompose(found -> {
                 Optional<Head> child = found.filter(head -> Ancestry.isChildOf(Ancestry.of(parent), head));
-                if (child.isEmpty() && !restarts) {
-                    throw refused(subject + "was purged or replaced; restart the workflow");
+                if (child.isEmpty()) {
+                    throw refused(subject + "was purged or has lost its id, so its steps are not known; restart the workflow");
                 }
                 return child.filter(head -> head.getStatus() == Status.FAILED).map(head -> withChildren(head, subject))
                         .orElse(CompletableFuture.completedStage(null));

@@ -49,6 +49,10 @@ final class Peer {
     boolean deliver(HubName hub, String token, WorkStream stream) {
         Item item = itemOf(hub, token).orElseThrow();
         Delivered former = tokens == Tokens.RETURNED ? null : delivered.get(item);
+        if (former != null && !streams.contains(former.stream) && executionOf(former.token) == executionOf(token)) {
+            // Either answer is right for this activity.
+            former = null;
+        }
         if (former != null && tokens == Tokens.MISSING) {
             return false;
         }
@@ -89,8 +93,20 @@ final class Peer {
         }
     }
 
-    void ended(WorkStream stream) {
+    /**
+     * A worker without tokens may open another stream, and still answer the activities of this one. The Java SDK does not.
+     *
+     * @return whether {@link #forget} has to follow, since an item that was on its way gets no answer
+     */
+    boolean ended(WorkStream stream) {
         streams.remove(stream);
+        boolean keepsTasks = tokens == Tokens.MISSING && !stream.isJava();
+        delivered.entrySet().removeIf(entry -> entry.getValue().stream == stream
+                && (!keepsTasks || entry.getKey().taskId == WorkToken.EPISODE));
+        return keepsTasks;
+    }
+
+    void forget(WorkStream stream) {
         delivered.values().removeIf(known -> known.stream == stream);
     }
 
@@ -109,6 +125,10 @@ final class Peer {
     private Optional<Delivered> remove(HubName hub, String token) {
         return itemOf(hub, token).flatMap(item -> Optional.ofNullable(delivered.get(item))
                 .filter(known -> known.token.equals(token) && delivered.remove(item, known)));
+    }
+
+    private static long executionOf(String token) {
+        return WorkToken.parse(token).orElseThrow().execution();
     }
 
     private static Optional<Item> itemOf(HubName hub, String token) {

@@ -22,6 +22,8 @@ final class WorkStream implements WorkerSession.Sink {
 
     /** Some SDKs drop a stream that is silent for two minutes. The token is looked at as often. */
     private static final long PING_MILLIS = 5_000;
+    /** For so long an answer without a token is expected to an activity of a stream that has ended. */
+    private static final long LATE_ANSWER_MILLIS = 600_000;
     /** The window of a worker that names none, as those for Java and JavaScript. */
     private static final int USUAL_EPISODES = 64;
     private static final int USUAL_TASKS = 128;
@@ -52,7 +54,9 @@ final class WorkStream implements WorkerSession.Sink {
         long timer = vertx.setPeriodic(PING_MILLIS, fired -> stream.ping(readmit));
         call.onEnd(() -> {
             vertx.cancelTimer(timer);
-            call.peer.ended(stream);
+            if (call.peer.ended(stream)) {
+                vertx.setTimer(LATE_ANSWER_MILLIS, fired -> call.peer.forget(stream));
+            }
             stream.session.close();
         });
     }
@@ -85,7 +89,7 @@ final class WorkStream implements WorkerSession.Sink {
         return wanted <= 0 ? usual : Math.min(wanted, WorkerProfile.MAX_ITEMS);
     }
 
-    private boolean isJava() {
+    boolean isJava() {
         return profile.loneSignals();
     }
 

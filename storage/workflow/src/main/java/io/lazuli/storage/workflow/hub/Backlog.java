@@ -202,9 +202,12 @@ final class Backlog {
 
     /** The worker has dropped the run that the episode was to continue. That delivery does not count. */
     void releaseUncached(Lease lease) {
-        lease.work.deliveries--;
-        lease.work.lastWorker = 0;
-        release(lease, false);
+        Work work = lease.work;
+        endLease(work);
+        work.deliveries--;
+        work.lastWorker = 0;
+        work.lane.waiting.addFirst(work);
+        review(work.lane);
     }
 
     /** The activity may be a suspect now. */
@@ -256,7 +259,9 @@ final class Backlog {
             workers.put(sync.session(), join(sync.session(), sync.profile(), nowMillis));
         }
         Worker worker = workers.get(sync.session());
-        worker.profile = sync.profile();
+        // The Java SDK runs one item after the other. An activity that waits in it would use up its timeout there.
+        boolean queues = sync.profile().loneSignals() && settings.getStepTimeoutMillis() > 0;
+        worker.profile = queues ? sync.profile().withWindow(sync.profile().maxEpisodes(), 1) : sync.profile();
         worker.heardTick = tick;
         worker.syncNanos = sync.sentNanos();
         worker.silent = false;

@@ -74,13 +74,14 @@ final class Commands {
     }
 
     /** Mails a page of children their end, and the terminated workflow the next page. */
-    static void terminateChildren(Transition change, FindChildren search, RowPage page) {
+    static HubReply terminateChildren(Transition change, FindChildren search, RowPage page) {
         page.rows().forEach(row -> change.hub.send(
                 Command.newBuilder().setId(HubRows.idOf(row.key())).setTerminateChildOf(search.getAncestor())));
         if (page.more()) {
             change.hub.send(Command.newBuilder().setId(change.id)
                     .setFindChildren(search.toBuilder().setFrom(ByteString.copyFrom(page.next()))));
         }
+        return HubReply.CHANGED;
     }
 
     private static boolean isMeant(HeadOrBuilder head, Command command) {
@@ -117,11 +118,10 @@ final class Commands {
             change.head.setParent(command.getParent());
         }
         change.workflow.cached = new CachedHistory();
+        change.workflow.origin = Workflow.originOf(started);
         change.receive(change.beginExecution(started.toBuilder()));
         if (change.hub.hasRewindLevel()) {
             change.head.setFirstExecution(change.head.getExecution());
-            Events.copy(started.hasParent(), started.getParent(), change.head::setParentInfo);
-            Events.copy(started.hasTrace(), started.getTrace(), change.head::setTrace);
         }
         if (change.head.getStartMillis() > change.nowMillis) {
             byte[] key = change.hub.schedule(
@@ -145,7 +145,9 @@ final class Commands {
         if (change.head.getOverLimit()) {
             return new HubReply.Rejected(Reason.LIMIT, "the workflow '" + change.id + "' has passed a limit, and compensates");
         }
-        if (mailed) {
+        // A full inbox must not keep a role from hearing of its cancellation.
+        if (mailed || (isCancellation(change, signal) && !change.head.getEpisodeDue())) {
+            change.hub.meterActions(mailed ? 0 : 1);
             change.historyExcess(1, Events.bytesOf(event)).ifPresent(change::exceedLimit);
             return change.isOpen() ? received(change, event) : saved(change);
         }
@@ -168,13 +170,17 @@ final class Commands {
     /** A role sees a cancellation in its next episode, also if that code has held the workflow. */
     private static HubReply received(Transition change, Event signal) {
         change.receive(signal);
-        if (change.head.getOfRole() && signal.getSignal().getName().equals(Events.CANCEL_SIGNAL)) {
+        if (isCancellation(change, signal.getSignal())) {
             if (change.head.hasHold()) {
                 change.head.getHoldBuilder().clearCodes();
             }
             change.demandEpisode();
         }
         return saved(change);
+    }
+
+    private static boolean isCancellation(Transition change, Signal signal) {
+        return change.head.getOfRole() && signal.getName().equals(Events.CANCEL_SIGNAL);
     }
 
     /** The children of one that has finished may still run. */

@@ -32,7 +32,7 @@ final class Deliveries {
      */
     static Delivery ofEpisode(Lease lease, Workflow workflow, String continues, long nowMillis) {
         Head head = workflow.head;
-        lease.taken = head.getEpisodeDue() && lease.worker.profile.isRole() ? head.getInboxCount()
+        lease.taken = lease.worker.profile.isRole() ? Inbox.nextEpisodeOfRole(head)
                 : Inbox.nextEpisode(head, lease.worker.profile.loneSignals());
         lease.startedMillis = Math.max(nowMillis, head.getEpisodeMillis() + 1);
         Delivery.Builder delivery = Delivery.newBuilder().setToken(lease.token);

@@ -15,7 +15,6 @@ import io.lazuli.storage.workflow.proto.EpisodeRow;
 import io.lazuli.storage.workflow.proto.Event;
 import io.lazuli.storage.workflow.proto.Execution;
 import io.lazuli.storage.workflow.proto.Head;
-import io.lazuli.storage.workflow.proto.HeadOrBuilder;
 import io.lazuli.storage.workflow.proto.Parent;
 import io.lazuli.storage.workflow.proto.ParentInfo;
 import io.lazuli.storage.workflow.proto.Round;
@@ -37,6 +36,8 @@ final class EpisodeRecording {
 
     /** One more event joins a row while it has fewer. */
     private static final int ROW_BYTES = 256 << 10;
+    /** A workflow that compensates after a limit may have so many more open steps. */
+    private static final int COMPENSATING_STEPS = 2_000;
 
     private final Transition change;
     private final Head.Builder head;
@@ -114,7 +115,8 @@ final class EpisodeRecording {
     private boolean counts(Action action) {
         return switch (action.getKindCase()) {
             case TASK, TIMER -> ending.isEmpty();
-            case CHILD -> true;
+            // A replay that fails halfway leaves actions in its answer that the history has.
+            case CHILD -> ending.isEmpty() || action.getId() >= head.getChildrenBelow();
             case SIGNAL -> action.getId() >= head.getSentBelow();
             case END, TERMINATE, ENTITY_MESSAGE, KIND_NOT_SET -> false;
         };
@@ -134,8 +136,9 @@ final class EpisodeRecording {
             return Optional.of("each step needs an id of its own, but the worker has used " + repeated.get().getId() + " twice");
         }
         long more = actions.stream().filter(action -> !action.hasSignal()).count();
-        if (more > 0 && change.workflow.steps.size() + change.hub.backlog.tasksOf(change.id).size() + more
-                > WorkflowLimits.MAX_OPEN_STEPS) {
+        long free = WorkflowLimits.MAX_OPEN_STEPS + (head.getOverLimit() ? COMPENSATING_STEPS : 0) - change.workflow.steps.size();
+        // The activities of one workflow are counted one by one, so that is done last.
+        if (more > 0 && more + change.hub.backlog.tasks() > free && more + change.hub.backlog.tasksOf(change.id).size() > free) {
             return Optional.of("a workflow has at most " + WorkflowLimits.MAX_OPEN_STEPS
                     + " open activities, timers and children");
         }
@@ -144,7 +147,7 @@ final class EpisodeRecording {
 
     private long rowBytes() {
         int idBytes = head.getIdBytes().size();
-        int parentBytes = parentInfo(head, WorkflowLimits.MAX_HISTORY_EVENTS).getSerializedSize();
+        int parentBytes = parentInfo(WorkflowLimits.MAX_HISTORY_EVENTS).getSerializedSize();
         return head.getCustomStatusBytes() + answer.getActionsList().stream().mapToLong(action ->
                 ActionSizes.bytesOf(action, idBytes)
                         + (action.hasChild() ? parentBytes + action.getChild().getIdBytes().size() : 0)).sum();
@@ -200,7 +203,7 @@ final class EpisodeRecording {
         switch (event.getKindCase()) {
             case TASK_SCHEDULED -> change.openTask(event, row);
             case TIMER_CREATED -> beginTimer(event);
-            case CHILD_CREATED -> change.hub.send(change.openChild(event).setStart(startOfChild(head, event)));
+            case CHILD_CREATED -> beginChild(event);
             default -> {
                 SignalSent sent = event.getSignalSent();
                 Signal.Builder signal = Signal.newBuilder().setName(sent.getName());
@@ -223,15 +226,18 @@ final class EpisodeRecording {
                 Events.millis(event.getTimerCreated().getFireAt()) - (aheadMillis > CloudClock.NEAR_MILLIS ? aheadMillis : 0));
     }
 
-    static Start startOfChild(HeadOrBuilder parent, Event created) {
-        return Start.newBuilder().addAllReplaceable(Events.FINISHED)
-                .setStarted(Events.started(created.getChildCreated()).setParent(parentInfo(parent, created.getId()))).build();
+    private void beginChild(Event event) {
+        change.hub.send(change.openChild(event).setStart(Start.newBuilder().addAllReplaceable(Events.FINISHED)
+                .setStarted(Events.started(event.getChildCreated()).setParent(parentInfo(event.getId())))));
+        if (change.hub.hasRewindLevel()) {
+            head.setChildrenBelow(Math.max(head.getChildrenBelow(), event.getId() + 1));
+        }
     }
 
-    private static ParentInfo parentInfo(HeadOrBuilder parent, int taskId) {
-        ParentInfo.Builder info = ParentInfo.newBuilder().setTaskId(taskId).setName(Events.text(parent.getName()))
-                .setExecution(Execution.newBuilder().setId(parent.getId()).setExecutionId(Events.text(parent.getExecutionId())));
-        return (parent.hasVersion() ? info.setVersion(parent.getVersion()) : info).build();
+    private ParentInfo parentInfo(int taskId) {
+        ParentInfo.Builder parent = ParentInfo.newBuilder().setTaskId(taskId).setName(Events.text(head.getName()))
+                .setExecution(Execution.newBuilder().setId(change.id).setExecutionId(Events.text(head.getExecutionId())));
+        return (head.hasVersion() ? parent.setVersion(head.getVersion()) : parent).build();
     }
 
     private void setCustomStatus(ByteString status) {
@@ -286,13 +292,9 @@ final class EpisodeRecording {
         if (!end.getNewVersion().getValue().isEmpty() || head.hasVersion()) {
             started.setVersion(end.getNewVersion().getValue().isEmpty() ? head.getVersion() : end.getNewVersion());
         }
-        Events.copy(head.hasTrace(), head.getTrace(), started::setTrace);
-        if (head.hasParentInfo()) {
-            started.setParent(head.getParentInfo());
-        } else if (head.hasParent()) {
-            started.setParent(ParentInfo.newBuilder().setTaskId(head.getParent().getTaskId())
-                    .setExecution(Execution.newBuilder().setId(head.getParent().getId())));
-        }
+        Started origin = change.workflow.origin;
+        Events.copy(origin.hasTrace(), origin.getTrace(), started::setTrace);
+        Events.copy(origin.hasParent(), origin.getParent(), started::setParent);
         long first = head.getInboxFrom() - 1 - carried.size();
         head.setFirstEvent(first).setInboxFrom(first).clearInbox();
         change.workflow.cached = rest.isEmpty() ? new CachedHistory() : null;

@@ -68,7 +68,7 @@ public final class Hub implements PartitionOpening.Kind<HubCommand, HubRequest, 
 
     record HeadsRead(long epoch, RowPage page, Throwable error) implements Result {}
 
-    record LookedUp(long epoch, Lookup.Result found, Throwable error) implements Result {}
+    record LookedUp(long epoch, Lookups.Job job, Lookup.Result found, Throwable error) implements Result {}
 
     /** @param named also if the directory could not be read */
     record Checked(long epoch, boolean named) implements Result {}

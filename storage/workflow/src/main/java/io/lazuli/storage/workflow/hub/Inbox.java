@@ -13,6 +13,8 @@ final class Inbox {
 
     /** A loop that continues after each signal carries the others over each time, so an episode takes few. */
     private static final int MAX_EPISODE_EVENTS = 128;
+    /** The head has a number for each event that waits, and is written with each. So a role takes more of a burst of outcomes. */
+    private static final int MAX_OUTCOMES_OF_ROLE = 2_048;
     /** One more event is taken while there are fewer. */
     private static final int MAX_EPISODE_BYTES = 256 << 10;
 
@@ -62,6 +64,20 @@ final class Inbox {
             if (alone) {
                 break;
             }
+        }
+        return places;
+    }
+
+    /** As {@link #nextEpisode}, for a role. */
+    static int nextEpisodeOfRole(HeadOrBuilder head) {
+        if (head.getEpisodeDue()) {
+            return head.getInboxCount();
+        }
+        int places = nextEpisode(head, false);
+        long bytes = bytes(head, places);
+        while (places < Math.min(head.getInboxCount(), MAX_OUTCOMES_OF_ROLE) && head.getInbox(places) <= 0
+                && bytes < MAX_EPISODE_BYTES) {
+            bytes -= head.getInbox(places++);
         }
         return places;
     }

@@ -4,30 +4,22 @@ import io.lazuli.kernel.Failures;
 import io.lazuli.storage.workflow.HubName;
 import io.lazuli.storage.workflow.WorkflowException.Reason;
 import io.lazuli.storage.workflow.proto.Command;
-import io.lazuli.storage.workflow.proto.EpisodeRow;
 import io.lazuli.storage.workflow.proto.FindChildren;
 import io.lazuli.storage.workflow.proto.Head;
-import io.lazuli.storage.workflow.proto.Parent;
-import io.lazuli.storage.workflow.proto.Start;
 import io.lazuli.storage.workflow.proto.Status;
 import io.lazuli.storage.workflow.rows.Ancestry;
 import io.lazuli.storage.workflow.rows.HistoryRows;
 import io.lazuli.storage.workflow.rows.HubReader;
-import io.lazuli.storage.workflow.rows.HubRows;
 import io.lazuli.storage.workflow.rows.Phase;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The read of a command that needs more rows than a hub has in memory: a rewind needs the history, and a recursive terminate the
- * children. The read begins once the head is durable. The command is applied only if that head has not changed meanwhile.
+ * children. Its workflow is paused from before the read until the command is applied.
  */
 final class Lookup {
 
@@ -35,12 +27,10 @@ final class Lookup {
     private static final long INDEX_RETRY_MILLIS = 1_000;
     private static final Logger LOG = LoggerFactory.getLogger(Lookup.class);
 
-    /**
-     * What the read has found.
-     *
-     * @param isCurrent whether it still holds for a head, which may be null
-     */
-    record Result(Predicate<Head> isCurrent, Function<Transition, HubReply> apply) {}
+    /** The command with what its read has found. */
+    interface Result {
+        HubReply apply(Transition change);
+    }
 
     private Lookup() {}
 
@@ -49,28 +39,23 @@ final class Lookup {
     }
 
     /**
+     * @param rows in which the head is durable
      * @param head null if no workflow has the id
      * @param indexed whether the index of terms is complete in these rows
      */
     static CompletionStage<Result> read(HubReader rows, HubName hub, Command command, Head head, boolean indexed) {
         if (command.hasFindChildren()) {
-            return indexed ? children(rows, command.getFindChildren()) : CompletableFuture.completedStage(always(change ->
-                    change.hub.schedule(command.toBuilder(), change.nowMillis + INDEX_RETRY_MILLIS, change.nowMillis)));
+            return indexed ? children(rows, command.getFindChildren()) : CompletableFuture.completedStage(change -> {
+                change.hub.schedule(command.toBuilder(), change.nowMillis + INDEX_RETRY_MILLIS, change.nowMillis);
+                return HubReply.UNCHANGED;
+            });
         }
         if (command.hasRewind()) {
-            boolean failed = head != null && head.getStatus() == Status.FAILED;
-            return plan(rows, hub, failed ? head : null).thenApply(plan -> new Result(
-                    now -> failed ? head.equals(now) : now == null || now.getStatus() != Status.FAILED,
-                    change -> rewind(change, command, plan)));
+            return plan(rows, hub, head != null && head.getStatus() == Status.FAILED ? head : null)
+                    .thenApply(plan -> change -> rewind(change, command, plan));
         }
-        boolean rejoined = Rewinding.isRejoined(head, command);
-        boolean finished = rejoined && Phase.of(head).isFinished();
-        return plan(rows, hub, finished ? head : null).thenCombine(
-                rejoined || !command.getRejoin().getRestarts() ? CompletableFuture.completedStage(Optional.<Start>empty())
-                        : restart(rows, command),
-                (plan, restart) -> new Result(now -> finished ? head.equals(now) : Rewinding.isRejoined(now, command) == rejoined
-                        && (!rejoined || !Phase.of(now).isFinished()),
-                        change -> Rewinding.rejoin(change, command, plan, restart)));
+        return plan(rows, hub, Rewinding.isRejoined(head, command) && Phase.of(head).isFinished() ? head : null)
+                .thenApply(plan -> change -> Rewinding.rejoin(change, command, plan));
     }
 
     private static HubReply rewind(Transition change, Command command, Optional<RewindPlan> plan) {
@@ -97,28 +82,8 @@ final class Lookup {
                 });
     }
 
-    /** Empty if the parent has gone on or ended meanwhile. */
-    private static CompletionStage<Optional<Start>> restart(HubReader rows, Command command) {
-        Parent parent = command.getParent();
-        // The head comes last. If it still has the execution, the row before it was of that.
-        return rows.values(List.of(HubRows.episode(parent.getId(), command.getRejoin().getEpisodeRow()),
-                HubRows.head(parent.getId()))).thenApply(values -> values.get(1).map(value -> HubRows.parse(Head.parser(), value))
-                        .filter(head -> head.getExecution() == parent.getExecution() && !Phase.of(head).isFinished())
-                        .flatMap(head -> values.get(0).stream()
-                                .flatMap(value -> HubRows.parse(EpisodeRow.parser(), value).getEventsList().stream())
-                                .filter(event -> event.hasChildCreated() && event.getId() == parent.getTaskId()).findAny()
-                                .map(created -> EpisodeRecording.startOfChild(head, created))));
-    }
-
     private static CompletionStage<Result> children(HubReader rows, FindChildren search) {
         return rows.page(Ancestry.children(search.getAncestor().getId(), search.getFrom().toByteArray(), CHILDREN_PER_PAGE))
-                .thenApply(page -> always(change -> Commands.terminateChildren(change, search, page)));
-    }
-
-    private static Result always(Consumer<Transition> apply) {
-        return new Result(head -> true, change -> {
-            apply.accept(change);
-            return HubReply.CHANGED;
-        });
+                .thenApply(page -> change -> Commands.terminateChildren(change, search, page));
     }
 }

@@ -2,7 +2,6 @@ package io.lazuli.storage.workflow.hub;
 
 import io.lazuli.storage.workflow.Events;
 import io.lazuli.storage.workflow.proto.Compensation;
-import io.lazuli.storage.workflow.proto.EpisodeRow;
 import io.lazuli.storage.workflow.proto.Event;
 import io.lazuli.storage.workflow.proto.Failure;
 import io.lazuli.storage.workflow.proto.Head;
@@ -27,8 +26,6 @@ import java.util.stream.Stream;
  */
 public final class RewindPlan {
 
-    /** A role tags each attempt but the first. */
-    private static final String ATTEMPT_TAG = "attempt";
     /** It is in the message of a role's workflow that has ended so. */
     private static final String FAILED_COMPENSATIONS = "; compensations that have failed: ";
 
@@ -43,29 +40,24 @@ public final class RewindPlan {
     /** @param rewinds false if the code may have gone on without it, so that it stays as it is */
     public record Rejoined(Taken created, boolean rewinds) {}
 
-    private record Call(String name, String input) {}
-
     final HistoryRows history;
     /** The numbers of the incoming events that are deleted. */
     final Set<Long> dropped = new HashSet<>();
     final List<Taken> tasks = new ArrayList<>();
     final List<Taken> timers = new ArrayList<>();
+    /** Timers that have fired while a step ran that runs again now. They take their whole time once more. */
+    final List<Taken> timeouts = new ArrayList<>();
     /** Activities that never got an outcome, and that the code may have given up. They fail instead of running. */
     final List<Taken> givenUp = new ArrayList<>();
 
     private final List<Rejoined> children = new ArrayList<>();
-    private final List<Taken> actions = new ArrayList<>();
+    private final PastActions actions;
     /** The numbers of the outcomes of each step. Only those that came after the end can repeat one. */
     private final Map<Integer, List<Long>> outcomes = new HashMap<>();
     private final Failure ending;
     private final boolean ofRole;
-    /** As {@link Taken#seenTo} of the last action, of the last that is no retry, and of the last such that is no timer. */
-    private long lastActionAt;
-    private long lastDecisionAt;
-    private long lastEffectAt;
-    /** The last episode has taken the incoming events from this number on. */
-    private long lastEpisodeFrom;
-    private int keptRows;
+    /** By the message of a failure, the names of the calls that have failed so. */
+    private final Map<String, Set<String>> failedNames = new HashMap<>();
 
     /** @param inDeployment whether the hub is that of a deployment, and so may have workflows of roles */
     public RewindPlan(HistoryRows history, boolean inDeployment) {
@@ -76,13 +68,22 @@ public final class RewindPlan {
         this.ofRole = head.getOfRole() || (inDeployment && head.getFirstExecution() == 0 && history.episodes().stream()
                 .flatMap(row -> row.getEventsList().stream())
                 .anyMatch(event -> event.getTaskScheduled().getName().startsWith(head.getName() + ".")));
-        history.incoming().forEach((number, event) ->
-                outcomes.computeIfAbsent(Events.stepOf(event), first -> new ArrayList<>()).add(number));
-        readActions();
-        long lastWake = history.incoming().headMap(lastEffectAt, false).descendingMap().entrySet().stream()
-                .filter(entry -> entry.getValue().hasTimerFired() || entry.getValue().hasSignal()).map(Map.Entry::getKey)
-                .findFirst().orElse(Long.MIN_VALUE);
-        actions.stream().filter(action -> !action.event.hasSignalSent()).forEach(action -> decide(action, lastWake));
+        this.actions = new PastActions(history, ofRole);
+        history.incoming().forEach((number, event) -> {
+            outcomes.computeIfAbsent(Events.stepOf(event), first -> new ArrayList<>()).add(number);
+            if (PastActions.fails(event) && actions.all.get(Events.stepOf(event)) instanceof Taken call) {
+                failedNames.computeIfAbsent(messageOf(event), first -> new HashSet<>()).add(PastActions.nameOf(call.event));
+            }
+        });
+        actions.all.values().stream().filter(action -> !action.event.hasSignalSent()).forEach(this::decide);
+        if (tasks.stream().anyMatch(task -> !outcomes.containsKey(task.event.getId()))) {
+            history.incoming().tailMap(actions.lastActionAt).forEach((number, event) -> {
+                if (event.hasTimerFired() && actions.all.get(Events.stepOf(event)) instanceof Taken timer
+                        && dropped.add(number)) {
+                    timeouts.add(timer);
+                }
+            });
+        }
     }
 
     /** Why the workflow cannot be rewound. It continues a sentence whose subject is the workflow. */
@@ -111,58 +112,19 @@ public final class RewindPlan {
         return children;
     }
 
-    /** A role's child that is gone may have compensated, so it does not start again. */
-    public boolean restartsChildren() {
-        return !ofRole;
-    }
-
     /** How many rows of episodes stay. */
     int keptRows() {
-        return keptRows;
+        return actions.rows;
     }
 
     /** The number of the first incoming event that waits in the inbox again. */
     long inboxFrom() {
-        return lastActionAt;
+        return actions.lastActionAt;
     }
 
-    private void readActions() {
-        long seenTo = history.head().getFirstEvent();
-        lastActionAt = seenTo;
-        lastDecisionAt = seenTo;
-        lastEffectAt = seenTo;
-        Map<Integer, Call> calls = new HashMap<>();
-        Set<Call> failed = new HashSet<>();
-        long retryTimers = 0;
-        for (int number = 0; number < history.episodes().size(); number++) {
-            EpisodeRow row = history.episodes().get(number);
-            if (row.getStartedMillis() != 0) {
-                lastEpisodeFrom = seenTo;
-                seenTo = row.getTakenTo();
-                List<Event> failures =
-                        history.incoming().subMap(lastEpisodeFrom, seenTo).values().stream().filter(RewindPlan::fails).toList();
-                failures.forEach(failure -> failed.add(calls.get(Events.stepOf(failure))));
-                retryTimers = failures.stream().filter(failure -> !isFinal(failure)).count();
-            }
-            for (Event event : row.getEventsList().stream().filter(Events::isAction).toList()) {
-                callOf(event).ifPresent(call -> calls.put(event.getId(), call));
-                // A role sets the timers of its retries before its code goes on.
-                boolean retry = !ofRole ? callOf(event).filter(failed::contains).isPresent()
-                        : event.hasTimerCreated() ? retryTimers-- > 0 : event.getTaskScheduled().containsTags(ATTEMPT_TAG);
-                actions.add(new Taken(event, number, seenTo));
-                keptRows = number + 1;
-                lastActionAt = seenTo;
-                // The retries of an SDK are its code, so they may depend on any failure.
-                lastDecisionAt = retry && ofRole ? lastDecisionAt : seenTo;
-                lastEffectAt = retry || event.hasTimerCreated() ? lastEffectAt : seenTo;
-            }
-        }
-    }
-
-    /** @param lastWake the number of the last timer or signal after which the code has had an effect */
-    private void decide(Taken action, long lastWake) {
+    private void decide(Taken action) {
         List<Long> numbers = outcomes.getOrDefault(action.event.getId(), List.of());
-        boolean overtaken = lastEffectAt > action.seenTo;
+        boolean overtaken = actions.isOvertaken(action);
         boolean undone = !numbers.isEmpty() && isUndone(numbers.getFirst(), overtaken);
         Optional<Long> kept = numbers.stream()
                 .filter(number -> !undone || Events.isSuccess(history.incoming().get(number))).findFirst();
@@ -175,27 +137,23 @@ public final class RewindPlan {
         } else if (action.event.hasChildCreated()) {
             children.add(new Rejoined(action, undone || (!ofRole && !overtaken)));
         } else {
-            // A role waits for each step that it has not given up. An SDK does not tell, but a race with a timeout looks so.
-            (!undone && (ofRole || lastWake >= action.seenTo) ? givenUp : tasks).add(action);
+            // Before it fails, a role waits for each step that it has not given up.
+            (!undone && (ofRole || overtaken) ? givenUp : tasks).add(action);
         }
     }
 
-    /** @param overtaken whether the code has had an effect while the step ran, and so may have gone on without it */
+    /** The failure of a step that was overtaken counts only if the workflow has ended with it. */
     private boolean isUndone(long number, boolean overtaken) {
         Event outcome = history.incoming().get(number);
-        return fails(outcome) && number >= (isFinal(outcome) ? lastDecisionAt : lastActionAt)
-                && (!overtaken || hasCausedTheEnd(number, failureOf(outcome)));
+        return PastActions.fails(outcome) && number >= actions.lastDecisionAt && !actions.retried.contains(number)
+                && (!overtaken || (number < history.head().getInboxFrom() && hasCausedTheEnd(messageOf(outcome))));
     }
 
-    private boolean hasCausedTheEnd(long number, Failure failure) {
-        long inboxFrom = history.head().getInboxFrom();
-        if (number >= inboxFrom) {
-            return false;
-        }
-        return Stream.iterate(ending, Objects::nonNull, outer -> outer.hasCause() ? outer.getCause() : null)
-                .anyMatch(cause -> !failure.getMessage().isEmpty() && cause.getMessage().contains(failure.getMessage()))
-                || (number >= lastEpisodeFrom
-                        && history.incoming().subMap(lastEpisodeFrom, inboxFrom).values().stream().allMatch(RewindPlan::fails));
+    /** The JavaScript SDK passes on only the message, so that must be of one step alone. */
+    private boolean hasCausedTheEnd(String message) {
+        return !message.isEmpty() && failedNames.get(message).size() == 1
+                && Stream.iterate(ending, Objects::nonNull, outer -> outer.hasCause() ? outer.getCause() : null)
+                        .anyMatch(cause -> cause.getMessage().contains(message));
     }
 
     /** A full history has dropped results, and the mark of a limit before an action makes a role end again. */
@@ -203,39 +161,23 @@ public final class RewindPlan {
         boolean byLimit = ending.getType().equals(Events.LIMIT_EXCEEDED);
         return (byLimit && ending.getMessage().startsWith(Transition.HISTORY_LIMIT))
                 || (!byLimit && history.head().getOverLimit())
-                || history.episodes().subList(0, keptRows).stream().flatMap(row -> row.getEventsList().stream())
+                || history.episodes().subList(0, actions.rows).stream().flatMap(row -> row.getEventsList().stream())
                         .anyMatch(Event::hasLimitExceeded);
     }
 
     /** For a role that has not said it. Compensations are the last steps, and no other step fails after them. */
     private boolean mayHaveCompensated() {
-        if (actions.isEmpty()) {
+        if (actions.all.isEmpty()) {
             return false;
         }
-        Event last = actions.getLast().event;
+        Event last = actions.all.lastEntry().getValue().event;
         return ending.getMessage().contains(FAILED_COMPENSATIONS) || ending.getType().equals(Events.LIMIT_EXCEEDED)
                 || last.getSignalSent().getName().equals(Events.CANCEL_SIGNAL)
-                || (last.hasTaskScheduled() && history.incoming().subMap(lastActionAt, history.head().getInboxFrom()).values()
-                        .stream().noneMatch(event -> event.hasTaskFailed() && isFinal(event)));
+                || (last.hasTaskScheduled() && history.incoming().subMap(actions.lastActionAt, history.head().getInboxFrom())
+                        .values().stream().noneMatch(event -> event.hasTaskFailed() && PastActions.isFinal(event)));
     }
 
-    private static Optional<Call> callOf(Event action) {
-        return action.hasTaskScheduled()
-                ? Optional.of(new Call(action.getTaskScheduled().getName(), action.getTaskScheduled().getInput().getValue()))
-                : Optional.of(action.getChildCreated()).filter(child -> action.hasChildCreated())
-                        .map(child -> new Call(child.getName(), child.getInput().getValue()));
-    }
-
-    private static boolean fails(Event event) {
-        return event.hasTaskFailed() || event.hasChildFailed();
-    }
-
-    /** Whether a role makes no further attempt after this failure. */
-    private static boolean isFinal(Event failure) {
-        return failure.hasChildFailed() || failure.getTaskFailed().getFailure().getPermanent();
-    }
-
-    private static Failure failureOf(Event failure) {
-        return failure.hasTaskFailed() ? failure.getTaskFailed().getFailure() : failure.getChildFailed().getFailure();
+    private static String messageOf(Event failure) {
+        return (failure.hasTaskFailed() ? failure.getTaskFailed() : failure.getChildFailed()).getFailure().getMessage();
     }
 }

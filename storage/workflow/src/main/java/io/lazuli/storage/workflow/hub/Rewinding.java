@@ -6,13 +6,11 @@ import io.lazuli.storage.workflow.WorkflowLimits;
 import io.lazuli.storage.workflow.proto.Command;
 import io.lazuli.storage.workflow.proto.Ended;
 import io.lazuli.storage.workflow.proto.Event;
-import io.lazuli.storage.workflow.proto.Failure;
 import io.lazuli.storage.workflow.proto.Head;
 import io.lazuli.storage.workflow.proto.HeadOrBuilder;
 import io.lazuli.storage.workflow.proto.Parent;
 import io.lazuli.storage.workflow.proto.Rejoin;
 import io.lazuli.storage.workflow.proto.Remark;
-import io.lazuli.storage.workflow.proto.Start;
 import io.lazuli.storage.workflow.proto.Status;
 import io.lazuli.storage.workflow.rows.Ancestry;
 import io.lazuli.storage.workflow.rows.HistoryRows;
@@ -31,9 +29,7 @@ import java.util.stream.Stream;
 final class Rewinding {
 
     /** What a reopened step adds to a batch beside ids and names. */
-    private static final int STEP_BYTES = 160;
-    private static final Failure GIVEN_UP =
-            Events.failure("NotRepeated", "the workflow had gone on without this step, so its rewind has not run it");
+    private static final int STEP_BYTES = 240;
 
     private Rewinding() {}
 
@@ -54,14 +50,11 @@ final class Rewinding {
      * A child learns the new execution of its parent. One that does not go on tells its end again.
      *
      * @param plan of a child that has finished
-     * @param restart empty unless the parent allows one
+
      */
-    static HubReply rejoin(Transition change, Command command, Optional<RewindPlan> plan, Optional<Start> restart) {
+    static HubReply rejoin(Transition change, Command command, Optional<RewindPlan> plan) {
         Parent parent = command.getParent();
         if (!isRejoined(change.head, command)) {
-            if (restart.isPresent()) {
-                return Commands.apply(change, command.toBuilder().setStart(restart.get()).build(), true);
-            }
             change.tellParent(parent, failed("the workflow '" + change.id + "' was purged or replaced"));
             return HubReply.UNCHANGED;
         }
@@ -87,7 +80,7 @@ final class Rewinding {
     private static Optional<HubReply> refusal(Transition change, RewindPlan plan) {
         long idBytes = change.head.getIdBytes().size();
         long bytes = plan.dropped.size() * (STEP_BYTES / 4 + idBytes)
-                + Stream.of(plan.tasks, plan.timers, plan.givenUp).flatMap(List::stream)
+                + Stream.of(plan.tasks, plan.timers, plan.timeouts, plan.givenUp).flatMap(List::stream)
                 .mapToLong(step -> STEP_BYTES + 2 * idBytes
                         + step.event().getTaskScheduled().getNameBytes().size()
                         + step.event().getTaskScheduled().getVersion().getSerializedSize()).sum()
@@ -110,7 +103,7 @@ final class Rewinding {
         change.mark(Events.at(change.nowMillis).setRewound(Commands.remark(reason.getText())));
         plan.tasks.forEach(task -> change.openTask(task.event(), task.row()));
         plan.givenUp.forEach(task -> change.receive(
-                Events.at(change.nowMillis).mergeFrom(Events.taskFailed(task.event().getId(), GIVEN_UP)).build()));
+                Events.at(change.nowMillis).mergeFrom(notRepeated(task.event())).build()));
         boolean repeats = !plan.tasks.isEmpty() || plan.children().stream().anyMatch(RewindPlan.Rejoined::rewinds);
         for (RewindPlan.Taken timer : plan.timers) {
             // A timeout that fired at once would let the code undo a step while that runs again.
@@ -118,10 +111,11 @@ final class Rewinding {
             change.openTimer(timer.event(), repeats && fireMillis <= change.nowMillis
                     ? Math.max(fireMillis, failedMillis) + pauseMillis : fireMillis);
         }
+        plan.timeouts.forEach(timer -> change.openTimer(timer.event(), change.nowMillis
+                + Events.millis(timer.event().getTimerCreated().getFireAt()) - Events.millis(timer.event().getTime())));
         for (RewindPlan.Rejoined child : plan.children()) {
             change.hub.send(change.openChild(child.created().event()).setRejoin(Rejoin.newBuilder().setAncestor(Ancestry.of(head))
-                    .setRewinds(child.rewinds()).setRestarts(child.rewinds() && plan.restartsChildren())
-                    .setEpisodeRow(child.created().row())));
+                    .setRewinds(child.rewinds())));
         }
         change.hub.meterActions(1 + plan.tasks.size());
         change.save();
@@ -141,6 +135,11 @@ final class Rewinding {
                 .setHistoryBytes(past.stream().mapToLong(Events::bytesOf).sum()).setInboxFrom(plan.inboxFrom()).clearInbox();
         LongStream.range(plan.inboxFrom(), inboxTo).mapToObj(incoming::get)
                 .forEach(event -> head.addInbox(event == null ? 0 : Inbox.entryOf(event)));
+    }
+
+    private static Event notRepeated(Event scheduled) {
+        return Events.taskFailed(scheduled.getId(), Events.failure("NotRepeated", "the workflow had gone on without the step '"
+                + scheduled.getTaskScheduled().getName() + "', so its rewind has not run that"));
     }
 
     private static Ended failed(String message) {

@@ -14,17 +14,13 @@ import io.lazuli.storage.workflow.WorkflowLimits;
 import io.lazuli.storage.workflow.directory.HubPlace;
 import io.lazuli.storage.workflow.proto.Command;
 import io.lazuli.storage.workflow.proto.Delivery;
-import io.lazuli.storage.workflow.proto.Head;
 import io.lazuli.storage.workflow.proto.OpenEpisode;
 import io.lazuli.storage.workflow.rows.HubReader;
 import io.lazuli.storage.workflow.rows.HubRows;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.PreRestart;
@@ -54,13 +50,6 @@ final class ServingHub {
     /** Three minutes without a request, a worker or a change. */
     private static final int MAX_IDLE_TICKS = 1_800;
 
-    /**
-     * A command that waits for its {@link Lookup}.
-     *
-     * @param finish is given the reply
-     */
-    private record Pending(Command command, Consumer<HubReply> finish, Runnable refuse) {}
-
     private final ActorContext<HubCommand> context;
     private final HubPlace place;
     private final PartitionId partition;
@@ -72,11 +61,7 @@ final class ServingHub {
     private final Turns<HubReply> turns;
     private final WorkingSet workflows = new WorkingSet();
     private final Waiters waiters = new Waiters();
-    /** One is read at a time, since each may hold a whole history. */
-    private final Deque<Pending> lookups = new ArrayDeque<>();
-    /** A mail that needs a lookup. It waits for all earlier mail, and all later mail waits for it. */
-    private Mailbox.Mail barrier;
-    private boolean barrierBegun;
+    private final Lookups lookups = new Lookups();
     /** Reads what is durable. */
     private HubReader rows;
     private long durableBatch;
@@ -110,7 +95,7 @@ final class ServingHub {
                 .onMessage(Hub.Loaded.class, loaded -> afterRead(loaded.error(), () -> workflows.loaded(loaded.workflow())))
                 .onMessage(Hub.Refilled.class, read -> afterRead(read.error(), () -> read.mailbox().refilled(read.page())))
                 .onMessage(Hub.HeadsRead.class, read -> afterRead(read.error(), () -> state.terms.read(read.page())))
-                .onMessage(Hub.LookedUp.class, read -> afterRead(read.error(), () -> lookedUp(read.found())))
+                .onMessage(Hub.LookedUp.class, read -> afterRead(read.error(), () -> lookedUp(read)))
                 .onMessage(Hub.Checked.class, checked -> checked.named() ? Behaviors.same() : leave())
                 .onMessage(Hub.RolesRead.class, this::rolesRead)
                 .onMessageEquals(Hub.Tick.TICK, this::tick)
@@ -171,17 +156,14 @@ final class ServingHub {
             // The sender knows that the cloud has reached the level.
             state.reachRewindLevel();
         }
-        if (command.hasRewind()) {
-            calls.begin(request.call(), request.replyTo());
-            pendingRequests++;
-            lookUp(new Pending(command, reply -> {
-                pendingRequests--;
-                turns.add(request.call(), request.replyTo(), reply, 0);
-            }, () -> calls.answer(request.call(), request.replyTo(), Hub.ENDING)));
-            return;
-        }
-        submit(request, command.getId(), request.command().length,
-                workflow -> turns.add(request.call(), request.replyTo(), apply(workflow, command, false), 0));
+        Consumer<HubReply> answer = reply -> turns.add(request.call(), request.replyTo(), reply, 0);
+        submit(request, command.getId(), request.command().length, workflow -> {
+            if (Lookup.isNeededBy(command)) {
+                lookUp(workflow, command, 0, answer, () -> calls.answer(request.call(), request.replyTo(), Hub.ENDING));
+            } else {
+                answer.accept(apply(workflow, command, false));
+            }
+        });
     }
 
     private void await(HubRequest.Await request, Workflow workflow) {
@@ -258,38 +240,42 @@ final class ServingHub {
         return apply(workflow, change -> Commands.apply(change, command, mailed));
     }
 
-    private HubReply apply(Workflow workflow, Function<Transition, HubReply> decide) {
+    private HubReply apply(Workflow workflow, Lookup.Result decide) {
         HubReply reply = decide.apply(new Transition(state, workflow, needs.clock().epochMillis()));
         waiters.takeOver(workflow).forEach(this::endWait);
         return reply;
     }
 
-    private void lookUp(Pending pending) {
-        lookups.add(pending);
-        if (lookups.size() == 1) {
-            beginLookup();
-        }
+    /** @param startsBefore as {@link Lookups#starts} was when the mail was taken */
+    private void lookUp(Workflow workflow, Command command, long startsBefore, Consumer<HubReply> answer, Runnable refusal) {
+        Lookups.Job job = lookups.add(command, workflow.head, startsBefore);
+        workflows.pause(workflow.id, new WorkingSet.Step() {
+            @Override
+            public void run(Workflow paused) {
+                lookups.applied(job);
+                answer.accept(apply(paused, job.found));
+            }
+
+            @Override
+            public void refuse() {
+                refusal.run();
+            }
+        });
     }
 
-    private void beginLookup() {
-        Command command = lookups.element().command();
-        submit(command.getId(), workflow -> {
-            Head head = workflow.head;
+    private boolean beginLookup() {
+        Lookups.Job job = lookups.next();
+        if (job != null) {
             boolean indexed = state.header.getIndexed();
-            afterTurn(() -> context.pipeToSelf(Lookup.read(rows, place.name(), command, head, indexed),
-                    (found, error) -> new Hub.LookedUp(epoch, found, error)));
-        });
+            afterTurn(() -> context.pipeToSelf(Lookup.read(rows, place.name(), job.command, job.head, indexed),
+                    (found, error) -> new Hub.LookedUp(epoch, job, found, error)));
+        }
+        return job != null;
     }
 
-    private void lookedUp(Lookup.Result found) {
-        submit(lookups.element().command().getId(), workflow -> {
-            if (found.isCurrent().test(workflow.head)) {
-                lookups.remove().finish().accept(apply(workflow, found.apply()));
-            }
-            if (!lookups.isEmpty()) {
-                beginLookup();
-            }
-        });
+    private void lookedUp(Hub.LookedUp read) {
+        read.job().found = read.found();
+        workflows.resume(read.job().command.getId());
     }
 
     private Behavior<HubCommand> turnSettled(Hub.TurnSettled settled) {
@@ -356,7 +342,7 @@ final class ServingHub {
         do {
             boolean progress = !stopping;
             while (progress && !turns.isFull() && state.batch.bytes() < MAX_TURN_BYTES) {
-                progress = workflows.runNext(state::latestBatch)
+                progress = workflows.runNext(state::latestBatch) || beginLookup()
                         || (!state.header.getPaused() && (deliverMail() || timeOut() || handOut())) || state.terms.addNext();
             }
             if (!stopping) {
@@ -369,9 +355,6 @@ final class ServingHub {
     }
 
     private boolean deliverMail() {
-        if (barrier != null) {
-            return beginBarrier();
-        }
         if (state.mail.inDelivery() + state.longMail.inDelivery() >= MAX_MAIL_IN_DELIVERY
                 || state.backlog.episodes() >= MAX_EPISODES_FOR_MAIL) {
             return false;
@@ -379,11 +362,14 @@ final class ServingHub {
         Mailbox.Mail mail = state.takeMail(needs.clock());
         if (mail != null && Lookup.isNeededBy(mail.command())) {
             idleTicks = 0;
-            barrier = mail;
-            barrierBegun = false;
+            long startsBefore = lookups.starts();
+            submit(mail.command().getId(),
+                    workflow -> lookUp(workflow, mail.command(), startsBefore, reply -> state.deleteMail(mail.key()), () -> { }));
         } else if (mail != null) {
             idleTicks = 0;
+            long start = mail.command().hasStart() ? lookups.beginStart() : 0;
             submit(mail.command().getId(), workflow -> {
+                lookups.endStart(start);
                 state.deleteMail(mail.key());
                 if (apply(workflow, mail.command(), true) instanceof HubReply.Rejected rejected && !mail.command().hasStart()) {
                     context.getLog().info("hub {} drops what a workflow has sent: {}", place.name(), rejected.message());
@@ -391,18 +377,6 @@ final class ServingHub {
             });
         }
         return mail != null;
-    }
-
-    private boolean beginBarrier() {
-        if (barrierBegun || state.mail.inDelivery() + state.longMail.inDelivery() > 1) {
-            return false;
-        }
-        barrierBegun = true;
-        lookUp(new Pending(barrier.command(), reply -> {
-            state.deleteMail(barrier.key());
-            barrier = null;
-        }, () -> { }));
-        return true;
     }
 
     private boolean timeOut() {
@@ -415,13 +389,12 @@ final class ServingHub {
         return task != null;
     }
 
+    /** It goes on while the disks are full, because a purge of families waits for it. */
     private void backfill() {
-        if (!state.header.getIndexed() && hasRoom()) {
-            state.terms.beginPage().ifPresent(range -> {
-                idleTicks = 0;
-                afterTurn(() -> context.pipeToSelf(rows.page(range), (page, error) -> new Hub.HeadsRead(epoch, page, error)));
-            });
-        }
+        state.terms.beginPage().ifPresent(range -> {
+            idleTicks = 0;
+            afterTurn(() -> context.pipeToSelf(rows.page(range), (page, error) -> new Hub.HeadsRead(epoch, page, error)));
+        });
     }
 
     private boolean handOut() {
@@ -518,8 +491,6 @@ final class ServingHub {
 
     private void refuseUndecided() {
         workflows.refuseAll();
-        lookups.forEach(pending -> pending.refuse().run());
-        lookups.clear();
         waiters.takeAll().forEach(waiter -> waiter.replyTo().tell(Hub.ENDING));
     }
 }

@@ -58,9 +58,12 @@ final class Transition {
         String executionId = started.getExecution().getExecutionId().getValue();
         head.setExecution(hub.nextNumber()).setExecutionId(executionId.isEmpty() ? hub.randomId() : executionId)
                 .setName(started.getName()).clearVersion().clearEpisodeRows().clearHistoryEvents().clearHistoryBytes()
-                .clearSentBelow().clearRewoundFrom().clearOverLimit();
+                .clearSentBelow().clearChildrenBelow()
+                .clearRewoundFrom().clearOverLimit();
         if (hub.hasRewindLevel()) {
             head.setRoundMillis(nowMillis);
+            Events.copy(started.hasParent(), started.getParent(), head::setParentInfo);
+            Events.copy(started.hasTrace(), started.getTrace(), head::setTrace);
         } else {
             head.clearHasChildren();
         }

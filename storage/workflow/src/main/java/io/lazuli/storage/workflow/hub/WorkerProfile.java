@@ -37,8 +37,12 @@ public record WorkerProfile(String label, List<Filter> filters, int maxEpisodes,
 
     /** The same worker, which takes nothing new. */
     public WorkerProfile draining() {
-        return new WorkerProfile(label, filters, 0, 0, streamsHistory, loneSignals, code, anyItemSize, takesSentSignals,
-                process);
+        return withWindow(0, 0);
+    }
+
+    WorkerProfile withWindow(int episodes, int tasks) {
+        return new WorkerProfile(label, filters, episodes, Math.min(tasks, maxTasks), streamsHistory, loneSignals, code,
+                anyItemSize, takesSentSignals, process);
     }
 
     boolean isRole() {

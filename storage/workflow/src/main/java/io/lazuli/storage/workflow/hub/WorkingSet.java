@@ -31,6 +31,7 @@ final class WorkingSet {
     private static final class Entry {
         /** Null while its rows are read. */
         Workflow workflow;
+        boolean paused;
         List<Step> waiting = new ArrayList<>(1);
         int pendingSteps;
         long changedInBatch;
@@ -51,7 +52,7 @@ final class WorkingSet {
         entries.putLast(id, entry);
         entry.usedTick = tick;
         entry.pendingSteps++;
-        if (entry.workflow == null) {
+        if (entry.workflow == null || entry.paused) {
             entry.waiting.add(step);
         } else {
             ready.add(new Ready(entry, step));
@@ -62,6 +63,23 @@ final class WorkingSet {
     void loaded(Workflow workflow) {
         Entry entry = entries.get(workflow.id);
         entry.workflow = workflow;
+        resume(workflow.id);
+    }
+
+    /** For a step that runs. No other step of its workflow runs until {@link #resume}, and then this one comes first. */
+    void pause(String id, Step first) {
+        Entry entry = entries.get(id);
+        entry.paused = true;
+        entry.waiting = new ArrayList<>(List.of(first));
+        if (entry.pendingSteps++ > 1) {
+            ready.stream().filter(next -> next.entry == entry).forEach(next -> entry.waiting.add(next.step));
+            ready.removeIf(next -> next.entry == entry);
+        }
+    }
+
+    void resume(String id) {
+        Entry entry = entries.get(id);
+        entry.paused = false;
         entry.waiting.forEach(step -> ready.add(new Ready(entry, step)));
         entry.waiting = List.of();
     }

@@ -148,7 +148,7 @@ final class SimulatedHub {
         Workflow workflow = workflow(command.getId());
         Transition change = new Transition(state, workflow, clock.epochMillis());
         HubReply reply = !Lookup.isNeededBy(command) ? Commands.apply(change, command, mailed) : Blocking.await(
-                Lookup.read(rows, NAME, command, workflow.head, state.header.getIndexed())).apply().apply(change);
+                Lookup.read(rows, NAME, command, workflow.head, state.header.getIndexed())).apply(change);
         commit();
         return reply;
     }
