@@ -39,7 +39,7 @@ public final class SpeedBenchmark implements Callable<Integer> {
 
     enum Part {
         START, PEER, ENTITIES, QUEUE_ROLE, BLOBS, SWAP, GATEWAY, TLS, WORKFLOWS, SLEEPERS, SANDBOX, DECISION, DATABASE, TOKEN,
-        SIGN_IN, RESTORE, ARCHIVE, CHANGES
+        SIGN_IN, RESTORE, ARCHIVE, CHANGES, STEP_COST
     }
 
     @Option(names = "--distribution", required = true, description = "The distribution to measure.")
@@ -132,6 +132,9 @@ public final class SpeedBenchmark implements Callable<Integer> {
             }
             if (parts.contains(Part.SLEEPERS)) {
                 new WorkflowLoad(cloud(distribution, nodes), directory, table).measureSleepers(connections);
+            }
+            if (parts.contains(Part.STEP_COST) && nodes == 1) {
+                new StepCostLoad(cloud(distribution, nodes), directory).measure(roundCount, table);
             }
             if (parts.contains(Part.SANDBOX)) {
                 new SandboxLoad(cloud(distribution, nodes), directory).measure(STARTS_PER_ROUND * roundCount, table);

@@ -19,8 +19,8 @@ final class SpeedTable {
         add(what, nodes, String.format(Locale.ROOT, "%.2f s", seconds), "", ratios);
     }
 
-    void text(String what, int nodes, String figure) {
-        add(what, nodes, figure, "");
+    void text(String what, int nodes, String figure, String... ratios) {
+        add(what, nodes, figure, "", ratios);
     }
 
     static String ratio(ClosedLoop.Result result, ClosedLoop.Result base, String nameOfBase) {
