@@ -25,6 +25,7 @@ import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.ProgramCommand;
 import io.lazuli.host.packages.RolePackage;
+import io.lazuli.host.packages.WorkflowConf;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.files.FileDigest;
@@ -114,6 +115,10 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     /** The lowest at which every node can run it. */
     int formatLevel() {
+        if (roles.stream().anyMatch(role -> role.options().holdsOnException())
+                || overrides.keys().values().stream().anyMatch(keys -> keys.containsKey(WorkflowConf.HOLD_ON_EXCEPTION))) {
+            return FormatLevel.REWIND;
+        }
         if (databases().stream().anyMatch(DatabaseRef::hasLogin)) {
             return FormatLevel.DATABASE_OPTIONS;
         }
@@ -161,6 +166,9 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     /** What needs that level, for people. */
     String feature() {
+        if (formatLevel() == FormatLevel.REWIND) {
+            return "the key hold-on-exception, which needs format level " + FormatLevel.REWIND;
+        }
         if (formatLevel() == FormatLevel.DATABASE_OPTIONS) {
             return "a login in the name of a database, which needs format level " + FormatLevel.DATABASE_OPTIONS;
         }

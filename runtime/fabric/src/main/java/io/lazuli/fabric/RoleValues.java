@@ -20,6 +20,7 @@ import io.lazuli.host.SignInRule;
 import io.lazuli.host.Sizing;
 import io.lazuli.host.WebOptions;
 import io.lazuli.host.packages.PackageManifest;
+import io.lazuli.host.packages.WorkflowConf;
 import io.lazuli.role.delivery.QueueOptions;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -200,6 +201,7 @@ final class RoleValues {
         values.put("max-unavailable", unlessZero(options.maxUnavailable(), ""));
         values.put("before-update", unlessZero(options.beforeUpdate(), ""));
         values.put("concurrency", unlessZero(options.maxSteps(), ""));
+        values.put(WorkflowConf.HOLD_ON_EXCEPTION, options.holdsOnException() ? "true" : "");
         values.putAll(described(options.web()));
         values.putAll(described(options.sizing()));
         values.putAll(described(options.identity()));

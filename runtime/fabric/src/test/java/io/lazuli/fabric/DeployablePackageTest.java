@@ -25,6 +25,15 @@ class DeployablePackageTest {
     }
 
     @Test
+    void theKeyHoldOnExceptionWaitsForItsFormatLevelAndSaysSo() {
+        DeployablePackage checked = new DeployablePackage("digest", List.of(new RoleSpec("order", RoleKind.WORKFLOW, "a.Order",
+                Isolation.SERVICE, 64, 5, Map.of(), 1, RoleOptions.NONE.withHoldOnException(true))), Overrides.NONE);
+
+        assertEquals(FormatLevel.REWIND, checked.formatLevel());
+        assertEquals("the key hold-on-exception, which needs format level 21", checked.feature());
+    }
+
+    @Test
     void theKeyBlobsWaitsForItsFormatLevelAndSaysSo() {
         RoleOptions options = RoleOptions.NONE.withQueue(new QueueOptions("", 1, 1, false, 0, 5_000, "pictures"));
         DeployablePackage checked = new DeployablePackage("digest", List.of(

@@ -16,11 +16,13 @@ import java.util.List;
  * @param beforeUpdate the job's position in {@code before-update}, from 1; 0 if it is not listed there
  * @param maxSteps how many steps one instance of a workflow role runs at once; 0 for other kinds
  * @param databases the same for all roles of a version
+ * @param holdsOnException whether an exception from the code of a workflow holds it, and does not fail it
  */
 public record RoleOptions(
         List<String> command, String healthPath, long startTimeoutMillis, long heartbeatTimeoutMillis, List<Route> routes,
         boolean ownHeap, int maxUnavailable, int beforeUpdate, JobOptions job, QueueOptions queue, EntityOptions entity,
-        int maxSteps, WebOptions web, Sizing sizing, List<DatabaseRef> databases, IdentityOptions identity) {
+        int maxSteps, WebOptions web, Sizing sizing, List<DatabaseRef> databases, IdentityOptions identity,
+        boolean holdsOnException) {
 
     /** Of all roles of a package that uses none of this. Nodes of earlier versions can run those. */
     public static final RoleOptions NONE = new RoleOptions(List.of(), "", 0, 0, List.of(), false);
@@ -42,7 +44,8 @@ public record RoleOptions(
             List<String> command, String healthPath, long startTimeoutMillis, long heartbeatTimeoutMillis, List<Route> routes,
             boolean ownHeap, int maxUnavailable, int beforeUpdate, JobOptions job) {
         this(command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate, job,
-                QueueOptions.NONE, EntityOptions.DEFAULT, 0, WebOptions.NONE, Sizing.NONE, List.of(), IdentityOptions.NONE);
+                QueueOptions.NONE, EntityOptions.DEFAULT, 0, WebOptions.NONE, Sizing.NONE, List.of(), IdentityOptions.NONE,
+                false);
     }
 
     public RoleOptions(
@@ -59,61 +62,67 @@ public record RoleOptions(
     public RoleOptions withRoutes(List<Route> others) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, others, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, sizing, databases, identity);
+                job, queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException);
     }
 
     public RoleOptions withOwnHeap() {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, true, maxUnavailable, beforeUpdate, job,
-                queue, entity, maxSteps, web, sizing, databases, identity);
+                queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException);
     }
 
     public RoleOptions withBeforeUpdate(int position) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, position, job,
-                queue, entity, maxSteps, web, sizing, databases, identity);
+                queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException);
     }
 
     public RoleOptions withQueue(QueueOptions other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, other, entity, maxSteps, web, sizing, databases, identity);
+                job, other, entity, maxSteps, web, sizing, databases, identity, holdsOnException);
     }
 
     public RoleOptions withEntity(EntityOptions other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, other, maxSteps, web, sizing, databases, identity);
+                job, queue, other, maxSteps, web, sizing, databases, identity, holdsOnException);
     }
 
     public RoleOptions withMaxSteps(int steps) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, steps, web, sizing, databases, identity);
+                job, queue, entity, steps, web, sizing, databases, identity, holdsOnException);
     }
 
     public RoleOptions withWeb(WebOptions other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, other, sizing, databases, identity);
+                job, queue, entity, maxSteps, other, sizing, databases, identity, holdsOnException);
     }
 
     public RoleOptions withSizing(Sizing other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, other, databases, identity);
+                job, queue, entity, maxSteps, web, other, databases, identity, holdsOnException);
     }
 
     public RoleOptions withDatabases(List<DatabaseRef> others) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, sizing, others, identity);
+                job, queue, entity, maxSteps, web, sizing, others, identity, holdsOnException);
     }
 
     public RoleOptions withIdentity(IdentityOptions other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, sizing, databases, other);
+                job, queue, entity, maxSteps, web, sizing, databases, other, holdsOnException);
+    }
+
+    public RoleOptions withHoldOnException(boolean holds) {
+        return new RoleOptions(
+                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
+                job, queue, entity, maxSteps, web, sizing, databases, identity, holds);
     }
 
     public boolean hasSignIn() {

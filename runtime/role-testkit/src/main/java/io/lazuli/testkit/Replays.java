@@ -23,15 +23,18 @@ final class Replays {
     /** What {@code lazuli workflow show --json} prints. Missing lists are empty. */
     private record Saved(String id, String name, String version, String executionId, List<Event> history, List<Event> inbox) {}
 
-    private record Event(String type, long timeMillis, int step, String name, String payload, SavedFailure failure,
+    private record Event(String type, long timeMillis, Integer step, String name, String payload, SavedFailure failure,
             String workflowId) {}
 
     private record SavedFailure(String type, String message, boolean permanent) {}
 
     private final WorkflowCode code;
+    private final WorkflowCode withoutHolds;
 
-    Replays(WorkflowCode code) {
+    /** @param withoutHolds the same code without the key {@code hold-on-exception} */
+    Replays(WorkflowCode code, WorkflowCode withoutHolds) {
         this.code = code;
+        this.withoutHolds = withoutHolds;
     }
 
     /** Each recorded episode must lead to the same actions again, with the same values. */
@@ -41,7 +44,7 @@ final class Replays {
                     ? new HistoryEvent.Started(begun(started.version()), started.input()) : event).toList();
             List<Object> before = deedsOf(recorded.decision());
             List<Object> now =
-                    deedsOf(replay(new Episode(run.id, run.executionId, past.subList(0, recorded.pastEvents()), fresh, false)));
+                    deedsOf(replay(new Episode(run.id, run.executionId, past.subList(0, recorded.pastEvents()), fresh, true)));
             for (int i = 0; i < before.size(); i++) {
                 if (!before.get(i).equals(now.get(i))) {
                     throw new AssertionError("a replay of the workflow '" + run.id + "' differs from its run, which had "
@@ -57,14 +60,14 @@ final class Replays {
         Saved saved = read(text, json);
         List<HistoryEvent> past = eventsOf(saved, saved.history());
         Optional<Event> end = saved.history().stream().filter(event -> event.type().equals("Ended")).findFirst()
-                .filter(event -> event.failure() == null || !ENDS_BY_HUB.contains(String.valueOf(event.failure().type())))
+                .filter(event -> !isEndByHub(saved, event))
                 .filter(event -> saved.history().stream().noneMatch(other -> other.type().equals("Terminated")));
         if (end.isEmpty()) {
             List<HistoryEvent> fresh = new ArrayList<>(List.of(new HistoryEvent.EpisodeStarted(
                     Stream.concat(saved.history().stream(), saved.inbox().stream()).mapToLong(Event::timeMillis).max()
                     .orElse(0))));
             fresh.addAll(eventsOf(saved, saved.inbox()));
-            replay(new Episode(saved.id(), saved.executionId(), past, fresh, false));
+            replay(new Episode(saved.id(), saved.executionId(), past, fresh, true));
             return;
         }
         int last = past.size() - 1;
@@ -73,8 +76,10 @@ final class Replays {
         }
         List<HistoryEvent> fresh = past.stream().skip(Math.max(0, last)).filter(event -> !(event instanceof HistoryEvent.Taken))
                 .toList();
-        List<Action> actions = replay(
-                new Episode(saved.id(), saved.executionId(), past.subList(0, Math.max(0, last)), fresh, false)).actions();
+        Episode ending = new Episode(saved.id(), saved.executionId(), past.subList(0, Math.max(0, last)), fresh, true);
+        // The role may not have had its key when the workflow failed.
+        List<Action> actions = (end.get().failure() != null && decide(withoutHolds, ending) instanceof Decision.Proceed failed
+                ? failed : replay(ending)).actions();
         Object deed = actions.isEmpty() ? "a wait" : deedOf(actions.getLast());
         boolean completed = end.get().failure() == null;
         if (actions.isEmpty() || !(completed ? actions.getLast() instanceof Action.Complete
@@ -82,6 +87,12 @@ final class Replays {
             throw new AssertionError("the workflow '" + saved.id() + "' has " + (completed ? "completed" : "ended with a failure")
                     + " where the replay has " + deed);
         }
+    }
+
+    /** After the mark of a limit the code ends the workflow by an action, which has an id. */
+    private static boolean isEndByHub(Saved saved, Event end) {
+        boolean byAction = end.step() != null && saved.history().stream().anyMatch(event -> event.type().equals("LimitExceeded"));
+        return !byAction && end.failure() != null && ENDS_BY_HUB.contains(String.valueOf(end.failure().type()));
     }
 
     private Saved read(byte[] text, Json json) {
@@ -110,17 +121,22 @@ final class Replays {
         List<HistoryEvent> shown = new ArrayList<>();
         for (Event event : events) {
             String name = Objects.requireNonNullElse(event.name(), "");
+            int step = Objects.requireNonNullElse(event.step(), 0);
             switch (event.type()) {
                 case "EpisodeStarted" -> shown.add(new HistoryEvent.EpisodeStarted(event.timeMillis()));
                 case "Started" -> shown.add(new HistoryEvent.Started(begun(saved.version()), event.payload()));
-                case "TaskScheduled" -> shown.add(new HistoryEvent.TaskScheduled(event.step(), name));
-                case "TimerCreated" -> shown.add(new HistoryEvent.TimerCreated(event.step()));
-                case "ChildCreated" -> shown.add(new HistoryEvent.ChildCreated(event.step(), name, event.workflowId()));
-                case "TaskCompleted", "ChildCompleted" -> shown.add(new HistoryEvent.Completed(event.step(), event.payload()));
-                case "TaskFailed", "ChildFailed" -> shown.add(new HistoryEvent.Failed(event.step(), failureOf(event)));
-                case "TimerFired" -> shown.add(new HistoryEvent.TimerFired(event.step()));
+                case "TaskScheduled" -> shown.add(new HistoryEvent.TaskScheduled(step, name));
+                case "TimerCreated" -> shown.add(new HistoryEvent.TimerCreated(step));
+                case "ChildCreated" -> shown.add(new HistoryEvent.ChildCreated(step, name, event.workflowId()));
+                case "TaskCompleted", "ChildCompleted" -> shown.add(new HistoryEvent.Completed(step, event.payload()));
+                case "TaskFailed", "ChildFailed" -> shown.add(new HistoryEvent.Failed(step, failureOf(event)));
+                case "TimerFired" -> shown.add(new HistoryEvent.TimerFired(step));
                 case "Signal" -> shown.add(new HistoryEvent.Signaled(name, event.payload()));
-                case "SignalSent", "Suspended", "Resumed", "Terminated", "Ended" -> { }
+                case "SignalSent" -> shown.add(new HistoryEvent.SignalSent(step, name));
+                case "Rewound" -> shown.add(new HistoryEvent.Rewound());
+                case "LimitExceeded" ->
+                        shown.add(new HistoryEvent.LimitExceeded(Objects.requireNonNullElse(event.payload(), "")));
+                case "Suspended", "Resumed", "Terminated", "Ended" -> { }
                 default -> throw new IllegalArgumentException(
                         "this testkit does not know the event '" + event.type() + "'; take that of the cloud's version");
             }
@@ -140,12 +156,16 @@ final class Replays {
     }
 
     private Decision.Proceed replay(Episode episode) {
+        return switch (decide(code, episode)) {
+            case Decision.Proceed proceed -> proceed;
+            case Decision.Hold hold ->
+                    throw new AssertionError("the workflow '" + episode.workflowId() + "' would be held: " + hold.reason());
+        };
+    }
+
+    private static Decision decide(WorkflowCode decider, Episode episode) {
         try {
-            return switch (code.replay(episode)) {
-                case Decision.Proceed proceed -> proceed;
-                case Decision.Hold hold ->
-                        throw new AssertionError("the workflow '" + episode.workflowId() + "' would be held: " + hold.reason());
-            };
+            return decider.replay(episode);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new AssertionError("interrupted during a replay", e);

@@ -201,8 +201,8 @@ final class TestContext implements RoleContext {
         return workflows().ref(roleName, id, input, result);
     }
 
-    WorkflowCode codeOf(WorkflowRole<?, ?> workflow) {
-        return new WorkflowCode(workflow, this, () -> node().json, this::workflowRoleOf, false);
+    WorkflowCode codeOf(WorkflowRole<?, ?> workflow, boolean holdsOnException) {
+        return new WorkflowCode(workflow, this, () -> node().json, this::workflowRoleOf, holdsOnException);
     }
 
     private WorkflowClient workflows() {

@@ -77,6 +77,10 @@ final class TestHub {
     void receive(TestRun run, HistoryEvent event) {
         if (!run.status.isFinished()) {
             run.inbox.add(event);
+            if (cancels(event)) {
+                // It ends the hold after an exception, so the same code gets the workflow again.
+                run.heldBy.clear();
+            }
             wake(run);
         }
     }
@@ -98,7 +102,7 @@ final class TestHub {
         run.taken = true;
         List<HistoryEvent> fresh = new ArrayList<>(List.of(new HistoryEvent.EpisodeStarted(clock.millis())));
         fresh.addAll(run.inbox);
-        return new Episode(run.id, run.executionId, List.copyOf(run.past), List.copyOf(fresh), false);
+        return new Episode(run.id, run.executionId, List.copyOf(run.past), List.copyOf(fresh), true);
     }
 
     /** Follows each {@link #take(TestRun)}, with or without a decision. */
@@ -113,7 +117,9 @@ final class TestHub {
         }
         switch (decision) {
             case Decision.Hold hold -> {
-                run.heldBy.add(worker);
+                if (run.inbox.stream().skip(episode.fresh().size() - 1L).noneMatch(TestHub::cancels)) {
+                    run.heldBy.add(worker);
+                }
                 run.status = Status.HELD;
                 run.problem = hold.reason();
                 run.holdSeen = false;
@@ -178,8 +184,7 @@ final class TestHub {
             }
             case Action.CreateTimer timer -> beginTimer(run, timer);
             case Action.StartChild child -> beginChild(run, child);
-            case Action.SendSignal signal -> find(signal.workflowId()).filter(receiver -> isMeant(receiver, run, signal))
-                    .ifPresent(receiver -> receive(receiver, new HistoryEvent.Signaled(signal.name(), signal.payload())));
+            case Action.SendSignal signal -> send(run, signal);
             case Action.Complete complete -> {
                 end(run, Status.COMPLETED);
                 run.result = complete.result();
@@ -189,6 +194,16 @@ final class TestHub {
             case Action.Cancel cancel -> fail(run, Status.CANCELED, cancel.failure());
             case Action.ContinueAsNew next -> continueAsNew(run, next);
         }
+    }
+
+    private static boolean cancels(HistoryEvent event) {
+        return event instanceof HistoryEvent.Signaled signal && signal.name().equals(HistoryEvent.Signaled.CANCEL);
+    }
+
+    private void send(TestRun run, Action.SendSignal signal) {
+        run.past.add(new HistoryEvent.SignalSent(signal.step(), signal.name()));
+        find(signal.workflowId()).filter(receiver -> isMeant(receiver, run, signal))
+                .ifPresent(receiver -> receive(receiver, new HistoryEvent.Signaled(signal.name(), signal.payload())));
     }
 
     /** The id of a child may belong to another workflow, which its parent must not cancel. */

@@ -37,6 +37,7 @@ public final class TestRole {
     private int maxAttempts = QueueOptions.NONE.maxAttempts();
     private long retryDelayMillis = QueueOptions.NONE.retryDelayMillis();
     private boolean base64;
+    private boolean holdsOnException;
 
     TestRole(TestCloud cloud, String name) {
         this.cloud = cloud;
@@ -97,6 +98,12 @@ public final class TestRole {
         return this;
     }
 
+    /** As {@code hold-on-exception = true} of a workflow role. */
+    public TestRole holdOnException() {
+        holdsOnException = true;
+        return this;
+    }
+
     /** Starts a worker. */
     public TestInstance start(WorkerRole role) {
         return started(new TestInstance(context(Optional.empty())), role);
@@ -141,7 +148,7 @@ public final class TestRole {
      * @throws IllegalArgumentException if the class or one of its steps is not declared as the cloud needs it
      */
     public <I, O> TestWorkflows<I, O> startWorkflows(WorkflowRole<I, O> role) {
-        TestWorkflows<I, O> workflows = new TestWorkflows<>(context(Optional.empty()), role);
+        TestWorkflows<I, O> workflows = new TestWorkflows<>(context(Optional.empty()), role, holdsOnException);
         return started(workflows, workflows.worker());
     }
 

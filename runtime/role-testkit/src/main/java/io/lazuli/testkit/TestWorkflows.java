@@ -26,11 +26,13 @@ public final class TestWorkflows<I, O> extends TestInstance {
     final WorkflowRole<I, O> role;
     private final WorkflowWorker worker;
     private final WorkflowClient client;
+    private final boolean holdsOnException;
 
-    TestWorkflows(TestContext context, WorkflowRole<I, O> role) {
+    TestWorkflows(TestContext context, WorkflowRole<I, O> role, boolean holdsOnException) {
         super(context);
         this.role = role;
-        this.worker = new WorkflowWorker(role, this);
+        this.holdsOnException = holdsOnException;
+        this.worker = new WorkflowWorker(role, this, holdsOnException);
         this.client = new WorkflowClient(new TestBackend(context.cloud, Optional.empty()), () -> context.node().json);
     }
 
@@ -140,7 +142,8 @@ public final class TestWorkflows<I, O> extends TestInstance {
 
     /** Their lines stay out of {@link #logs}. */
     private Replays replays() {
-        return new Replays(new TestContext(context.cloud, context.role(), context.number, context.settings(), Optional.empty(),
-                Optional.empty(), context.databases()).codeOf(role));
+        TestContext silent = new TestContext(context.cloud, context.role(), context.number, context.settings(), Optional.empty(),
+                Optional.empty(), context.databases());
+        return new Replays(silent.codeOf(role, holdsOnException), silent.codeOf(role, false));
     }
 }

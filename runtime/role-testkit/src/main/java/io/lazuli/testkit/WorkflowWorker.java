@@ -32,13 +32,13 @@ final class WorkflowWorker implements WorkerRole {
     /** Guarded by the clock. */
     private int running;
 
-    WorkflowWorker(WorkflowRole<?, ?> role, TestInstance instance) {
+    WorkflowWorker(WorkflowRole<?, ?> role, TestInstance instance, boolean holdsOnException) {
         this.role = role;
         this.instance = instance;
         this.context = instance.context;
         this.clock = context.cloud.clock;
         this.hub = context.cloud.hub;
-        this.code = context.codeOf(role);
+        this.code = context.codeOf(role, holdsOnException);
         this.taskNames = code.taskNames();
     }
 

@@ -619,8 +619,81 @@ class WorkflowsTest {
         deploy((input, flow) -> fitting.run(input, flow) + flow.awaitSignal(GO));
         assertMessage("has completed where the replay has a wait", AssertionError.class, () -> instance.replay(finished));
         deploy((input, flow) -> flow.call(Scripted.FLAKY, input));
-        assertMessage("would be held: as action 0 the history has a sent signal and then the step 'flaky'", AssertionError.class,
+        assertMessage("would be held: as action 0 the history has the sent signal 'go'", AssertionError.class,
                 () -> instance.replay(finished));
+    }
+
+    @Test
+    void aSavedHistoryReplaysItsRewindAndItsLimit() {
+        String limited = """
+                {"id": "w", "name": "flow", "executionId": "e", "history": [
+                  {"type": "EpisodeStarted", "timeMillis": 1}, {"type": "Started"},
+                  {"type": "TaskScheduled", "step": 0, "name": "flow.echo"}, {"type": "Rewound", "payload": "mended"},
+                  {"type": "EpisodeStarted", "timeMillis": 2}, {"type": "TimerCreated", "step": 1},
+                  {"type": "LimitExceeded", "payload": "too much"}, {"type": "EpisodeStarted", "timeMillis": 3},
+                  {"type": "TaskCompleted", "step": 0}, {"type": "TaskScheduled", "step": 2, "name": "flow.undo"}%s]}
+                """;
+        String failure = "\"failure\": {\"type\": \"LimitExceeded\", \"message\": \"too much\"}";
+        deploy((input, flow) -> {
+            flow.start(Scripted.ECHO, input).compensateWith(Scripted.UNDO);
+            flow.sleep(YEAR);
+            return input;
+        });
+
+        instance.replay(limited.formatted(""));
+        instance.replay(limited.formatted(", {\"type\": \"Ended\", " + failure + "}"));
+        instance.replay(limited.formatted("""
+                , {"type": "EpisodeStarted", "timeMillis": 4}, {"type": "TaskCompleted", "step": 2},
+                {"type": "Ended", "step": 3, %s}""".formatted(failure)));
+        for (String mark : List.of("Rewound", "LimitExceeded")) {
+            assertMessage("would be held", AssertionError.class,
+                    () -> instance.replay(limited.formatted("").replace(mark, "Suspended")));
+        }
+    }
+
+    @Test
+    void anUpdateThatRemovesASentSignalIsHeld() {
+        WorkflowRef<String, String> run = start((input, flow) -> {
+            flow.send("other", NUMBER, 1);
+            return flow.awaitSignal(GO).toString();
+        });
+        deploy((input, flow) -> flow.awaitSignal(GO).toString());
+
+        run.signal(GO, null);
+
+        assertEquals(WorkflowState.Status.HELD, state(run).status());
+    }
+
+    @Test
+    void withItsKeyAnExceptionHoldsAWorkflowUntilItIsCanceledOrMended() {
+        Code buggy = (input, flow) -> {
+            flow.compensateWith(Scripted.UNDO, flow.call(Scripted.ECHO, input));
+            throw new IllegalStateException("a bug");
+        };
+        instance = cloud.role("flow").holdOnException().startWorkflows(new Scripted(buggy));
+        WorkflowRef<String, String> canceled = instance.start("canceled", "a");
+        WorkflowRef<String, String> mended = instance.start("mended", "b");
+        assertEquals(WorkflowState.Status.HELD, state(canceled).status());
+
+        canceled.cancel("no need");
+
+        assertEquals(WorkflowState.Status.CANCELED, state(canceled).status());
+        assertEquals(List.of("undo a"), undone());
+        instance.replayFromEveryStep("canceled");
+        deploy((input, flow) -> flow.call(Scripted.ECHO, input));
+        assertEquals("b", mended.await(Duration.ZERO));
+    }
+
+    @Test
+    void aSavedWorkflowThatHasFailedBeforeItsRoleHadTheKeyStillFits() {
+        String begun = """
+                {"id": "w", "name": "flow", "executionId": "e", "history": [{"type": "EpisodeStarted"}, {"type": "Started"}%s]}
+                """;
+        instance = cloud.role("flow").holdOnException().startWorkflows(new Scripted((input, flow) -> input.strip()));
+
+        instance.replay(begun.formatted(", {\"type\": \"Ended\", \"step\": 0, \"failure\": {\"type\": \"E\"}}"));
+        assertMessage("would be held: the code has thrown Null", AssertionError.class,
+                () -> instance.replay(begun.formatted("")));
     }
 
     /** Replaces the instance. */

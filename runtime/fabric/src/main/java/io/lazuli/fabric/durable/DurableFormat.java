@@ -308,6 +308,9 @@ final class DurableFormat {
         if (options.maxSteps() != 0) {
             json.put("maxSteps", options.maxSteps());
         }
+        if (options.holdsOnException()) {
+            json.put("holdsOnException", true);
+        }
     }
 
     private static RoleOptions options(JsonNode json) {
@@ -319,7 +322,8 @@ final class DurableFormat {
                 command, text(json, "healthPath"), number(json, "startTimeoutMillis"), number(json, "heartbeatTimeoutMillis"), routes,
                 field(json, "ownHeap").asBoolean(), json.path("maxUnavailable").asInt(), json.path("beforeUpdate").asInt(),
                 JobFormat.options(json), QueueFormat.options(json), EntityFormat.options(json), json.path("maxSteps").asInt(),
-                WebFormat.options(json), SizingFormat.options(json), UpdateFormat.databases(json), IdentityFormat.options(json));
+                WebFormat.options(json), SizingFormat.options(json), UpdateFormat.databases(json), IdentityFormat.options(json),
+                json.path("holdsOnException").asBoolean());
     }
 
     private static Map<String, Integer> counts(JsonNode object) {

@@ -121,6 +121,9 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
         if (formatLevel.getAsInt() < FormatLevel.ISOLATION && RoleQuantities.hasOrigins(description.serviceConf())) {
             require(FormatLevel.ISOLATION, "sign-ins with the key sign-in-origins");
         }
+        if (formatLevel.getAsInt() < FormatLevel.REWIND && RoleQuantities.hasHoldOnException(description.serviceConf())) {
+            require(FormatLevel.REWIND, "the key hold-on-exception");
+        }
         if (formatLevel.getAsInt() >= FormatLevel.UPDATES) {
             blobs.write(digest, jar, description);
         } else if (Files.size(jar) <= PackageRows.MAX_PACKAGE_BYTES) {

@@ -104,6 +104,16 @@ class FabricDurableSerializerTest {
         assertEquals(deployed, serializer.fromBinary(stored, serializer.manifest(deployed)));
     }
 
+    @Test
+    void aWorkflowRoleKeepsThatItHoldsOnAnException() throws IOException {
+        DurableRecord deployed = new DeploymentEvent.Deployed("request-1", DIGEST, List.of(new RoleSpec("order",
+                RoleKind.WORKFLOW, "a.Order", Isolation.SERVICE, 64, 5, Map.of(), 1,
+                RoleOptions.NONE.withHoldOnException(true))), 7);
+        byte[] stored = serializer.toBinary(deployed);
+        assertTrue(new String(stored, StandardCharsets.UTF_8).contains("\"holdsOnException\":true"));
+        assertEquals(deployed, serializer.fromBinary(stored, serializer.manifest(deployed)));
+    }
+
     /** The field is optional: a snapshot without it, as older versions wrote them, is among the records above. */
     @Test
     void aSnapshotMayHoldWhichNodesAnInstanceHasEnded() throws IOException {

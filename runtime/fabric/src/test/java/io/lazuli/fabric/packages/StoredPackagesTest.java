@@ -270,6 +270,14 @@ class StoredPackagesTest {
         assertTrue(await(packages.keep(store(FormatLevel.IDENTITIES, jar))));
     }
 
+    @Test
+    void aPackageThatNamesHoldOnExceptionWaitsUntilEveryNodeCanReadIt() throws Exception {
+        Path jar = jar("roles.flow { kind = workflow, hold-on-exception = false }", 0, IdleFlow.class);
+        String refusal = failureOf(packages(storage, directory, FormatLevel.REWIND - 1).store(jar)).getMessage();
+        assertTrue(refusal.contains("the key hold-on-exception (format level 21)"), refusal);
+        assertTrue(await(packages.keep(store(FormatLevel.REWIND, jar))));
+    }
+
     private static String sas(String account) {
         return "&" + AccountSas.until("2999-01-01T00:00:00Z", "b", "sco", "rwlc")
                 .token(account, SigningKey.ofBase64(DEVELOPMENT_KEY));
@@ -310,17 +318,21 @@ class StoredPackagesTest {
     }
 
     private Path jar(String conf, int paddingBytes) throws IOException {
+        return jar(conf, paddingBytes, IdleWorker.class);
+    }
+
+    private Path jar(String conf, int paddingBytes, Class<?> role) throws IOException {
         Path jar = Files.createTempFile(directory, "package", ".jar");
         try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(jar));
-                InputStream code = IdleWorker.class.getResourceAsStream("IdleWorker.class")) {
+                InputStream code = role.getResourceAsStream(role.getSimpleName() + ".class")) {
             out.setLevel(Deflater.NO_COMPRESSION);
             out.putNextEntry(new ZipEntry("padding"));
             out.write(new byte[paddingBytes]);
             out.putNextEntry(new ZipEntry("META-INF/lazuli/service.conf"));
             out.write(conf.getBytes(StandardCharsets.UTF_8));
             out.putNextEntry(new ZipEntry("META-INF/services/io.lazuli.role.Role"));
-            out.write(IdleWorker.class.getName().getBytes(StandardCharsets.UTF_8));
-            out.putNextEntry(new ZipEntry(IdleWorker.class.getName().replace('.', '/') + ".class"));
+            out.write(role.getName().getBytes(StandardCharsets.UTF_8));
+            out.putNextEntry(new ZipEntry(role.getName().replace('.', '/') + ".class"));
             code.transferTo(out);
         }
         return jar;

@@ -35,7 +35,8 @@ final class WorkflowWorker implements WorkerRole {
         this.spec = spec;
         this.role = role;
         this.instance = instance;
-        this.code = new WorkflowCode(role, instance, instance.node()::json, instance.node()::roleOf, false);
+        this.code = new WorkflowCode(role, instance, instance.node()::json, instance.node()::roleOf,
+                spec.options().holdsOnException());
         ClassLoader loader = Thread.currentThread().getContextClassLoader();
         this.threads = new WorkflowThreads(code, spec.options().maxSteps(), instance.logger(), work -> Thread.ofVirtual()
                 .name(spec.instanceId()).unstarted(() -> {

@@ -76,6 +76,11 @@ public record RoleQuantities(List<String> warnings, Optional<String> newForm) {
         return hasKey(serviceConf, IdentityConf.ORIGINS::equals);
     }
 
+    /** The same for format level 21. */
+    public static boolean hasHoldOnException(String serviceConf) {
+        return hasKey(serviceConf, WorkflowConf.HOLD_ON_EXCEPTION::equals);
+    }
+
     private static boolean hasKey(String serviceConf, Predicate<String> wanted) {
         Config config = ConfigFile.parse(serviceConf, ConfigParseOptions.defaults()).resolve(ConfigResolveOptions.noSystem());
         return config.getObject("roles").keySet().stream().flatMap(role -> config.getObject("roles." + role).keySet().stream())

@@ -55,7 +55,7 @@ final class ServiceConf {
             "command", "health", "start-timeout", "heartbeat", "routes", "max-unavailable",
             "schedule", "time-zone", "retries", "overlap", "timeout",
             "queue", "concurrency", "max-attempts", "encoding", "retry-delay", "visibility-timeout", QueueConf.BLOBS,
-            "http", "state", "idle-timeout", "max-live", "writes",
+            "http", "state", "idle-timeout", "max-live", "writes", WorkflowConf.HOLD_ON_EXCEPTION,
             SizingConf.SCALE, SizingConf.RESOURCES, SizingConf.REBALANCE))
             .flatMap(List::stream).collect(Collectors.toUnmodifiableSet());
     private static final Config DEFAULTS = ConfigFactory.parseMap(Map.of(
@@ -218,7 +218,8 @@ final class ServiceConf {
         int memoryMib = memoryMib(reader, command);
         RoleOptions options = EntityConf
                 .added(RoleConf.options(reader, kind, command).withQueue(QueueConf.options(reader, kind, name)), reader, kind, name)
-                .withMaxSteps(WorkflowConf.maxSteps(reader, kind));
+                .withMaxSteps(WorkflowConf.maxSteps(reader, kind))
+                .withHoldOnException(WorkflowConf.holdsOnException(reader, kind));
         options = SizingConf.added(options, reader, kind)
                 .withIdentity(IdentityConf.options(reader, options.servesHttp(kind), isolation));
         if (isolation == Isolation.SERVICE || ProgramCommand.isJava(command)) {

@@ -5,7 +5,9 @@ import io.lazuli.kernel.SettingsReader;
 import io.lazuli.support.workflow.Signature;
 
 /** Reads and checks what {@code service.conf} says about a workflow role. */
-final class WorkflowConf {
+public final class WorkflowConf {
+
+    public static final String HOLD_ON_EXCEPTION = "hold-on-exception";
 
     private static final int DEFAULT_STEPS = 64;
     private static final int MAX_STEPS = 1_000;
@@ -21,6 +23,13 @@ final class WorkflowConf {
             throw role.wrong("heartbeat", "is not for kind = workflow; give its steps a time limit");
         }
         return role.has("concurrency") ? role.intIn("concurrency", 1, MAX_STEPS) : DEFAULT_STEPS;
+    }
+
+    static boolean holdsOnException(SettingsReader role, RoleKind kind) {
+        if (role.has(HOLD_ON_EXCEPTION) && kind != RoleKind.WORKFLOW) {
+            throw role.wrong(HOLD_ON_EXCEPTION, "is only for kind = workflow");
+        }
+        return role.has(HOLD_ON_EXCEPTION) && role.bool(HOLD_ON_EXCEPTION);
     }
 
     static void checkTypes(RoleManifest role, Class<?> roleClass) throws InvalidPackageException {

@@ -164,7 +164,7 @@ final class RoleHostLine {
                 json.getString("account"), json.getString("accountKey"));
     }
 
-    /** Of the options only the heartbeat, the queue, HTTP commands, pipelined writes, steps and the site concern a role host. */
+    /** Only the options of the heartbeat, the queue, HTTP commands, pipelined writes, workflows and the site concern a role host. */
     private static void code(Map<String, Object> json, CodeSpec code) {
         instance(json, code.key(), code.run());
         json.put("generation", code.generation());
@@ -179,6 +179,7 @@ final class RoleHostLine {
         json.put("http", code.options().entity().httpCommands());
         json.put("pipelined", code.options().entity().pipelined());
         json.put("maxSteps", code.options().maxSteps());
+        json.put("holdsOnException", code.options().holdsOnException());
         json.put("site", code.options().web().site());
         json.put("fallback", code.options().web().fallback());
         QueueOptions queue = code.options().queue();
@@ -218,7 +219,8 @@ final class RoleHostLine {
                 new RoleOptions(List.of(), "", 0, json.getLong("heartbeatTimeoutMillis"), List.of(), false)
                         .withWeb(new WebOptions(0, 0, "", false, false, "", false,
                                 json.getString("site"), json.getString("fallback")))
-                        .withMaxSteps(json.getInt("maxSteps")).withQueue(queue(json.getConfig("queue"))).withEntity(new EntityOptions(
+                        .withMaxSteps(json.getInt("maxSteps")).withHoldOnException(json.getBoolean("holdsOnException"))
+                        .withQueue(queue(json.getConfig("queue"))).withEntity(new EntityOptions(
                                 json.getStringList("http"), "", EntityOptions.DEFAULT.idleTimeoutMillis(),
                                 EntityOptions.DEFAULT.maxLive(), json.getBoolean("pipelined"))),
                 json.getInt("memoryMib"),

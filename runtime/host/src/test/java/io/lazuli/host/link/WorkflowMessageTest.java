@@ -60,6 +60,6 @@ class WorkflowMessageTest {
     }
 
     private static WorkflowMessage decided(List<Action> actions) {
-        return new WorkflowMessage.Decided(new Decision.Proceed(actions, null));
+        return new WorkflowMessage.Decided(new Decision.Proceed(actions, null), false);
     }
 }

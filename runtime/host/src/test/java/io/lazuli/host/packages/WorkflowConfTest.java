@@ -19,9 +19,17 @@ class WorkflowConfTest {
         assertEquals(0, options("kind = queue, concurrency = 3").maxSteps());
     }
 
+    @Test
+    void onlyAWorkflowRoleCanHoldOnAnExceptionAndOnlyIfItSaysSo() throws InvalidPackageException {
+        assertTrue(options("kind = workflow, hold-on-exception = true").holdsOnException());
+        assertEquals(options("kind = workflow"), options("kind = workflow, hold-on-exception = false"));
+        assertTrue(assertThrows(InvalidPackageException.class, () -> options("kind = queue, hold-on-exception = true"))
+                .getMessage().contains("is only for kind = workflow"));
+    }
+
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"concurrency = 1001 | 1000", "heartbeat = 5 s | not for kind = workflow",
-        "command = [sh] | or a workflow", "max-attempts = 3 | only for kind = queue"})
+        "command = [sh] | or a workflow", "max-attempts = 3 | only for kind = queue", "hold-on-exception = always | hold-on-exception"})
     void aKeyThatDoesNotFitAWorkflowIsRefused(String key, String cause) {
         InvalidPackageException refusal = assertThrows(InvalidPackageException.class, () -> options("kind = workflow, " + key));
         assertTrue(refusal.getMessage().contains(cause), refusal.getMessage());
