@@ -29,7 +29,6 @@ final class WorkflowThreads implements Endpoint {
 
     private static final CompletionStage<Reply> TAKEN = CompletableFuture.completedStage(Reply.Result.HANDLED);
 
-    private final WorkflowCode code;
     private final RunCache runs;
     /** The hub does not count a step that it has given up, but that step may be slow to yield to its interrupt. */
     private final Semaphore stepSlots;
@@ -41,7 +40,6 @@ final class WorkflowThreads implements Endpoint {
     private boolean closed;
 
     WorkflowThreads(WorkflowCode code, int maxSteps, System.Logger log, ThreadFactory threads) {
-        this.code = code;
         this.runs = new RunCache(code, RunCache.USUAL_MIN_EVENTS);
         this.stepSlots = new Semaphore(maxSteps);
         this.log = log;
@@ -144,7 +142,7 @@ final class WorkflowThreads implements Endpoint {
     private WorkflowMessage run(Task task) throws InterruptedException {
         stepSlots.acquire();
         try {
-            TaskOutcome outcome = code.run(task);
+            TaskOutcome outcome = runs.run(task);
             return outcome instanceof TaskOutcome.Abandoned ? new WorkflowMessage.Abandoned() : new WorkflowMessage.Ran(outcome);
         } finally {
             stepSlots.release();

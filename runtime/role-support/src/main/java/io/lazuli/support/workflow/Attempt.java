@@ -4,13 +4,17 @@ import io.lazuli.role.RoleContext;
 import io.lazuli.role.Step;
 import io.lazuli.role.StepContext;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 
 /** One attempt of a step. It decides whether another may follow. The testkit calls its parts, because it has its own time. */
 public final class Attempt implements StepContext {
+
+    private static final long TICK_MILLIS = 1_000;
 
     private final WorkflowCode code;
     private final Task task;
@@ -61,12 +65,16 @@ public final class Attempt implements StepContext {
         return failed(late);
     }
 
-    TaskOutcome runInTime() throws InterruptedException {
+    TaskOutcome runInTime(Consumer<Thread> onSlow) throws InterruptedException {
         FutureTask<TaskOutcome> outcome = new FutureTask<>(() -> call(step().body()));
         Thread thread = code.newThread("step " + task.name(), outcome, false);
         thread.start();
         try {
-            return outcome.get(step().timeout().toMillis(), TimeUnit.MILLISECONDS);
+            long leftMillis = step().timeout().toMillis();
+            for (; leftMillis > TICK_MILLIS && !thread.join(Duration.ofMillis(TICK_MILLIS)); leftMillis -= TICK_MILLIS) {
+                onSlow.accept(thread);
+            }
+            return outcome.get(leftMillis, TimeUnit.MILLISECONDS);
         } catch (ExecutionException e) {
             return code.context.stopping() ? abandoned("it has thrown " + Failure.of(e.getCause(), false).summary()
                     + " while its instance stops") : failed(e.getCause());

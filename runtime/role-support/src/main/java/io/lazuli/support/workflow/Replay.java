@@ -124,8 +124,8 @@ final class Replay {
         }
         CompletableFuture<Turn> awaited = new CompletableFuture<>();
         next = awaited;
-        Turn turn = !decision.complete(made) ? null
-                : awaited.completeOnTimeout(null, cache.idleMillis(atWork), TimeUnit.MILLISECONDS).join();
+        cache.limitIdleTime(awaited, atWork);
+        Turn turn = decision.complete(made) ? awaited.join() : null;
         if (turn == null) {
             drop();
             throw exit();

@@ -5,6 +5,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Stream;
 
 /**
@@ -16,12 +21,20 @@ public final class RunCache {
     /** A shorter history is replayed in less time than a thread is worth. */
     public static final int USUAL_MIN_EVENTS = 64;
 
-    private static final int MAX_RUNS = 256;
-    private static final long MAX_BYTES = Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 8);
+    static final int MAX_RUNS = 256;
+    static final long MAX_BYTES = Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 8);
     /** What an event or an action takes of the heap beside its payload. */
     private static final int OBJECT_BYTES = 100;
-    private static final long MAX_SLEEPING_MILLIS = 5_000;
-    private static final long MAX_AT_WORK_MILLIS = 120_000;
+    static final long MAX_SLEEPING_MILLIS = 5_000;
+    static final long MAX_AT_WORK_MILLIS = 120_000;
+    /** No run is cached for so long after one has blocked. The block may have had another cause, such as loading a class. */
+    static final long PAUSE_MILLIS = 60_000;
+
+    /** Tests have their own time. */
+    interface Timeouts {
+        /** Completes the future with null after this time, unless it is complete by then. */
+        void expire(CompletableFuture<?> future, long millis);
+    }
 
     /** @param cached whether the run can go on with the next episode, once the hub has recorded this decision */
     public record Decided(Decision decision, boolean cached) {}
@@ -30,13 +43,22 @@ public final class RunCache {
     private record Entry(Replay run, String token, long bytes) {}
 
     private final WorkflowCode code;
-    /** By the workflow's id; the one that has waited longest comes first. Guarded by this object, as the next two. */
+    private final int minEvents;
+    private final Timeouts timeouts;
+    /** By the workflow's id; the one that has waited longest comes first. Guarded by this object, as all below. */
     private final SequencedMap<String, Entry> entries = new LinkedHashMap<>();
     private long bytes;
-    private int minEvents;
+    /** No run is cached until it is complete. */
+    private CompletableFuture<Void> pause = CompletableFuture.completedFuture(null);
+    private boolean closed;
 
     /** @param minEvents a run with a shorter history is not cached */
     public RunCache(WorkflowCode code, int minEvents) {
+        this(code, minEvents, (future, millis) -> future.completeOnTimeout(null, millis, TimeUnit.MILLISECONDS));
+    }
+
+    RunCache(WorkflowCode code, int minEvents, Timeouts timeouts) {
+        this.timeouts = timeouts;
         this.code = code;
         this.minEvents = minEvents;
     }
@@ -62,10 +84,19 @@ public final class RunCache {
                 : parked.get().resume(episode, WorkflowCode.MAX_REPLAY_TICKS).map(made -> keep(parked.get(), token, made));
     }
 
+    /** As {@link WorkflowCode#run}. A step that waits for a lock gets it, even if the parked run of its workflow has it. */
+    public TaskOutcome run(Task task) throws InterruptedException {
+        return code.run(task, slow -> {
+            if (awaitsLock(slow)) {
+                take(task.workflowId()).ifPresent(entry -> entry.run.drop());
+            }
+        });
+    }
+
     /** Drops all runs, and caches none any more. */
     public synchronized void close() {
-        minEvents = Integer.MAX_VALUE;
-        List.copyOf(entries.values()).forEach(entry -> entry.run.drop());
+        closed = true;
+        dropAll();
     }
 
     synchronized int size() {
@@ -73,20 +104,23 @@ public final class RunCache {
     }
 
     synchronized boolean takes(Episode episode) {
-        return episode.past().size() + episode.fresh().size() >= minEvents;
+        return isOpen() && episode.past().size() + episode.fresh().size() >= minEvents;
     }
 
-    long idleMillis(boolean atWork) {
-        return atWork ? MAX_AT_WORK_MILLIS : MAX_SLEEPING_MILLIS;
+    /** Ends the wait of a parked run if its next episode does not come in time. */
+    void limitIdleTime(CompletableFuture<?> next, boolean atWork) {
+        timeouts.expire(next, atWork ? MAX_AT_WORK_MILLIS : MAX_SLEEPING_MILLIS);
     }
 
     /** Code that keeps a lock through a wait works as long as each wait leaves the code. So it must do without a cache. */
     synchronized void noteSlowRun(Thread thread) {
-        if (!entries.isEmpty() && (thread.getState() == Thread.State.BLOCKED || thread.getState() == Thread.State.WAITING)
+        if (!entries.isEmpty() && (awaitsLock(thread) || thread.getState() == Thread.State.WAITING)
                 && Replay.isBlockedInRoleCode(thread.getStackTrace())) {
             code.context.logger().log(Level.WARNING, "the code of a workflow blocks" + Replay.placeIn(thread.getStackTrace())
-                    + ", perhaps on a lock of one that waits; this instance replays all histories from their start from now on");
-            close();
+                    + ", perhaps on a lock of one that waits; this instance replays all histories from their start for a minute");
+            pause = new CompletableFuture<>();
+            timeouts.expire(pause, PAUSE_MILLIS);
+            dropAll();
         }
     }
 
@@ -104,6 +138,20 @@ public final class RunCache {
         return OBJECT_BYTES + (payload == null ? 0 : 2L * payload.length());
     }
 
+    private static boolean awaitsLock(Thread thread) {
+        Object blocker = LockSupport.getBlocker(thread);
+        Class<?> owner = blocker == null ? null : blocker.getClass().getNestHost();
+        return thread.getState() == Thread.State.BLOCKED || owner == ReentrantLock.class || owner == ReentrantReadWriteLock.class;
+    }
+
+    private boolean isOpen() {
+        return !closed && pause.isDone();
+    }
+
+    private void dropAll() {
+        List.copyOf(entries.values()).forEach(entry -> entry.run.drop());
+    }
+
     private synchronized Optional<Entry> take(String id) {
         Optional<Entry> entry = Optional.ofNullable(entries.remove(id));
         bytes -= entry.map(Entry::bytes).orElse(0L);
@@ -112,7 +160,7 @@ public final class RunCache {
 
     private synchronized Decided keep(Replay run, String token, Decision decision) {
         Entry entry = new Entry(run, token, run.weightBytes());
-        if (!(decision instanceof Decision.Proceed) || entry.bytes > MAX_BYTES || minEvents == Integer.MAX_VALUE) {
+        if (!(decision instanceof Decision.Proceed) || entry.bytes > MAX_BYTES || !isOpen()) {
             run.drop();
         }
         if (run.isParked()) {

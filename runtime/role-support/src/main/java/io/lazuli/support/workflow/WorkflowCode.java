@@ -5,6 +5,7 @@ import io.lazuli.role.WorkflowRole;
 import io.lazuli.support.json.Json;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
@@ -82,8 +83,13 @@ public final class WorkflowCode {
      *     should be abandoned, so that the attempt does not count
      */
     public TaskOutcome run(Task task) throws InterruptedException {
+        return run(task, slow -> { });
+    }
+
+    /** @param onSlow gets the thread of the step after each second */
+    TaskOutcome run(Task task, Consumer<Thread> onSlow) throws InterruptedException {
         Optional<Attempt> attempt = attempt(task);
-        return attempt.isPresent() ? attempt.get().runInTime()
+        return attempt.isPresent() ? attempt.get().runInTime(onSlow)
                 : new TaskOutcome.Failed(new Failure("UnknownStep", "the role has no step " + task.name(), "", true));
     }
 
