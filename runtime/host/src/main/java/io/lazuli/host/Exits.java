@@ -1,6 +1,7 @@
 package io.lazuli.host;
 
 import java.util.Map;
+import java.util.Set;
 
 /** Words for the end of a role host or a program. The cause and the key to change come first. */
 public final class Exits {
@@ -19,7 +20,27 @@ public final class Exits {
             1, "SIGHUP", 2, "SIGINT", 3, "SIGQUIT", 4, "SIGILL", 6, "SIGABRT", 8, "SIGFPE", 9, "SIGKILL", 11, "SIGSEGV",
             13, "SIGPIPE", 15, "SIGTERM");
 
+    /** SIGHUP, SIGINT and SIGTERM. */
+    private static final Set<Integer> STOP_SIGNALS = Set.of(1, 2, 15);
+
     private Exits() {}
+
+    /** Whether a process with this exit code may have been asked to end. */
+    public static boolean isStopSignal(int code) {
+        return STOP_SIGNALS.contains(code - SIGNAL_BASE);
+    }
+
+    /** A JVM that has begun to end takes no more hooks. */
+    public static boolean thisJvmIsEnding() {
+        Thread hook = new Thread(() -> { }, "not-ending");
+        try {
+            Runtime.getRuntime().addShutdownHook(hook);
+            Runtime.getRuntime().removeShutdownHook(hook);
+            return false;
+        } catch (IllegalStateException e) {
+            return true;
+        }
+    }
 
     /** To follow a subject such as "the program". */
     public static String describe(int code) {

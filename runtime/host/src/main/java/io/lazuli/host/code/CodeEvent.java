@@ -27,8 +27,13 @@ public sealed interface CodeEvent {
      *
      * @param error why, one line; empty if it was asked to stop, or is a job that has returned
      * @param exitCode what decides about the success of a job, or {@link Exits#NO_CODE}
+     * @param crashed whether its role host has ended by itself, or was ended for its memory or because it hung
      */
-    record Ended(long run, String error, int exitCode) implements CodeEvent {
+    record Ended(long run, String error, int exitCode, boolean crashed) implements CodeEvent {
+
+        public Ended(long run, String error, int exitCode) {
+            this(run, error, exitCode, false);
+        }
 
         public Ended(long run, String error) {
             this(run, error, Exits.NO_CODE);

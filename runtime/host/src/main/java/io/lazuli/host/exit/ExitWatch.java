@@ -1,5 +1,6 @@
 package io.lazuli.host.exit;
 
+import io.lazuli.host.Exits;
 import io.lazuli.host.packages.CodeRun;
 import io.lazuli.host.packages.RoleClassLoader;
 import java.lang.StackWalker.Option;
@@ -48,23 +49,11 @@ final class ExitWatch {
                 .flatMap(type -> RoleClassLoader.runOf(type.getClassLoader()).stream()).findFirst());
     }
 
-    /** A JVM that has begun to end takes no more hooks. */
-    private static boolean jvmIsEnding() {
-        Thread hook = new Thread(() -> { }, "not-ending");
-        try {
-            Runtime.getRuntime().addShutdownHook(hook);
-            Runtime.getRuntime().removeShutdownHook(hook);
-            return false;
-        } catch (IllegalStateException e) {
-            return true;
-        }
-    }
-
     private static final class CallHandler extends Handler {
 
         @Override
         public void publish(LogRecord call) {
-            if (!jvmIsEnding()) {
+            if (!Exits.thisJvmIsEnding()) {
                 caller().ifPresent(LISTENER.get());
             }
         }

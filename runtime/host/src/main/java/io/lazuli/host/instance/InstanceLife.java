@@ -31,6 +31,8 @@ public final class InstanceLife {
 
     /** Longest error that is kept; the whole of it is in the instance's log. */
     static final int MAX_ERROR_CHARS = 300;
+    /** After {@link #crashedAtWork()}, the back-off is at most that after so many quick ends. */
+    private static final int MAX_BACKOFF_ENDS_AT_WORK = 3;
 
     /** What is to be done next. */
     public sealed interface Step {
@@ -56,6 +58,7 @@ public final class InstanceLife {
     private boolean ready;
     private long readyAtMillis;
     private boolean recycling;
+    private boolean crashedAtWork;
     /** Why the current run is not READY yet. It is no error once the run is. */
     private String startProblem = "";
     private int quickEnds;
@@ -114,6 +117,14 @@ public final class InstanceLife {
         return List.of(new Step.StopCode(run));
     }
 
+    /**
+     * Precedes {@link #ended} if one piece of work may have crashed the run. The hub of a workflow role needs several crashes to
+     * find that step, and all other workflows wait meanwhile. So the back-off stays short if the run had become Ready.
+     */
+    public void crashedAtWork() {
+        crashedAtWork = ready;
+    }
+
     /** The code of a run has ended. @param error why, for people; ignored when it was asked to stop */
     public List<Step> ended(long run, String error, long nowMillis) {
         if (run != this.run || !codeRuns) {
@@ -131,6 +142,9 @@ public final class InstanceLife {
         failures = quick ? failures + 1 : 1;
         boolean failed = quick && quickEnds >= settings.failedAfter();
         enter(failed ? InstanceState.FAILED : InstanceState.CYCLING, nowMillis);
+        if (crashedAtWork) {
+            return List.of(new Step.WaitBackoff(backoffMillis(Math.min(quickEnds, MAX_BACKOFF_ENDS_AT_WORK))));
+        }
         return List.of(new Step.WaitBackoff(failed ? settings.maxBackoffMillis() : backoffMillis(quickEnds)));
     }
 
@@ -150,6 +164,7 @@ public final class InstanceLife {
         run++;
         codeRuns = true;
         ready = false;
+        crashedAtWork = false;
         if (state == InstanceState.CYCLING) {
             enter(InstanceState.STARTING, nowMillis);
         }

@@ -5,6 +5,7 @@ import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
 import io.lazuli.host.Isolation;
+import io.lazuli.host.RoleKind;
 import io.lazuli.host.RunListener;
 import io.lazuli.host.StartFailure;
 import io.lazuli.host.StorageAccess;
@@ -289,7 +290,13 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
                 }
                 yield List.of();
             }
-            case CodeEvent.Ended ended -> ended(ended.run(), errorMask.apply(ended.error()), false, nowMillis);
+            case CodeEvent.Ended ended -> {
+                if (ended.crashed() && spec.kind() == RoleKind.WORKFLOW && life.isWanted(ended.run())) {
+                    code.map(CodeSpec::place).ifPresent(surroundings.places()::reportCrash);
+                    life.crashedAtWork();
+                }
+                yield ended(ended.run(), errorMask.apply(ended.error()), false, nowMillis);
+            }
         };
     }
 

@@ -23,6 +23,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -39,6 +40,8 @@ public final class Link implements Endpoint {
     private static final int MAX_WAITING_REQUESTS = 100_000;
     /** Bytes that the other side has not read, in frames of the largest size. */
     private static final int MAX_UNREAD_FRAMES = 16;
+    /** From the end of a link to the news of how its JVM has ended. The hub offers its steps to nobody meanwhile. */
+    private static final long MAX_VERDICT_MILLIS = 5_000;
 
     private record Open(Credit.Cost cost, CompletableFuture<Reply> reply) {}
 
@@ -47,6 +50,7 @@ public final class Link implements Endpoint {
 
     private final int maxFrameBytes;
     private final CompletableFuture<String> closed = new CompletableFuture<>();
+    private final CompletableFuture<Boolean> crashed = new CompletableFuture<>();
     private final BlockingQueue<Outgoing> outgoing = new LinkedBlockingQueue<>();
     private final AtomicLong numbers = new AtomicLong();
     private final Map<Long, Open> open = new HashMap<>();
@@ -107,11 +111,17 @@ public final class Link implements Endpoint {
     }
 
     /**
-     * On the node's side, it completes soon after the link has closed. It is true only if the JVM of the run has ended by itself,
-     * and not by a stop, an update or the end of its node.
+     * On the node's side, it completes at most {@link #MAX_VERDICT_MILLIS} after the link has closed. It is true only if the JVM
+     * of the run has ended by itself, and not by a stop, an update or the end of its node.
      */
     public CompletionStage<Boolean> endedByCrash() {
-        return closed.thenApply(why -> false);
+        return closed.thenCompose(why -> crashed.completeOnTimeout(false, MAX_VERDICT_MILLIS, TimeUnit.MILLISECONDS));
+    }
+
+    /** Closes it, and answers {@link #endedByCrash()}. The first answer counts. */
+    void end(String why, boolean byCrash) {
+        crashed.complete(byCrash);
+        close(why);
     }
 
     /** The first reason counts. */

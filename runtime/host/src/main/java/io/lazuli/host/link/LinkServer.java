@@ -62,7 +62,14 @@ public final class LinkServer implements AutoCloseable {
 
     /** Code of the run that goes on nevertheless reaches nothing any more. */
     public void revoke(String token) {
-        Optional.ofNullable(runsByToken.remove(token)).flatMap(Run::link).ifPresent(link -> link.close("the instance has ended"));
+        Optional.ofNullable(runsByToken.remove(token)).flatMap(Run::link)
+                .ifPresent(link -> link.end("the instance has ended", false));
+    }
+
+    /** The JVM of the run has ended by itself. It must come before {@link #revoke}. */
+    public void reportCrash(String token) {
+        Optional.ofNullable(runsByToken.get(token)).flatMap(Run::link)
+                .ifPresent(link -> link.end("the instance has crashed", true));
     }
 
     @Override
@@ -98,7 +105,7 @@ public final class LinkServer implements AutoCloseable {
             }
             Link link = new Link(maxFrameBytes(run.instance()));
             if (runsByToken.replace(token, run, new Run(run.instance(), Optional.of(link), run.links() + 1))) {
-                run.link().ifPresent(earlier -> earlier.close("the instance has connected anew"));
+                run.link().ifPresent(earlier -> earlier.end("the instance has connected anew", false));
                 link.start(() -> socket, services.connect(run.instance(), link));
                 link.closed().toCompletableFuture().join();
             }

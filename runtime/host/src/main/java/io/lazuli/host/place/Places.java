@@ -59,6 +59,11 @@ public final class Places {
         }, blocking);
     }
 
+    /** The JVM of the run has ended by itself. It must come before {@link #release}. */
+    public void reportCrash(CodePlace place) {
+        links.reportCrash(place.link().token());
+    }
+
     /** @param taken what {@link #take} returned, complete or not; once */
     public void release(CompletionStage<CodePlace> taken) {
         taken.thenAcceptAsync(place -> {

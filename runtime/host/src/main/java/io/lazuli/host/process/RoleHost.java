@@ -67,7 +67,7 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
 
     private record Said(int number, RoleHostMessage.FromRoleHost message) implements Command {}
 
-    private record Exited(int number, String why, int exitCode) implements Command {}
+    private record Exited(int number, String why, int exitCode, boolean crashed) implements Command {}
 
     private record Watch(int number) implements Command {}
 
@@ -77,7 +77,7 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
     public record Surroundings(
             HostSettings settings, StorageAccess access, InstanceLogs logs, Path logDirectory, Path workDirectory, NodeRoom room) {}
 
-    private record Hosted(long run, ActorRef<CodeEvent> replyTo) {}
+    private record Hosted(long run, ActorRef<CodeEvent> replyTo, boolean stopping) {}
 
     private static final long NO_PID = 0;
 
@@ -133,6 +133,7 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
             case StopCode stop -> {
                 stopWaiting(stop.key());
                 if (hosts(stop.key(), stop.run())) {
+                    hosted.put(stop.key(), new Hosted(stop.run(), hosted.get(stop.key()).replyTo(), true));
                     process.tell(new RoleHostMessage.StopCode(stop.key(), stop.run()));
                 }
             }
@@ -158,7 +159,7 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
                 hosted.values().forEach(instance -> instance.replyTo().tell(new CodeEvent.Placed(instance.run(), pid)));
             }
             case Said said when said.number() == processNumber -> hear(said.message());
-            case Exited exited when exited.number() == processNumber -> exited(exited.why(), exited.exitCode());
+            case Exited exited when exited.number() == processNumber -> exited(exited);
             case Watch watch when watch.number() == processNumber -> watch();
             case StartTimeout timeout when timeout.number() == processNumber -> {
                 if (!up && process != null) {
@@ -181,7 +182,7 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
             waiting.put(start.code().key(), start);
             return;
         }
-        hosted.put(start.code().key(), new Hosted(start.code().run(), start.replyTo()));
+        hosted.put(start.code().key(), new Hosted(start.code().run(), start.replyTo(), false));
         if (pid != NO_PID) {
             start.replyTo().tell(new CodeEvent.Placed(start.code().run(), pid));
         }
@@ -242,8 +243,8 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
                     }
 
                     @Override
-                    public void exited(String why, int exitCode) {
-                        self.tell(new Exited(number, why, exitCode));
+                    public void exited(String why, int exitCode, boolean crashed) {
+                        self.tell(new Exited(number, why, exitCode, crashed));
                     }
                 });
         process.tell(new RoleHostMessage.Configure(
@@ -315,7 +316,7 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
         }
         long timeoutMillis = surroundings.settings().roleHost().heartbeatTimeoutMillis();
         if (missedHeartbeats * surroundings.settings().roleHost().heartbeatIntervalMillis() >= timeoutMillis) {
-            process.kill("the role host gave no sign of life for " + timeoutMillis + " ms");
+            process.killAsHung("the role host gave no sign of life for " + timeoutMillis + " ms");
         }
     }
 
@@ -323,14 +324,18 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
         hosted.values().forEach(instance -> instance.replyTo().tell(new CodeEvent.HostSilent(instance.run(), silent)));
     }
 
-    private void exited(String why, int exitCode) {
+    private void exited(Exited exit) {
+        String why = exit.why();
         process = null;
         pid = NO_PID;
         timers.cancelAll();
         Map<InstanceKey, Hosted> ended = Map.copyOf(hosted);
         hosted.clear();
         getContext().getLog().info("Role host of {}/{} ended, with {} instances in it: {}", deployment, role, ended.size(), why);
-        ended.values().forEach(instance -> instance.replyTo().tell(new CodeEvent.Ended(instance.run(), why, exitCode)));
+        // Code may answer a stop with an exit, which also ends the other instances.
+        boolean crashed = exit.crashed() && ended.values().stream().noneMatch(Hosted::stopping);
+        ended.values().forEach(
+                instance -> instance.replyTo().tell(new CodeEvent.Ended(instance.run(), why, exit.exitCode(), crashed)));
         List<StartCode> next = List.copyOf(waiting.values());
         waiting.clear();
         next.forEach(this::start);

@@ -4,6 +4,7 @@ import io.lazuli.host.Exits;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.OomScore;
 import io.lazuli.host.Resources;
+import io.lazuli.host.RoleKind;
 import io.lazuli.host.code.Errors;
 import io.lazuli.host.identity.RunIdentity;
 import io.lazuli.host.log.InstanceLog;
@@ -36,14 +37,19 @@ final class RoleHostProcess {
     private static final int MAX_ERROR_LINE_BYTES = 16 << 10;
     private static final long STACK_BYTES = 256 << 10;
     private static final long LAST_WORDS_MILLIS = 2_000;
+    /** A terminal or a service manager signals the node and its role hosts together. The node hears it within this time. */
+    private static final long SHARED_SIGNAL_MILLIS = 1_000;
 
     interface Listener {
         void started(long pid);
 
         void said(RoleHostMessage.FromRoleHost message);
 
-        /** @param why for people */
-        void exited(String why, int exitCode);
+        /**
+         * @param why for people
+         * @param crashed whether it has ended by itself, for its memory or because it hung, while its node goes on
+         */
+        void exited(String why, int exitCode, boolean crashed);
     }
 
     private final RoleHostLaunch launch;
@@ -62,6 +68,7 @@ final class RoleHostProcess {
     /** Which memory the JVM has said that it lacks; empty if none. */
     private volatile String lacking = "";
     private volatile Resources allowed = Resources.NONE;
+    private volatile boolean hung;
 
     private RoleHostProcess(
             RoleHostLaunch launch, Occupant occupant, InstanceLog log, InstanceLog output, RoleHostExit exit, Listener listener) {
@@ -123,6 +130,12 @@ final class RoleHostProcess {
         waiting.add(END);
     }
 
+    /** As {@link #kill}, but it counts as a crash. */
+    synchronized void killAsHung(String why) {
+        hung |= !isKilled();
+        kill(why);
+    }
+
     boolean isKilled() {
         return killedBecause.isPresent();
     }
@@ -139,7 +152,7 @@ final class RoleHostProcess {
             Process started;
             synchronized (this) {
                 if (killedBecause.isPresent()) {
-                    finish(killedBecause.get(), Exits.NO_CODE);
+                    finish(killedBecause.get(), Exits.NO_CODE, false);
                     return;
                 }
                 started = builder.start();
@@ -154,7 +167,7 @@ final class RoleHostProcess {
             awaitExit(started, words, errors);
         } catch (IOException | InvalidPathException e) {
             kill("the role host cannot be started: " + e.getMessage());
-            finish(killedBecause.orElseThrow(), Exits.NO_CODE);
+            finish(killedBecause.orElseThrow(), Exits.NO_CODE, false);
         }
     }
 
@@ -229,6 +242,10 @@ final class RoleHostProcess {
     private void awaitExit(Process exiting, Thread words, Thread errors) {
         try {
             int code = exiting.waitFor();
+            boolean byItself = hung || !isKilled();
+            if (byItself && Exits.isStopSignal(code) && launch.code().kind() == RoleKind.WORKFLOW) {
+                Thread.sleep(SHARED_SIGNAL_MILLIS);
+            }
             words.join(LAST_WORDS_MILLIS);
             errors.join(LAST_WORDS_MILLIS);
             waiting.clear();
@@ -238,18 +255,18 @@ final class RoleHostProcess {
             synchronized (this) {
                 why = killedBecause.or(() -> overrun).orElse(exit.describe(code, lacking));
             }
-            finish(why, isKilled() ? Exits.NO_CODE : code);
+            finish(why, isKilled() ? Exits.NO_CODE : code, byItself && !Exits.thisJvmIsEnding());
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private void finish(String why, int exitCode) {
+    private void finish(String why, int exitCode, boolean crashed) {
         log.write("INFO", why);
         log.close();
         output.close();
         relayed.values().forEach(InstanceLog::close);
-        listener.exited(why, exitCode);
+        listener.exited(why, exitCode, crashed);
     }
 
     private static Thread thread(String name, Runnable work) {

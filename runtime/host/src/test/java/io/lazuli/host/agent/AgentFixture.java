@@ -80,6 +80,10 @@ abstract class AgentFixture {
         return DiskNeeds.unlimited();
     }
 
+    NodeServices services() {
+        return NodeServices.NONE;
+    }
+
     Supplies supplies() {
         return Supplies.NONE;
     }
@@ -99,7 +103,7 @@ abstract class AgentFixture {
             HostSettings.of(config), new NodeId("node-1"), "rack-1", directory, new OneJar(), new StorageAccess(
                     "connection string", List.of(URI.create("http://127.0.0.1:1/account")), "account",
                     Base64.getEncoder().encodeToString(new byte[32])),
-            new RoleNetwork("127.0.0.1", URI.create("http://127.0.0.1:1")), NodeServices.NONE, spec -> () -> { }, disk(),
+            new RoleNetwork("127.0.0.1", URI.create("http://127.0.0.1:1")), services(), spec -> () -> { }, disk(),
             supplies()));
     }
 

@@ -57,6 +57,21 @@ class InstanceLifeTest {
     }
 
     @Test
+    void theBackoffAfterCrashesAtWorkStaysShortUnlessTheRunNeverBecomesReady() {
+        List<Long> backoffs = new ArrayList<>();
+        for (int run = 1; run <= 7; run++) {
+            if (run < 7) {
+                life.ready(run, run);
+            }
+            life.crashedAtWork();
+            backoffs.add(crash(run, run));
+            life.backoffOver(run);
+        }
+        assertEquals(List.of(1_000L, 2_000L, 4_000L, 4_000L, 4_000L, 4_000L, 60_000L), backoffs);
+        assertEquals(7, life.failures());
+    }
+
+    @Test
     void aRunThatWasReadyForAWhileResetsTheBackoff() {
         crash(1, 0);
         life.backoffOver(0);
