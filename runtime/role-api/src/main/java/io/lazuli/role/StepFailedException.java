@@ -24,7 +24,10 @@ public final class StepFailedException extends RuntimeException {
         return step;
     }
 
-    /** The full name of the original's class, or a word of the cloud, such as {@code Terminated} or {@code AlreadyExists}. */
+    /**
+     * The full name of the original's class, or a word of the cloud, such as {@code Terminated} or {@code AlreadyExists}. It is
+     * {@code InstanceCrashed} for a step that has crashed its JVM three times while that ran nothing else.
+     */
     public String type() {
         return type;
     }

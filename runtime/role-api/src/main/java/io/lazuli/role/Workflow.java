@@ -8,13 +8,17 @@ import java.util.UUID;
 import java.util.random.RandomGenerator;
 
 /**
- * All that the code of a workflow may do to the world. Only the thread that was given this object may use it. A wait costs no
- * thread and no memory: it leaves {@code run} with an {@link Error}, and a later replay goes on. Calls that {@code catch} and
- * {@code finally} blocks make on that way out have no effect.
+ * All that the code of a workflow may do to the world. Only the thread that was given this object may use it. A long wait costs
+ * no thread and no memory: it leaves {@code run} with an {@link Error}, and a later replay goes on. Calls that {@code catch} and
+ * {@code finally} blocks make on that way out have no effect. With a long history, a wait may keep its thread for up to two
+ * minutes instead, which saves the replay. So keep no lock through a wait.
  *
  * <p>After a cancellation, the next call that starts or waits for something throws {@link CanceledException}. A running attempt
  * of a step is not interrupted, and its result is still returned. A step that cleans up needs
  * {@link Step.Builder#evenIfCanceled()}. A value that has no JSON of at most 1 MiB causes an {@link IllegalArgumentException}.
+ *
+ * <p>After a limit of the hub, such as that of the history, each such call throws an {@link Error}. The workflow then runs its
+ * compensations, and fails as {@code LimitExceeded}.
  */
 public interface Workflow {
 
@@ -108,8 +112,9 @@ public interface Workflow {
     <T> void send(String workflowId, Signal<T> signal, T value);
 
     /**
-     * Notes a step that runs if {@code run} ends with an exception, as after a cancellation. Compensations run one after the
-     * other, the last first, when all other steps and children have ended. One that fails does not stop the rest.
+     * Notes a step that runs if {@code run} ends with an exception, as after a cancellation or a limit. Compensations run one
+     * after the other, the last first, when all other steps and children have ended. One that fails does not stop the rest.
+     * A workflow cannot be rewound once one has begun.
      */
     <I> void compensateWith(Step<I, ?> step, I input);
 
@@ -123,8 +128,8 @@ public interface Workflow {
     <I, O> O continueAsNew(WorkflowRole<I, O> self, I input);
 
     /**
-     * The number of events up to here, without the signals that wait to be taken. Each replay reads them all, so a loop should
-     * continue as new after a few thousand.
+     * The number of events up to here, without the signals that wait to be taken. A history has at most 50,000, and a replay
+     * reads them all. So a loop should continue as new after a few thousand.
      */
     int historySize();
 

@@ -22,7 +22,10 @@ public non-sealed interface WorkflowRole<I, O> extends Role {
     /**
      * The workflow. It ends when this method has returned and the steps that it has started have ended.
      *
-     * @throws Exception to run the compensations and end as Failed, or as Canceled after a cancellation
+     * @throws Exception to run the compensations and end as Failed, or as Canceled after a cancellation. With the role's key
+     *     {@code hold-on-exception} it holds the workflow instead, until other code is deployed or it is canceled. A
+     *     {@link StepFailedException}, a {@link CanceledException}, a {@link PermanentException} and a limit always end it, also
+     *     as causes
      */
     O run(I input, Workflow flow) throws Exception;
 

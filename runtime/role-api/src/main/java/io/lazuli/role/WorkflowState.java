@@ -17,7 +17,10 @@ public interface WorkflowState<I, O> {
         PENDING,
         RUNNING,
         SUSPENDED,
-        /** The code does not match its history. It goes on when a version runs that does. */
+        /**
+         * The code does not match its history, or has thrown an exception in a role with {@code hold-on-exception}. It goes on
+         * when other code runs.
+         */
         HELD,
         COMPLETED,
         FAILED,

@@ -325,7 +325,7 @@ class ReplayPropertiesTest {
             assertTrue(!(end instanceof Action.Fail fail) || fail.compensated() || undone.isEmpty());
             assertTrue(!byBug || code != holding || limited, type);
             if (endsByLimit && !byBug) {
-                assertEquals("LimitExceeded", type);
+                assertEquals("LimitExceeded", type, past::toString);
                 reached.add(Case.FAILED_BY_LIMIT);
             }
         }
@@ -342,7 +342,6 @@ class ReplayPropertiesTest {
             }
             past.add(new HistoryEvent.Rewound());
             continues = "";
-            status = null;
             deploy(code == failing && random.nextInt(4) != 0 ? plain : code);
         }
 

@@ -331,9 +331,10 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
         timers.cancelAll();
         Map<InstanceKey, Hosted> ended = Map.copyOf(hosted);
         hosted.clear();
-        getContext().getLog().info("Role host of {}/{} ended, with {} instances in it: {}", deployment, role, ended.size(), why);
         // Code may answer a stop with an exit, which also ends the other instances.
         boolean crashed = exit.crashed() && ended.values().stream().noneMatch(Hosted::stopping);
+        getContext().getLog().info("Role host of {}/{} {}, with {} instances in it: {}",
+                deployment, role, crashed ? "crashed" : "ended", ended.size(), why);
         ended.values().forEach(
                 instance -> instance.replyTo().tell(new CodeEvent.Ended(instance.run(), why, exit.exitCode(), crashed)));
         List<StartCode> next = List.copyOf(waiting.values());

@@ -153,6 +153,7 @@ final class Flow implements Workflow {
         replay.check();
         Steps.Declared declared = declared(step);
         String json = inputOf(declared, input);
+        replay.weigh(json);
         compensations.add(new Compensation(declared, () -> true, () -> json));
     }
 

@@ -102,7 +102,7 @@ final class Replay {
         next.thenRun(action);
     }
 
-    /** A call keeps its input for further attempts. */
+    /** A call keeps its input for further attempts, and a compensation until it runs. */
     void weigh(String input) {
         weightBytes.addAndGet(RunCache.weightOf(input));
     }

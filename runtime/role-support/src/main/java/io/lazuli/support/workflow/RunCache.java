@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -23,6 +24,8 @@ public final class RunCache {
 
     static final int MAX_RUNS = 256;
     static final long MAX_BYTES = Math.min(64L << 20, Runtime.getRuntime().maxMemory() / 8);
+    /** Of all caches, because the instances of a role on one node share their heap. */
+    private static final AtomicLong BYTES = new AtomicLong();
     /** What an event or an action takes of the heap beside its payload. */
     private static final int OBJECT_BYTES = 100;
     static final long MAX_SLEEPING_MILLIS = 5_000;
@@ -47,7 +50,6 @@ public final class RunCache {
     private final Timeouts timeouts;
     /** By the workflow's id; the one that has waited longest comes first. Guarded by this object, as all below. */
     private final SequencedMap<String, Entry> entries = new LinkedHashMap<>();
-    private long bytes;
     /** No run is cached until it is complete. */
     private CompletableFuture<Void> pause = CompletableFuture.completedFuture(null);
     private boolean closed;
@@ -88,7 +90,7 @@ public final class RunCache {
     public TaskOutcome run(Task task) throws InterruptedException {
         return code.run(task, slow -> {
             if (awaitsLock(slow)) {
-                take(task.workflowId()).ifPresent(entry -> entry.run.drop());
+                drop(task.workflowId());
             }
         });
     }
@@ -149,12 +151,16 @@ public final class RunCache {
     }
 
     private void dropAll() {
-        List.copyOf(entries.values()).forEach(entry -> entry.run.drop());
+        List.copyOf(entries.keySet()).forEach(this::drop);
+    }
+
+    private void drop(String id) {
+        take(id).ifPresent(entry -> entry.run.drop());
     }
 
     private synchronized Optional<Entry> take(String id) {
         Optional<Entry> entry = Optional.ofNullable(entries.remove(id));
-        bytes -= entry.map(Entry::bytes).orElse(0L);
+        BYTES.addAndGet(-entry.map(Entry::bytes).orElse(0L));
         return entry;
     }
 
@@ -164,20 +170,20 @@ public final class RunCache {
             run.drop();
         }
         if (run.isParked()) {
-            take(run.workflowId).ifPresent(other -> other.run.drop());
+            drop(run.workflowId);
             entries.put(run.workflowId, entry);
-            bytes += entry.bytes;
+            BYTES.addAndGet(entry.bytes);
             run.onWake(() -> forget(entry));
         }
-        while (entries.size() > MAX_RUNS || bytes > MAX_BYTES) {
-            take(entries.firstEntry().getKey()).ifPresent(oldest -> oldest.run.drop());
+        while (entries.size() > MAX_RUNS || (BYTES.get() > MAX_BYTES && !entries.isEmpty())) {
+            drop(entries.firstEntry().getKey());
         }
         return new Decided(decision, run.isParked());
     }
 
     private synchronized void forget(Entry entry) {
         if (entries.remove(entry.run.workflowId, entry)) {
-            bytes -= entry.bytes;
+            BYTES.addAndGet(-entry.bytes);
         }
     }
 }

@@ -74,7 +74,7 @@ class RunCacheTest {
     }
 
     @Test
-    void theBytesOfAllRunsAreBounded() throws InterruptedException {
+    void theBytesOfAllRunsInAJvmAreBounded() throws InterruptedException {
         cache(0, RunCacheTest::loop);
         HistoryEvent overHalf = new HistoryEvent.Signaled("unread", "x".repeat((int) (RunCache.MAX_BYTES / 4)));
         history.receive(overHalf).begin(cache);
@@ -82,6 +82,8 @@ class RunCacheTest {
 
         assertTrue(second.receive(overHalf).begin(cache).cached());
         assertEquals(Optional.empty(), history.resume(cache));
+        RunCache ofSibling = new RunCache(TestHistory.failing(RunCacheTest::loop), 0);
+        assertFalse(new TestHistory("third").receive(overHalf).begin(ofSibling).cached());
         assertTrue(second.receive(overHalf).resume(cache).isPresent());
         assertEquals(0, cache.size());
     }
