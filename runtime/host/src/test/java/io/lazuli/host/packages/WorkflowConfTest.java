@@ -29,7 +29,8 @@ class WorkflowConfTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', value = {"concurrency = 1001 | 1000", "heartbeat = 5 s | not for kind = workflow",
-        "command = [sh] | or a workflow", "max-attempts = 3 | only for kind = queue", "hold-on-exception = always | hold-on-exception"})
+        "command = [sh] | or a workflow", "max-attempts = 3 | only for kind = queue",
+        "hold-on-exception = always | must be true or false"})
     void aKeyThatDoesNotFitAWorkflowIsRefused(String key, String cause) {
         InvalidPackageException refusal = assertThrows(InvalidPackageException.class, () -> options("kind = workflow, " + key));
         assertTrue(refusal.getMessage().contains(cause), refusal.getMessage());

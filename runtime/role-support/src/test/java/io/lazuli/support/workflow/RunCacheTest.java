@@ -62,7 +62,7 @@ class RunCacheTest {
         TestHistory second = new TestHistory("second");
         history.begin(cache);
         second.begin(cache);
-        history.complete(0).resume(cache).orElseThrow();
+        assertTrue(history.complete(0).resume(cache).isPresent());
 
         for (int more = 1; more < RunCache.MAX_RUNS; more++) {
             new TestHistory("more-" + more).begin(cache);
