@@ -102,7 +102,7 @@ final class Replay {
         next.thenRun(action);
     }
 
-    /** A call keeps its input for further attempts. */
+    /** A call keeps its input for further attempts, and a compensation until it runs. */
     void weigh(String input) {
         weightBytes.addAndGet(RunCache.weightOf(input));
     }
@@ -124,8 +124,8 @@ final class Replay {
         }
         CompletableFuture<Turn> awaited = new CompletableFuture<>();
         next = awaited;
-        Turn turn = !decision.complete(made) ? null
-                : awaited.completeOnTimeout(null, cache.idleMillis(atWork), TimeUnit.MILLISECONDS).join();
+        cache.limitIdleTime(awaited, atWork);
+        Turn turn = decision.complete(made) ? awaited.join() : null;
         if (turn == null) {
             drop();
             throw exit();
