@@ -3,8 +3,11 @@ package io.lazuli.support.workflow;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /** One episode of a history, as a {@link Script} reads it. */
@@ -26,6 +29,7 @@ final class Scene {
      */
     static Deque<Scene> of(Episode episode, int eventsBefore) {
         Deque<Scene> scenes = new ArrayDeque<>();
+        Map<Integer, Scene> ofSentSignals = new HashMap<>();
         Scene next = new Scene();
         int events = eventsBefore;
         for (List<HistoryEvent> part : List.of(episode.past(), episode.fresh())) {
@@ -40,8 +44,15 @@ final class Scene {
                         next = new Scene();
                     }
                     case HistoryEvent.Taken taken -> {
+                        // Earlier versions let new code leave out a sent signal, and give its id to a later action.
+                        Optional.ofNullable(ofSentSignals.remove(taken.step()))
+                                .ifPresent(earlier -> earlier.recorded.remove(taken.step()));
                         scenes.getLast().recorded.put(taken.step(), taken);
-                        events += taken instanceof HistoryEvent.SignalSent ? 0 : 1;
+                        if (taken instanceof HistoryEvent.SignalSent) {
+                            ofSentSignals.put(taken.step(), scenes.getLast());
+                        } else {
+                            events++;
+                        }
                     }
                     default -> {
                         scenes.getLast().incoming.add(event);
