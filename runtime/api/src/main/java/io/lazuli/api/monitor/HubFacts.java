@@ -24,7 +24,7 @@ public record HubFacts(int hubs, int unreadHubs, int notableHubs, List<Hub> nota
      *
      * @param workflow false for an activity
      * @param version empty for none
-     * @param large whether the histories are too large for a worker that does not stream them
+     * @param large whether the histories are too large for the items that its workers take
      */
     public record Unserved(boolean workflow, String name, String version, boolean large, int open) {}
 

@@ -22,6 +22,9 @@ public final class HubApi {
     public static final String OF_DEPLOYMENT = "deployment-";
     /** 36,500 days: the longest retention, age, or life of a token. */
     public static final long MAX_SECONDS = 36_500L * 24 * 3_600;
+    /** The bounds of a hub's largest item, if it sets one. */
+    public static final int MIN_ITEM_MIB = 4;
+    public static final int MAX_ITEM_MIB = 64;
 
     static final String HUB = "/accounts/{account}/hubs/{hub}";
 
@@ -35,9 +38,12 @@ public final class HubApi {
             HUB, Permission.READ, OfHub.class, Hub.class,
             "Shows a hub's counts, its workers, and the names that none of them serves").revealing(Reveals.DATA)
             .on(Target.ACCOUNT);
+    public static final Endpoint<OfHub, Workers> WORKERS = Endpoint.get(
+            HUB + "/workers", Permission.READ, OfHub.class, Workers.class,
+            "Lists the connected workers in the order in which they have come").revealing(Reveals.DATA).on(Target.ACCOUNT);
     public static final Endpoint<CreateHub, Created> CREATE = Endpoint.put(
             HUB, Permission.OPERATE, CreateHub.class, Created.class,
-            "Creates a hub, or changes the retention of one that exists").answering(201, 200).on(Target.ACCOUNT);
+            "Creates a hub, or changes the given settings of one that exists").answering(201, 200).on(Target.ACCOUNT);
     public static final Endpoint<OfHub, Empty> DELETE = Endpoint.delete(
             HUB, Permission.OWN, OfHub.class, Empty.class, "Deletes a hub with all its workflows").on(Target.ACCOUNT);
     public static final Endpoint<OfHub, Changed> RESUME = Endpoint.post(
@@ -67,28 +73,50 @@ public final class HubApi {
      * @param counts of its workflows by status; a status that none has is left out
      * @param bytes of all their events
      * @param workers that are connected; null if the hub has not answered in time, and {@code unserved} is empty then
+     * @param stepTimeoutSeconds as in {@link CreateHub}, if it is set; so is {@code maxItemMib}
      */
     public record Hub(String name, @Omittable String deployment, long createdMillis, long retentionSeconds, boolean paused,
-            Map<String, Long> counts, long bytes, @Omittable Integer workers, List<Unserved> unserved) {}
+            Map<String, Long> counts, long bytes, @Omittable Integer workers, List<Unserved> unserved,
+            @Omittable Long stepTimeoutSeconds, @Omittable Integer maxItemMib) {}
+
+    public record Workers(List<Worker> workers) {}
+
+    /**
+     * @param label the instance of a role, or the address of a program
+     * @param code the version of a role
+     * @param state {@code active}; {@code draining}; {@code silent} if its node is late; or {@code isolated} while it is kept
+     *     for a step that may have crashed its instance
+     * @param sinceMillis when it has connected, or the hub has last moved
+     * @param episodes that it works on now, as {@code steps}
+     * @param names the first of the {@code nameCount} that it serves; none if it serves all
+     */
+    public record Worker(String label, @Omittable String code, String state, long sinceMillis, int episodes, int steps,
+            int maxSteps, List<String> names, int nameCount) {}
 
     /**
      * A name whose work waits, because no connected worker takes it.
      *
      * @param kind {@code workflow} or {@code step}
-     * @param cause {@code worker} if none has the name, {@code held} if no code matches the histories, {@code large} if the
-     *     histories are too large for the workers
+     * @param cause {@code worker} if none has the name, {@code held} if all their code has held the workflows, {@code large}
+     *     if the histories are too large for the workers
      * @param sinceMillis of the next in line; 0 if that is not known
      */
     public record Unserved(String kind, String name, @Omittable String version, String cause, int waiting, long sinceMillis) {}
 
+    /** A setting that is not given stays as it is. */
     public record CreateHub(
             @InPath @Named(Name.ACCOUNT) String account,
             @InPath String hub,
             @InQuery(value = "For how long finished workflows are kept; 0 for the cloud's setting", ignoresEmpty = true)
-            @Range(max = MAX_SECONDS) Long retentionSeconds) {}
+            @Range(max = MAX_SECONDS) Long retentionSeconds,
+            @InQuery(value = "A step fails so long after an SDK's worker first got it; 0 for never", ignoresEmpty = true)
+            @Range(max = MAX_SECONDS) Long stepTimeoutSeconds,
+            @InQuery(value = "The largest item that SDKs' workers get: 4 to 64, or 0 for each SDK's default", ignoresEmpty = true)
+            @Range(max = MAX_ITEM_MIB) Integer maxItemMib) {}
 
     /** @param created false if it existed */
-    public record Created(String name, boolean created, long retentionSeconds) {}
+    public record Created(String name, boolean created, long retentionSeconds, @Omittable Long stepTimeoutSeconds,
+            @Omittable Integer maxItemMib) {}
 
     public record MakeToken(
             @InPath @Named(Name.ACCOUNT) String account,

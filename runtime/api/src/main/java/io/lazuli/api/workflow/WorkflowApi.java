@@ -23,6 +23,8 @@ public final class WorkflowApi {
     public static final int MAX_PAYLOAD_BYTES = 1 << 20;
     public static final int MAX_PAGE = 1_000;
     public static final int MAX_HISTORY_PAGE = 10_000;
+    /** Of a {@link Filter}. Each is one more index to read. */
+    public static final int MAX_FILTER_TAGS = 16;
 
     private static final String ALL = HubApi.HUB + "/workflows";
     private static final String ONE = HubApi.HUB + "/workflow";
@@ -60,17 +62,33 @@ public final class WorkflowApi {
     public static final Endpoint<WithReason, Changed> RESUME = Endpoint.post(
             ONE + "/resume", Permission.OPERATE, WithReason.class, Changed.class, "Lets a suspended or held workflow go on")
             .on(Target.ACCOUNT);
+    public static final Endpoint<WithReason, Changed> REWIND = Endpoint.post(
+            ONE + "/rewind", Permission.OPERATE, WithReason.class, Changed.class,
+            "Lets a failed workflow go on, with its failed children").on(Target.ACCOUNT);
+    public static final Endpoint<Restart, WorkflowId> RESTART = Endpoint.post(
+            ONE + "/restart", Permission.OPERATE, Restart.class, WorkflowId.class,
+            "Starts a workflow anew with its last input. Under the same id, that deletes its history").answering(201)
+            .on(Target.ACCOUNT);
+    public static final Endpoint<ListChildren, ChildPage> CHILDREN = Endpoint.get(
+            ONE + "/children", Permission.OPERATE, ListChildren.class, ChildPage.class,
+            "Lists the children of all rounds of a workflow, the newest first, each followed by its first descendants")
+            .revealing(Reveals.DATA).on(Target.ACCOUNT);
 
     private WorkflowApi() {}
 
-    public record ListWorkflows(
-            @InPath @Named(Name.ACCOUNT) String account,
-            @InPath String hub,
+    /** A workflow must meet all conditions. */
+    public record Filter(
             @InQuery(value = "Such as Running or Failed; all if none is given", name = "status") List<String> statuses,
             @InQuery(value = "Only workflows of this name, in any letter case", fallback = "") String name,
             @InQuery(value = "Only ids that begin so", fallback = "") String prefix,
             @InQuery(value = "The first time of creation that counts", ignoresEmpty = true) @Range Long fromMillis,
             @InQuery(value = "The last one", ignoresEmpty = true) @Range(max = Long.MAX_VALUE - 1) Long toMillis,
+            @InQuery(value = "KEY=VALUE; a workflow must have each", name = "tag") List<String> tags) {}
+
+    public record ListWorkflows(
+            @InPath @Named(Name.ACCOUNT) String account,
+            @InPath String hub,
+            @InQuery Filter filter,
             @InQuery(fallback = "100") @Range(min = 1, max = MAX_PAGE) Integer maxResults,
             @InQuery(value = "The nextMarker of the page before", fallback = "") String marker) {}
 
@@ -100,6 +118,29 @@ public final class WorkflowApi {
 
     public record WorkflowId(String id) {}
 
+    public record Restart(
+            @InPath @Named(Name.ACCOUNT) String account,
+            @InPath String hub,
+            @InQuery(fallback = "") String id,
+            @InQuery(value = "Whether it gets a random id, so that the workflow stays", fallback = "false") Boolean newId) {}
+
+    public record ListChildren(
+            @InPath @Named(Name.ACCOUNT) String account,
+            @InPath String hub,
+            @InQuery(fallback = "") String id,
+            @InQuery(value = "Of its own children", fallback = "50") @Range(min = 1, max = MAX_PAGE) Integer maxResults,
+            @InQuery(value = "The nextMarker of the page before", fallback = "") String marker) {}
+
+    /** It may be short or empty, and still have a next one. */
+    public record ChildPage(List<Descendant> children, @Omittable String nextMarker) {}
+
+    /**
+     * @param depth 0 for a child, 1 for a child of that, and so on
+     * @param earlierRound whether its parent has continued as new since it started this one
+     * @param moreChildren whether the page may lack children of it. A request for its own id has them
+     */
+    public record Descendant(int depth, Summary workflow, boolean earlierRound, boolean moreChildren) {}
+
     public record ShowWorkflow(
             @InPath @Named(Name.ACCOUNT) String account,
             @InPath String hub,
@@ -127,7 +168,7 @@ public final class WorkflowApi {
 
     /**
      * @param type Started, EpisodeStarted, TaskScheduled, TaskCompleted, TaskFailed, TimerCreated, TimerFired, ChildCreated,
-     *     ChildCompleted, ChildFailed, SignalSent, Signal, Suspended, Resumed, Terminated or Ended
+     *     ChildCompleted, ChildFailed, SignalSent, Signal, Suspended, Resumed, Rewound, LimitExceeded, Terminated or Ended
      * @param step the id of the action that it is or answers
      * @param workflowId of a child, or of the receiver of a signal
      * @param status with which the workflow has ended

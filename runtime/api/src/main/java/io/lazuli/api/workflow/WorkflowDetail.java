@@ -12,13 +12,19 @@ import java.util.Map;
  * @param historyEvents with the inbox, and so {@code historyBytes}
  * @param waits the first of {@code waitCount}, those that need a person before the others
  * @param timeline a part of all {@code timelineEntries}, which begins at the index {@code timelineFrom}
+ * @param rounds the last ten that have continued as new, the oldest first
+ * @param roundMillis when the present round has begun, if there are earlier ones
  */
 public record WorkflowDetail(
         String id, String name, @Omittable String version, String executionId, String status, long createdMillis,
         long updatedMillis, @Omittable Long completedMillis, @Omittable String parentId, Map<String, String> tags,
         @Omittable String input, @Omittable String output, @Omittable String customStatus, @Omittable Failure failure,
         boolean cancelable, int historyEvents, long historyBytes, List<String> warnings, List<Wait> waits, int waitCount,
-        List<Entry> timeline, int timelineFrom, int timelineEntries) {
+        List<Entry> timeline, int timelineFrom, int timelineEntries, @Omittable List<Round> rounds,
+        @Omittable Long roundMillis) {
+
+    /** One execution that has ended by continuing as new. */
+    public record Round(long startMillis, long endMillis, int historyEvents) {}
 
     /**
      * Something that an open workflow waits for.
@@ -31,19 +37,20 @@ public record WorkflowDetail(
      * @param untilMillis of a timer or a scheduled start
      * @param worker that has the item, since {@code outSinceMillis}
      * @param deliveries of the item since its hub has last moved
+     * @param crashes of instances that have run the step, if there were any
      */
     public record Wait(String kind, String text, long sinceMillis, boolean stuck, @Omittable String name,
             @Omittable String workflowId, @Omittable Long untilMillis, @Omittable String worker, @Omittable Long outSinceMillis,
-            @Omittable Integer deliveries) {}
+            @Omittable Integer deliveries, @Omittable Integer crashes) {}
 
     /**
      * One thing that has happened. The attempts of a step or child are one entry, with the timers between them.
      *
-     * @param kind started, step, child, timer, signal, sent, suspended, resumed or ended
+     * @param kind started, step, child, timer, signal, sent, suspended, resumed, rewound, limit or ended
      * @param state open, done, failed, or dropped if the workflow has ended first. A signal is open until the code has got it
      * @param name of the workflow, step, child or signal; the status of an end
      * @param workflowId of the child, or of the receiver of a signal
-     * @param input also the payload of a signal, and the reason of a suspension
+     * @param input also the payload of a signal, the reason of a suspension or a rewind, and the limit that was passed
      * @param shortened whether a text has lost its end. The history has all of it
      * @param attempts the last ones of {@code attemptCount}
      */

@@ -40,16 +40,18 @@ final class HubRules {
             warn(diagnosis, name + " holds " + Words.count(hub.heldWorkflows(), "workflow") + hub.held().stream()
                             .map(held -> "; " + quoted(held.id()) + ": " + Words.oneLine(held.reason()))
                             .collect(Collectors.joining()),
-                    "a held workflow waits for code that matches its history",
-                    "roll the deployment back, or deploy code that keeps the old steps for old runs. This lists them: "
-                            + "lazuli workflow list --status held" + options);
+                    "a held workflow waits for other code, because the present one throws or does not match its history",
+                    "roll the deployment back, or deploy code that mends the bug and keeps the old steps for old runs. "
+                            + "This lists them: lazuli workflow list --status held" + options);
         }
         for (HubFacts.Unserved work : hub.unserved()) {
             warn(diagnosis, "no worker of " + name + " serves the " + (work.workflow() ? "workflow " : "activity ")
                             + quoted(work.name()) + (work.version().isEmpty() ? "" : " in version " + quoted(work.version()))
                             + (work.large() ? " with a history of more than 4 MiB" : "") + "; open: " + work.open(),
                     "this work waits until such a worker connects", work.large()
-                            ? "start a worker that streams histories, or terminate these; let the code continue-as-new earlier"
+                            ? "let the workers accept larger messages, and tell the hub: lazuli workflow hub create " + hub.name()
+                                    + " --account " + hub.account()
+                                    + " --max-item-mib N. Or terminate these, and let the code continue-as-new earlier"
                             : "start a worker that has this name, or terminate these workflows");
         }
         for (HubFacts.LongHistory history : hub.longHistories()) {

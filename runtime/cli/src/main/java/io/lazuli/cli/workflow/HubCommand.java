@@ -14,6 +14,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -24,7 +25,10 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "hub", synopsisSubcommandLabel = "COMMAND", mixinStandardHelpOptions = true,
         description = "Manages the hubs that keep workflows.",
-        subcommands = {HubCommand.Create.class, HubCommand.ListHubs.class, HubCommand.Resume.class, HubCommand.Delete.class})
+        subcommands = {
+            HubCommand.Create.class, HubCommand.ListHubs.class, HubCommand.ListWorkers.class, HubCommand.Resume.class,
+            HubCommand.Delete.class
+        })
 final class HubCommand implements Runnable {
 
     @Spec
@@ -58,7 +62,7 @@ final class HubCommand implements Runnable {
         }
     }
 
-    @Command(name = "create", description = "Creates a hub. If it exists, only --retention has an effect.")
+    @Command(name = "create", description = "Creates a hub. If it exists, the settings that are given change.")
     static final class Create extends Named {
 
         @Destroys
@@ -66,13 +70,30 @@ final class HubCommand implements Runnable {
                 description = "For how long finished workflows are kept, such as 7d; 0 for the cloud's setting.")
         private String retention;
 
+        @Option(names = "--step-timeout", paramLabel = "TIME",
+                description = "A step fails so long after an SDK's worker first got it; 0 for never, which is the default.")
+        private String stepTimeout;
+
+        @Option(names = "--max-item-mib", paramLabel = "N",
+                description = "The largest item that SDKs' workers get: 4 to 64 MiB, or 0 for the default of each SDK.")
+        private Integer maxItemMib;
+
         @Override
         void run() {
             Long seconds = retention == null ? null : DurationText.of("--retention", retention).toSeconds();
             OfHub hub = hub();
-            tell(cloud().ask(HubApi.CREATE, new HubApi.CreateHub(hub.account(), hub.hub(), seconds)), made ->
-                    (made.created() ? "Created the hub " + made.name() : "The hub " + made.name() + " exists")
-                            + ". It keeps finished workflows for " + DurationText.format(made.retentionSeconds()) + ".");
+            Long timeoutSeconds = stepTimeout == null ? null : DurationText.of("--step-timeout", stepTimeout).toSeconds();
+            Reply<HubApi.Created> reply = cloud().ask(HubApi.CREATE,
+                    new HubApi.CreateHub(hub.account(), hub.hub(), seconds, timeoutSeconds, maxItemMib));
+            if ((timeoutSeconds != null && timeoutSeconds > 0 && reply.value().stepTimeoutSeconds() == null)
+                    || (maxItemMib != null && maxItemMib > 0 && reply.value().maxItemMib() == null)) {
+                throw new CliException("the node that has answered knows only the retention of a hub; upgrade all nodes first");
+            }
+            tell(reply, made -> (made.created() ? "Created the hub " + made.name() : "The hub " + made.name() + " exists")
+                    + ". It keeps finished workflows for " + DurationText.format(made.retentionSeconds()) + "."
+                    + (made.stepTimeoutSeconds() == null ? ""
+                            : " Steps of SDKs time out after " + DurationText.format(made.stepTimeoutSeconds()) + ".")
+                    + (made.maxItemMib() == null ? "" : " Workers of SDKs get items of up to " + made.maxItemMib() + " MiB."));
         }
     }
 
@@ -89,11 +110,21 @@ final class HubCommand implements Runnable {
                 printJson(Map.of("hubs", hubs));
                 return;
             }
-            Table table = new Table("HUB", "STATE", "WORKERS", "RETENTION", "WORKFLOWS");
+            boolean configured =
+                    Reply.values(hubs).stream().anyMatch(hub -> hub.stepTimeoutSeconds() != null || hub.maxItemMib() != null);
+            Table table = new Table("HUB", "STATE", "WORKERS", "RETENTION", "WORKFLOWS", configured ? "FOR SDKS" : "");
             Reply.values(hubs).forEach(hub -> table.row(hub.name(), hub.paused() ? "paused" : "active",
-                    Objects.toString(hub.workers(), "?"), DurationText.format(hub.retentionSeconds()), counts(hub)));
+                    Objects.toString(hub.workers(), "?"), DurationText.format(hub.retentionSeconds()), counts(hub),
+                    settings(hub)));
             console().print(table.toString());
             Reply.values(hubs).forEach(hub -> hub.unserved().forEach(name -> console().print(Console.plain(warning(hub, name)))));
+        }
+
+        private static String settings(HubApi.Hub hub) {
+            return Stream.of(
+                    hub.stepTimeoutSeconds() == null ? null : "step timeout " + DurationText.format(hub.stepTimeoutSeconds()),
+                    hub.maxItemMib() == null ? null : "items up to " + hub.maxItemMib() + " MiB")
+                    .filter(Objects::nonNull).collect(Collectors.joining(", "));
         }
 
         private static String counts(HubApi.Hub hub) {
@@ -104,13 +135,35 @@ final class HubCommand implements Runnable {
 
         private static String warning(HubApi.Hub hub, HubApi.Unserved name) {
             String cause = switch (name.cause()) {
-                case "held" -> "no worker has code that matches the histories of";
+                case "held" -> "no worker has code that can go on with";
                 case "large" -> "no worker can take the large histories of";
                 default -> "no worker serves";
             };
             return "Warning: in " + hub.name() + ", " + cause + " the " + name.kind() + " "
                     + WorkflowText.named("'" + name.name() + "'", name.version()) + "; waiting: " + name.waiting()
-                    + (name.sinceMillis() == 0 ? "" : ", since " + WorkflowText.time(name.sinceMillis()));
+                    + (name.sinceMillis() == 0 ? "" : ", since " + WorkflowText.time(name.sinceMillis()))
+                    + (name.cause().equals("large") ? "; 'lazuli workflow hub create --max-item-mib' allows more" : "");
+        }
+    }
+
+    @Command(name = "workers", description = "Lists the workers that are connected to a hub, with what they do now.")
+    static final class ListWorkers extends Named {
+
+        @Override
+        void run() {
+            print(cloud().ask(HubApi.WORKERS, hub()), json, listed -> {
+                Table table = new Table("WORKER", "STATE", "SINCE", "EPISODES", "STEPS", "SERVES");
+                listed.workers().forEach(worker -> table.row(WorkflowText.named(worker.label(), worker.code()), worker.state(),
+                        WorkflowText.time(worker.sinceMillis()), Integer.toString(worker.episodes()),
+                        Integer.toString(worker.steps()), serves(worker)));
+                return table.toString();
+            });
+        }
+
+        private static String serves(HubApi.Worker worker) {
+            int more = worker.nameCount() - worker.names().size();
+            return worker.nameCount() == 0 ? "all names"
+                    : String.join(", ", worker.names()) + (more > 0 ? " and " + more + " more" : "");
         }
     }
 

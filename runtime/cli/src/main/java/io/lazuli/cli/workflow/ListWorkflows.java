@@ -3,35 +3,18 @@ package io.lazuli.cli.workflow;
 import io.lazuli.api.workflow.WorkflowApi;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.terminal.CliException;
-import io.lazuli.cli.terminal.DurationText;
 import io.lazuli.cli.terminal.Table;
-import io.lazuli.cli.terminal.TimeText;
-import java.time.Instant;
-import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 @Command(name = "list", description = "Lists the workflows of a hub, the newest first.")
 final class ListWorkflows extends HubCall {
 
-    @Option(names = "--status", paramLabel = "STATUS", split = ",",
-            description = "Only these: pending, running, suspended, held, completed, failed, canceled, terminated.")
-    private List<String> statuses = List.of();
-
-    @Option(names = "--name", paramLabel = "NAME", description = "Only workflows of this name.")
-    private String name;
-
-    @Option(names = "--prefix", paramLabel = "TEXT", description = "Only ids that begin so. They are listed in their order.")
-    private String prefix;
-
-    @Option(names = "--since", paramLabel = "TIME", description = "Only those created since then: '2030-01-31 14:00', or 2h ago.")
-    private String since;
-
-    @Option(names = "--until", paramLabel = "TIME", description = "Only those created until then.")
-    private String until;
+    @Mixin
+    private FilterOptions options;
 
     @Option(names = {"-n", "--count"}, paramLabel = "N", defaultValue = "100",
             description = "At most so many; 0 for all (default: ${DEFAULT-VALUE}).")
@@ -65,23 +48,16 @@ final class ListWorkflows extends HubCall {
     }
 
     private Listed read() {
-        Long fromMillis = millis(since, text -> TimeText.earliestOf("--since", text, ZoneId.systemDefault()));
-        Long toMillis = millis(until, text -> TimeText.latestOf("--until", text, ZoneId.systemDefault()));
+        WorkflowApi.Filter filter = options.filter();
         int wanted = count == 0 ? Integer.MAX_VALUE : count;
         List<Reply<WorkflowApi.Summary>> found = new ArrayList<>();
         String marker = null;
         do {
             Reply<WorkflowApi.WorkflowPage> page = cloud().ask(WorkflowApi.LIST, new WorkflowApi.ListWorkflows(account(), hub(),
-                    statuses, name, prefix, fromMillis, toMillis, Math.min(WorkflowApi.MAX_PAGE, wanted - found.size()), marker));
+                    filter, Math.min(WorkflowApi.MAX_PAGE, wanted - found.size()), marker));
             found.addAll(page.elements(WorkflowApi.WorkflowPage::workflows, "workflows"));
             marker = page.value().nextMarker();
         } while (marker != null && found.size() < wanted);
         return new Listed(found, marker != null);
-    }
-
-    private static Long millis(String text, Function<String, Instant> asTime) {
-        return text == null ? null
-                : Math.max(0,
-                DurationText.parse(text).map(Instant.now()::minus).orElseGet(() -> asTime.apply(text)).toEpochMilli());
     }
 }

@@ -10,7 +10,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The commands that change one open workflow. */
+/** The commands that change one workflow. */
 final class Orders {
 
     private Orders() {}
@@ -98,6 +98,35 @@ final class Orders {
         @Override
         void run() {
             tell(send(WorkflowApi.RESUME), "Resumed", "is neither suspended nor held");
+        }
+    }
+
+    @Command(name = "rewind",
+            description = "Lets a failed workflow go on, with its failed children. No step that has succeeded runs again.")
+    static final class Rewind extends Reasoned {
+
+        @Override
+        void run() {
+            tell(send(WorkflowApi.REWIND), done -> "Rewound " + id + ".");
+        }
+    }
+
+    @Destroys
+    @Command(name = "restart", description = {
+        "Starts a workflow anew with its last input, and prints its id. All its steps run again.",
+        "Under the same id it must have finished, and its history is deleted."})
+    static final class Restart extends HubCall {
+
+        @Parameters(paramLabel = "ID", description = "The workflow's id.")
+        private String id;
+
+        @Option(names = "--new-id", description = "Give it a random id, and leave the workflow as it is.")
+        private boolean newId;
+
+        @Override
+        void run() {
+            tell(cloud().ask(WorkflowApi.RESTART, new WorkflowApi.Restart(account(), hub(), id, newId)),
+                    WorkflowApi.WorkflowId::id);
         }
     }
 }

@@ -9,9 +9,9 @@ import picocli.CommandLine.Spec;
         name = "workflow", synopsisSubcommandLabel = "COMMAND", mixinStandardHelpOptions = true,
         description = "Manages workflows and their hubs.",
         subcommands = {
-            StartWorkflow.class, ListWorkflows.class, ShowWorkflow.class, Orders.Signal.class, Orders.Cancel.class,
-            Orders.Terminate.class, Orders.Suspend.class, Orders.Resume.class, PurgeWorkflows.class, MakeToken.class,
-            HubCommand.class
+            StartWorkflow.class, ListWorkflows.class, ShowWorkflow.class, ListChildren.class, Orders.Signal.class,
+            Orders.Cancel.class, Orders.Terminate.class, Orders.Suspend.class, Orders.Resume.class, Orders.Rewind.class,
+            Orders.Restart.class, BulkCommand.class, PurgeWorkflows.class, MakeToken.class, HubCommand.class
         })
 public final class WorkflowCommand implements Runnable {
 

@@ -41,6 +41,9 @@ final class WorkflowText {
             text.add("Waits for", workflow.waitCount() - workflow.waits().size() + " more");
         }
         workflow.warnings().forEach(warning -> text.add("Warning", warning));
+        if (workflow.rounds() != null) {
+            text.lines.add("\n" + rounds(workflow));
+        }
         if (!workflow.timeline().isEmpty()) {
             text.lines.add(workflow.timelineFrom() == 0 ? "" : "\nEarlier entries that are left out: " + workflow.timelineFrom());
             text.lines.add(timeline(workflow.timeline()));
@@ -107,7 +110,20 @@ final class WorkflowText {
                 : "; out for " + Age.of(System.currentTimeMillis() - wait.outSinceMillis());
         String again = wait.deliveries() == null || wait.deliveries() < 2 ? "" : "; handed out " + wait.deliveries() + " times";
         return wait.text() + " (since " + time(wait.sinceMillis())
-                + (wait.untilMillis() == null ? "" : "; until " + time(wait.untilMillis())) + out + again + ")";
+                + (wait.untilMillis() == null ? "" : "; until " + time(wait.untilMillis())) + out + again
+                + (wait.crashes() == null ? "" : "; crashes of its instance: " + wait.crashes()) + ")";
+    }
+
+    private static String rounds(WorkflowDetail workflow) {
+        Table table = new Table("ROUND", "BEGAN", "TOOK", "EVENTS");
+        int back = workflow.rounds().size();
+        for (WorkflowDetail.Round round : workflow.rounds()) {
+            table.row(back-- + " before", time(round.startMillis()), took(round.startMillis(), round.endMillis()),
+                    Integer.toString(round.historyEvents()));
+        }
+        table.row("present", time(workflow.roundMillis()), took(workflow.roundMillis(), workflow.completedMillis()),
+                Integer.toString(workflow.historyEvents()));
+        return table.toString();
     }
 
     private static String timeline(List<Entry> entries) {
@@ -128,6 +144,9 @@ final class WorkflowText {
     }
 
     private static String details(Entry entry) {
+        if (entry.kind().equals("limit")) {
+            return "was passed, so it compensates: " + shortened(entry.input(), LINE_CHARS);
+        }
         String outcome = entry.failure() == null ? entry.result() : error(entry.failure());
         return Stream.of(entry.workflowId(), entry.fireAtMillis() == null ? null : "for " + time(entry.fireAtMillis()),
                         shortened(entry.input(), CELL_CHARS), outcome == null ? null : "-> " + shortened(outcome, CELL_CHARS))

@@ -29,7 +29,8 @@ class HubRulesTest {
 
         for (String words : List.of("lazuli workflow hub resume orders --account shop", "holds 7 workflows; 'a': step 2 FAILURE",
                 "serves the workflow 'order' in version '2' with a history of more than 4 MiB; open: 3",
-                "30000 of 50000 events and 3 of 32 MiB", "continue-as-new", "3 more hubs", "2 hubs could not be read")) {
+                "30000 of 50000 events and 3 of 32 MiB", "continue-as-new", "hub create orders --account shop --max-item-mib",
+                "3 more hubs", "2 hubs could not be read")) {
             assertTrue(diagnosis.text().contains(words), diagnosis.text());
         }
         assertEquals(Finding.Severity.WARNING.exitCode(), diagnosis.exitCode());

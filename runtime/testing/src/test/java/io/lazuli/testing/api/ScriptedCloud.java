@@ -139,7 +139,7 @@ final class ScriptedCloud implements AutoCloseable {
         transfers.addTo(routes);
         ScriptedAudit.routes().addTo(routes);
         ScriptedWorkflows workflows = new ScriptedWorkflows(script);
-        new WorkflowRoutes(workflows.hubs(), workflows.workflows()).addTo(routes);
+        new WorkflowRoutes(workflows.hubs(), workflows.workflows(), workflows.bulk()).addTo(routes);
         api = AdminApi.start(vertx, settings, "127.0.0.1", 0, routes, metrics, console, ScriptedAccess.authority(routes, clock))
                 .toCompletableFuture().join();
     }

@@ -1,5 +1,6 @@
 package io.lazuli.testing.api;
 
+import io.lazuli.api.workflow.BulkApi;
 import io.lazuli.api.workflow.HubApi;
 import io.lazuli.api.workflow.WorkflowApi;
 import io.lazuli.storage.workflow.Events;
@@ -16,6 +17,7 @@ import io.lazuli.storage.workflow.proto.Started;
 import io.lazuli.storage.workflow.proto.TaskScheduled;
 import io.lazuli.storage.workflow.proto.Timer;
 import io.lazuli.storage.workflow.rows.History;
+import io.lazuli.storage.workflow.service.manage.BulkOperations;
 import io.lazuli.storage.workflow.service.manage.HistoryPages;
 import io.lazuli.storage.workflow.service.manage.HubOperations;
 import io.lazuli.storage.workflow.service.manage.Views;
@@ -48,18 +50,31 @@ record ScriptedWorkflows(Script script) {
             Events.at(50).setId(3).setChildCreated(Child.newBuilder().setId("order/1/mail").setName("mail")).build()),
             List.<Event>of(Events.at(60).setSignal(Signal.newBuilder().setName("approved")).build()));
     private static final HubReply.OpenWork WORK = new HubReply.OpenWork(false, List.of(
-            new HubReply.WorkView(-1, 0, 0, false, false, ""), new HubReply.WorkView(2, 55, 1, true, false, "10.0.0.7:4711")));
+            new HubReply.WorkView(-1, 0, 0, false, false, "", 0),
+            new HubReply.WorkView(2, 55, 1, true, false, "10.0.0.7:4711", 0)));
     private static final HubApi.Hub HUB =
             new HubApi.Hub("deployment-shop", "shop", 9, 3_600, false, Map.of("Running", 1L), 320, 1,
-            List.of(new HubApi.Unserved("workflow", "order", "2", "worker", 1, 60)));
+            List.of(new HubApi.Unserved("workflow", "order", "2", "worker", 1, 60)), null, null);
 
     HubOperations hubs() {
         return script.fake(HubOperations.class, Map.of(
                 "list", new HubApi.HubPage(List.of(HUB), "more"), "show", HUB, "resume", true,
                 "names", new HubApi.Names(List.of(HUB.name(), "orders")),
-                "create", (Reply) given ->
-                        new HubApi.Created("orders", ((HubApi.CreateHub) given[0]).retentionSeconds() == null, 3_600),
+                "workers", new HubApi.Workers(
+                        List.of(new HubApi.Worker("shop/orders#0", "v2", "active", 9, 1, 2, 16, List.of("order"), 1))),
+                "create", (Reply) given -> {
+                    HubApi.CreateHub request = (HubApi.CreateHub) given[0];
+                    return new HubApi.Created("orders", request.retentionSeconds() == null, 3_600, request.stepTimeoutSeconds(),
+                            request.maxItemMib());
+                },
                 "token", new HubApi.Token("lzw1.shop.orders.r.99.signature", "shop", "orders", List.of("read"), 2, 99L)));
+    }
+
+    BulkOperations bulk() {
+        BulkApi.Report report = new BulkApi.Report(1, 1, 1, List.of(new BulkApi.Example("order/2", "it is Completed by now")),
+                List.of(new BulkApi.Example("order/3", "because")));
+        return script.fake(BulkOperations.class, Map.of("signal", report, "terminate", report, "rewind", report,
+                "select", new BulkApi.Selected(List.of(new BulkApi.Stamped("order/1", "10_7_3")), 2, "more")));
     }
 
     WorkflowOperations workflows() {
@@ -69,6 +84,9 @@ record ScriptedWorkflows(Script script) {
         replies.put("list", new WorkflowApi.WorkflowPage(List.of(Views.summary(
                 new Snapshot(HEAD, Optional.empty(), Optional.empty(), Optional.empty()),
                 List.of(new HubReply.LaneView(true, "order", "2", false, false, false, 1, 60)))), "more"));
+        replies.put("restart", "order/2");
+        replies.put("children", new WorkflowApi.ChildPage(List.of(new WorkflowApi.Descendant(0, new WorkflowApi.Summary(
+                "order/1/mail", "mail", null, "Running", 50, 50, null, "order/1", false, null), false, true)), "more"));
         replies.put("show", (Reply) given ->
                 Views.detail(HISTORY, Optional.of("\"paying\""), WORK, true, (WorkflowApi.ShowWorkflow) given[0]));
         replies.put("history", (Reply) given -> {

@@ -1,5 +1,8 @@
 package io.lazuli.storage.conformance.workflow;
 
+import static io.lazuli.storage.conformance.workflow.RawActions.child;
+import static io.lazuli.storage.conformance.workflow.RawActions.continueAsNew;
+import static io.lazuli.storage.conformance.workflow.RawActions.failure;
 import static io.lazuli.storage.conformance.workflow.RawHub.end;
 import static io.lazuli.storage.conformance.workflow.RawHub.task;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -7,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.api.workflow.BulkApi;
 import io.lazuli.api.workflow.WorkflowApi;
 import io.lazuli.storage.workflow.Events;
 import io.lazuli.storage.workflow.WorkflowLimits;
@@ -17,6 +21,7 @@ import io.lazuli.storage.workflow.proto.WorkFilter;
 import io.lazuli.storage.workflow.proto.WorkFilters;
 import io.lazuli.storage.workflow.proto.WorkItem;
 import io.lazuli.storage.workflow.proto.WorkRequest;
+import io.lazuli.testing.Await;
 import io.lazuli.testing.Output;
 import io.lazuli.testing.TestCloud;
 import io.lazuli.testsupport.Area;
@@ -24,9 +29,13 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -43,6 +52,7 @@ class CommandsTest {
     private static final AtomicInteger HUBS = new AtomicInteger();
     private static final String ESCAPE = Character.toString(0x1B);
     private static final String ONE_BYTE_ESCAPE = Character.toString(0x9B);
+    private static final String ACCOUNT = "devstoreaccount1";
     private static TestCloud cloud;
 
     private final String name = "people" + HUBS.incrementAndGet();
@@ -175,13 +185,158 @@ class CommandsTest {
         assertEquals(List.of("n4", "n2"), ids("--status", "PENDING,held", "--name", "Even", "--since", "1h"));
         assertEquals(List.of(), ids("--until", "2001-01-01"));
         assertEquals(List.of("n5", "n3", "n1"), cloud.admin().pages(WorkflowApi.LIST, marker -> new WorkflowApi.ListWorkflows(
-                "devstoreaccount1", name, List.of(), "odd", null, null, null, 1, marker), WorkflowApi.WorkflowPage::nextMarker)
+                "devstoreaccount1", name, new WorkflowApi.Filter(List.of(), "odd", null, null, null, List.of()), 1, marker),
+                WorkflowApi.WorkflowPage::nextMarker)
                 .stream().flatMap(page -> page.value().workflows().stream()).map(WorkflowApi.Summary::id).toList());
         assertRefused("one of Completed, Failed, Canceled, Terminated, not 'running'", "purge", "--status", "running");
         assertEquals("Purged 0 workflows.\n", succeed("purge", "--older-than", "1h").text());
         assertEquals("Purged 0 workflows.\n", succeed("purge", "--status", "failed").text());
         assertEquals("Purged 2 workflows.\n", succeed("purge", "--status", "terminated", "--older-than", "0").text());
         assertEquals(4, ids().size());
+    }
+
+    @Test
+    void listChoosesByAllOfItsTags() {
+        succeed("start", "order", "--id", "a", "--tag", "shop=north", "--tag", "note=x=y, ü");
+        succeed("start", "order", "--id", "b", "--tag", "shop=north");
+        succeed("start", "mail", "--id", "c", "--tag", "shop=north");
+        succeed("start", "order", "--id", "d", "--tag", "shop=North");
+        hub.terminate("b");
+
+        assertEquals(List.of("c", "b", "a"), ids("--tag", "shop=north"));
+        assertEquals(List.of("a"), ids("--tag", "shop=north", "--tag", "note=x=y, ü"));
+        assertEquals(List.of("b"), ids("--tag", "shop=north", "--name", "ORDER", "--status", "terminated", "--since", "1h"));
+        assertRefused("KEY=VALUE", "list", "--tag", "shop");
+        assertRefused("no key can have two values", "list", "--tag", "shop=north", "--tag", "shop=south");
+    }
+
+    @Test
+    void aFailedWorkflowIsRewoundOrRestarted() {
+        RawHub.Worker worker = hub.work();
+        succeed("start", "flow", "[1]", "--id", "one");
+        assertRefused("Pending", "rewind", "one");
+        assertRefused("restart it with a new id", "restart", "one");
+        hub.answer(worker.next(), failure());
+
+        assertEquals("Rewound one.\n", succeed("rewind", "one", "--reason", "mended").text());
+        hub.answer(worker.next(), end("2"));
+        assertTrue(succeed("show", "one").text().matches("(?s).*Completed.*rewound +mended.*"));
+
+        String twin = succeed("restart", "one", "--new-id").text().strip();
+        assertEquals("[1]", hub.get(twin).getState().getInput().getValue());
+        assertEquals(Status.COMPLETED, hub.get("one").getState().getStatus());
+        assertEquals("one\n", succeed("restart", "one").text());
+        assertEquals(0, succeed("show", "one", "--json").json().path("history").size());
+        assertRefused("no workflow 'none'", "rewind", "none");
+    }
+
+    @Test
+    void aSelectionOfSeveralBatchesIsActedOnOnlyAfterItsCountWasConfirmed() {
+        int count = BulkApi.MAX_BATCH + 3;
+        IntStream.range(0, count).parallel().forEach(number -> hub.start("n" + number, "chosen"));
+        hub.start("other", "flow");
+
+        assertRefused("--yes would terminate " + count + " workflows", "bulk", "terminate", "--name", "chosen");
+        assertRefused("must not be empty", "bulk", "terminate", "--name", "", "--yes");
+        assertRefused("open workflow is one of", "bulk", "signal", "go", "--status", "failed", "--yes");
+        assertEquals("Done: " + count + ". Skipped: 0. Refused: 0.\n",
+                succeed("bulk", "signal", "go", "1.10", "--name", "chosen", "--yes").text());
+        assertEquals(List.of("1.10"), succeed("show", "n7", "--json").json().path("inbox").findValuesAsText("payload"));
+        assertEquals(count, succeed("bulk", "terminate", "--name", "chosen", "--status", "pending", "--yes", "--json").json()
+                .path("done").asInt());
+        assertEquals(List.of("other"), ids("--status", "pending"));
+        assertContains("no workflow matches", succeed("bulk", "terminate", "--name", "chosen").text());
+        assertContains("3 done, 0 skipped, 0 refused", cloud.command("audit", "--kind", "change", "--json").text());
+    }
+
+    @Test
+    void whatHasChangedSinceTheCountIsSkippedAndARepeatedSignalArrivesOnce() {
+        RawHub.Worker worker = hub.work(WorkRequest.newBuilder()
+                .setFilters(WorkFilters.newBuilder().addWorkflows(WorkFilter.newBuilder().setName("loop"))));
+        List.of("same", "reused", "suspended").forEach(id -> hub.start(id, "flow"));
+        hub.start("continued", "loop");
+        List<String> statuses = List.of("Pending", "Running");
+        List<BulkApi.Stamped> counted = select("signal", statuses);
+        hub.start("late", "flow");
+        hub.terminate("reused");
+        hub.start("reused", "flow");
+        succeed("suspend", "suspended");
+        hub.answer(worker.next(), continueAsNew());
+        hub.signal("same", "go", "\"another payload\"");
+
+        BulkApi.SignalAll signal = new BulkApi.SignalAll(ACCOUNT, name, statuses, new BulkApi.SignalBatch(counted, "go", "1"));
+        CompletableFuture<BulkApi.Report> overlapping =
+                CompletableFuture.supplyAsync(() -> cloud.admin().call(BulkApi.SIGNAL, signal));
+        cloud.admin().call(BulkApi.SIGNAL, signal);
+        overlapping.join();
+        assertEquals(Map.of("same", "it has got this signal since the count", "suspended", "it is Suspended by now",
+                "reused", "it was purged or replaced since the count",
+                "continued", "it has continued as new or was rewound since the count"),
+                cloud.admin().call(BulkApi.SIGNAL, signal).skippedExamples().stream()
+                        .collect(Collectors.toMap(BulkApi.Example::id, BulkApi.Example::reason)));
+        assertEquals(List.of("\"another payload\"", "1"),
+                succeed("show", "same", "--json").json().path("inbox").findValuesAsText("payload"));
+
+        assertEquals(2, cloud.admin().call(BulkApi.TERMINATE,
+                new BulkApi.TerminateAll(ACCOUNT, name, statuses, true, new BulkApi.Batch(counted, ""))).done());
+        assertEquals(Set.of("same", "continued"), Set.copyOf(ids("--status", "terminated")));
+    }
+
+    @Test
+    void failedChildrenGoOnWithTheirSelectedParent() {
+        RawHub.Worker worker = hub.work();
+        hub.start("top", "flow");
+        hub.answer(worker.next(), child("middle", "other"));
+        hub.answer(worker.next(), child("bottom", "flow"));
+        IntStream.range(0, 3).forEach(level -> hub.answer(worker.next(), failure()));
+
+        Output alone = run("bulk", "rewind", "--name", "other", "--yes");
+        assertEquals(1, alone.status());
+        assertContains("Refused: 1.\nRefused middle: the workflow 'middle' is a child of 'top'", alone.text());
+        List<BulkApi.Stamped> counted = select("rewind", List.of());
+        assertEquals("Done: 1. Skipped: 0. Refused: 0. Failed children left to their parents: 1.\n",
+                succeed("bulk", "rewind", "--name", "flow", "--yes").text());
+        Await.until("all three go on", () -> ids("--status", "failed").isEmpty());
+
+        Await.until("the top has failed again", () -> {
+            worker.poll(Duration.ofMillis(50)).ifPresent(item ->
+                    hub.answer(item, item.getEpisode().getId().equals("top") ? failure() : end("")));
+            return hub.get("top").getState().getStatus() == Status.FAILED;
+        });
+        assertEquals(List.of(new BulkApi.Example("top", "it was rewound since the count")), cloud.admin()
+                .call(BulkApi.REWIND, new BulkApi.RewindAll(ACCOUNT, name, new BulkApi.Batch(counted, ""))).skippedExamples());
+    }
+
+    @Test
+    void childrenRoundsAndWorkersAreShown() {
+        RawHub.Worker worker = hub.work(WorkRequest.newBuilder()
+                .setFilters(WorkFilters.newBuilder().addWorkflows(WorkFilter.newBuilder().setName("flow"))));
+        hub.start("top", "flow");
+        hub.answer(worker.next(), child("first", "flow"));
+        hub.answer(worker.next(), child("grandchild", "unserved"), end(""));
+        for (int round = 0; round <= WorkflowLimits.MAX_ROUNDS; round++) {
+            hub.answer(worker.next(), continueAsNew());
+        }
+        hub.answer(worker.next(), child("second", "flow"));
+        worker.next();
+
+        String tree = succeed("children", "top").text();
+        assertTrue(tree.matches("ID .*\nsecond .*Pending[^o]*\nfirst .*Completed.*earlier round\n  grandchild .*\n"), tree);
+        assertTrue(succeed("children", "top", "-n", "1", "--json").json().path("more").asBoolean());
+        assertTrue(succeed("show", "top").text().matches("(?s).*ROUND[^\n]*\n10 before.*\n1 before.*\npresent.*"));
+        String workers = cloud.command("workflow", "hub", "workers", name).text();
+        assertTrue(workers.matches("WORKER.*\n127.0.0.1.* active .* 1 +0 +flow\n"), workers);
+    }
+
+    @Test
+    void aHubKeepsEachSettingThatIsNotGiven() {
+        assertContains("4 to 64 MiB", cloud.run("workflow", "hub", "create", name, "--max-item-mib", "3").error());
+        assertContains("Created the hub", cloud.command("workflow", "hub", "create", name, "--step-timeout", "10m").text());
+        cloud.command("workflow", "hub", "create", name, "--retention", "2d");
+        assertContains("for 2d. Steps of SDKs time out after 10m. Workers of SDKs get items of up to 16 MiB.",
+                cloud.command("workflow", "hub", "create", name, "--max-item-mib", "16").text());
+        assertContains("step timeout 10m, items up to 16 MiB", cloud.command("workflow", "hub", "list").text());
+        assertContains("for 2d. Workers of", cloud.command("workflow", "hub", "create", name, "--step-timeout", "0").text());
     }
 
     @Test
@@ -209,6 +364,11 @@ class CommandsTest {
         assertContains("is not paused", cloud.command("workflow", "hub", "resume", "orders", "--account", "shop").text());
         cloud.command("workflow", "hub", "delete", "orders", "--account", "shop");
         assertEquals(0, cloud.command("workflow", "hub", "list", "--account", "shop", "--json").json().path("hubs").size());
+    }
+
+    private List<BulkApi.Stamped> select(String action, List<String> statuses) {
+        return cloud.admin().call(BulkApi.SELECT, new BulkApi.Select(
+                ACCOUNT, name, action, new WorkflowApi.Filter(statuses, null, null, null, null, List.of()), null)).workflows();
     }
 
     private Output run(String... words) {

@@ -22,6 +22,7 @@ import io.lazuli.storage.workflow.Events;
 import io.lazuli.storage.workflow.HubName;
 import io.lazuli.storage.workflow.client.HubClient;
 import io.lazuli.storage.workflow.client.Hubs;
+import io.lazuli.storage.workflow.client.Selection;
 import io.lazuli.storage.workflow.directory.HubPlace;
 import io.lazuli.storage.workflow.proto.Action;
 import io.lazuli.storage.workflow.proto.Event;
@@ -45,9 +46,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -125,6 +128,26 @@ class HubOperationsTest {
             assertEquals(history, Blocking.await(hubs().client(new HubName("copy", "saved")).history("große/Bestellung 1"))
                     .orElseThrow().past());
         }
+    }
+
+    @Test
+    void aRestoredHubHasItsSettingsAndIsSearchedAtOnce(@TempDir Path backups) {
+        cloud.command("workflow", "hub", "create", "tuned", "--step-timeout", "90s", "--max-item-mib", "8");
+        cloud.command("workflow", "start", "order", "--hub", "tuned", "--id", "tagged", "--tag", "shop=north");
+        cloud.command("workflow", "start", "order", "--hub", "tuned", "--id", "plain");
+        cloud.command("backup", backups.toString(), "--account", Cloud.ACCOUNT);
+        Blocking.await(hubs().delete(new HubName(Cloud.ACCOUNT, "tuned")));
+        cloud.command("restore", backups.toString(), "--hub", "tuned");
+        Selection tagged = new Selection(
+                Selection.ALL.phases(), 0, Selection.END_OF_TIME, "", "Order", Map.of("shop", "north"), Optional.empty());
+        Supplier<List<String>> found = () -> Blocking.await(client("tuned").list(tagged, true, 9, "", false)).values().stream()
+                .map(one -> one.head().getId()).toList();
+
+        assertEquals(List.of("tagged"), found.get());
+        Await.until("the search has made the hub build its index", () -> Blocking.await(client("tuned").header()).getIndexed());
+        assertEquals(List.of("tagged"), found.get());
+        assertTrue(cloud.command("workflow", "hub", "list").text().contains("step timeout 90s, items up to 8 MiB"));
+        Blocking.await(hubs().delete(new HubName(Cloud.ACCOUNT, "tuned")));
     }
 
     @Test

@@ -8,17 +8,21 @@ import io.lazuli.storage.workflow.directory.HubPlace;
 import io.lazuli.storage.workflow.hub.HubReply;
 import io.lazuli.storage.workflow.hub.HubRequest;
 import io.lazuli.storage.workflow.proto.Command;
+import io.lazuli.storage.workflow.proto.Head;
 import io.lazuli.storage.workflow.rows.HubReader;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Finds one hub by its name, and asks its actor or reads its rows.
@@ -27,6 +31,7 @@ import org.apache.pekko.actor.typed.ActorRef;
  */
 record HubAccess(Hubs hubs, HubName name, BooleanSupplier creates) {
 
+    private static final Logger LOG = LoggerFactory.getLogger(HubAccess.class);
     private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(10);
 
     /** The work is repeated if the hub has another place by now, or cannot be reached for a moment. */
@@ -38,6 +43,21 @@ record HubAccess(Hubs hubs, HubName name, BooleanSupplier creates) {
     <T> CompletionStage<T> read(Function<HubReader, CompletionStage<T>> read, Predicate<T> isNothing) {
         return atPlace(place -> read.apply(hubs.rows(place)).thenCompose(result -> !isNothing.test(result)
                 ? CompletableFuture.completedStage(result) : confirmed(place).thenApply(same -> result)));
+    }
+
+    /** A search that has to scan wakes the hub, which then builds its index of terms. */
+    CompletionStage<Listing.Page<Head>> heads(Selection selection, boolean newestFirst, int max, String cursor) {
+        AtomicBoolean scanned = new AtomicBoolean();
+        return read(rows -> Listing.heads(rows, selection, newestFirst, max, cursor, () -> scanned.set(true)),
+                page -> page.values().isEmpty()).thenApply(page -> {
+                    if (scanned.get() && hubs.hasRewindLevel()) {
+                        atPlace(place -> ask(place, HubReply.Overview.class, HubRequest.Describe::new)).exceptionally(failure -> {
+                            LOG.debug("the hub {} was not woken to build its index: {}", name, failure.toString());
+                            return null;
+                        });
+                    }
+                    return page;
+                });
     }
 
     /** Fails so that {@link #atPlace} looks again, unless the directory names this place. */

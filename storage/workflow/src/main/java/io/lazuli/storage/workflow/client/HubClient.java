@@ -34,7 +34,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 
 /**
  * What clients and workers do with one hub, on any node. No method blocks or throws: stages fail with
@@ -171,8 +170,13 @@ public final class HubClient {
      */
     public CompletionStage<Listing.Page<Snapshot>> list(
             Selection selection, boolean newestFirst, int max, String cursor, boolean withPayloads) {
-        return hub.read(rows -> Listing.heads(rows, selection, newestFirst, max, cursor)
-                .thenCompose(page -> Listing.snapshots(rows, page, withPayloads)), page -> page.values().isEmpty());
+        return hub.heads(selection, newestFirst, max, cursor)
+                .thenCompose(page -> hub.atPlace(place -> Listing.snapshots(hub.hubs().rows(place), page, withPayloads)));
+    }
+
+    /** Counts a selection, and acts on what was counted. */
+    public Bulk bulk() {
+        return new Bulk(hub);
     }
 
     /** The ids of finished workflows. The order and the selection's times are those of their ends. */
@@ -205,9 +209,8 @@ public final class HubClient {
      */
     public CompletionStage<Purged> purge(Selection selection, boolean recursive, BooleanSupplier goesOn) {
         Purging purging = new Purging(hub, recursive);
-        Selection finished = new Selection(selection.phases().stream().filter(Phase::isFinished).collect(Collectors.toSet()),
-                selection.fromMillis(), selection.toMillis(), selection.idPrefix());
-        return purging.selected(finished, "", goesOn).thenApply(complete -> new Purged(purging.purged(), complete));
+        return purging.selected(selection.onlyFinished(), "", goesOn)
+                .thenApply(complete -> new Purged(purging.purged(), complete));
     }
 
     /** Deletes all that have ended by then, unless the hub is paused. It is for retention, so it is not billed. */
@@ -299,7 +302,7 @@ public final class HubClient {
         return Retries.guarded(() -> hub.change(fill.apply(Command.newBuilder().setId(Checks.id(id)))));
     }
 
-    private static Remark.Builder remark(String reason) {
+    static Remark.Builder remark(String reason) {
         Checks.payload("a reason", Events.text(reason));
         return Remark.newBuilder().setText(Events.text(reason));
     }

@@ -1,24 +1,16 @@
 package io.lazuli.storage.workflow.client;
 
 import io.lazuli.storage.store.RowRange;
-import io.lazuli.storage.store.RowsWanted;
 import io.lazuli.storage.store.StoreLimits;
-import io.lazuli.storage.workflow.WorkflowException;
-import io.lazuli.storage.workflow.WorkflowException.Reason;
 import io.lazuli.storage.workflow.WorkflowLimits;
 import io.lazuli.storage.workflow.proto.Head;
-import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.proto.Status;
 import io.lazuli.storage.workflow.rows.HubReader;
 import io.lazuli.storage.workflow.rows.HubRows;
-import io.lazuli.storage.workflow.rows.Phase;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Base64;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -28,6 +20,8 @@ import java.util.stream.Stream;
 public final class Listing {
 
     public static final int MAX_PAGE = 1_000;
+    /** A page ends after so many steps of its join, even if it is not full. */
+    static final int MAX_STEPS = 8;
 
     /**
      * It may be short or empty, and still have a next one.
@@ -36,68 +30,23 @@ public final class Listing {
      */
     public record Page<T>(List<T> values, String cursor) {}
 
-    /** Where a workflow stands in the order of a list. */
-    private record Position(long millis, String id) {
-
-        static final Comparator<Position> ORDER = Comparator.comparingLong(Position::millis)
-                .thenComparing(position -> position.id.getBytes(StandardCharsets.UTF_8), Arrays::compareUnsigned);
-
-        static Position ofKey(byte[] key) {
-            return new Position(HubRows.millisOf(key), HubRows.idOf(key));
-        }
-
-        static Optional<Position> ofCursor(String cursor) {
-            try {
-                String[] parts = new String(Base64.getUrlDecoder().decode(cursor), StandardCharsets.UTF_8).split(" ", 2);
-                return cursor.isEmpty() ? Optional.empty()
-                        : Optional.of(new Position(Long.parseLong(parts[0]), Checks.id(parts[1])));
-            } catch (IllegalArgumentException | IndexOutOfBoundsException | WorkflowException e) {
-                throw new WorkflowException(Reason.INVALID, "the continuation token is none of this cloud");
-            }
-        }
-
-        String cursor() {
-            return Base64.getUrlEncoder().withoutPadding().encodeToString((millis + " " + id).getBytes(StandardCharsets.UTF_8));
-        }
-    }
-
     private Listing() {}
 
-    /** Where a list of workflows goes on that was cut behind this one. */
-    public static String cursorBehind(Head last) {
-        return new Position(last.getCreatedMillis(), last.getId()).cursor();
-    }
-
-    /** By the time of creation, or by id if the selection has a prefix. */
-    static CompletionStage<Page<Head>> heads(HubReader rows, Selection selection, boolean newestFirst, int max, String cursor) {
-        Optional<Position> after = Position.ofCursor(cursor);
-        if (!selection.idPrefix().isEmpty()) {
-            return byId(rows, selection, max, after);
-        }
-        // One snapshot serves all phases, so a workflow that changes its phase meanwhile is found once.
-        RowsWanted header = new RowsWanted(Optional.empty(), List.of(HubRows.header()), RowsWanted.NEW_SNAPSHOT);
-        return rows.store().read(rows.partition(), header, rows.at()).thenComposeAsync(read -> {
-            Map<Integer, Long> counts = read.values().getFirst().map(value -> HubRows.parse(Header.parser(), value))
-                    .orElse(Header.getDefaultInstance()).getCountsMap();
-            return all(selection.phases().stream().filter(phase -> counts.getOrDefault(phase.code(), 0L) > 0)
-                    .flatMap(phase -> range(phase, selection, newestFirst, max, after).stream())
-                    .map(range -> rows.store()
-                    .read(rows.partition(), new RowsWanted(Optional.of(range), List.of(), read.snapshot()), rows.at())));
-        }, rows.executor()).thenComposeAsync(reads -> {
-            List<Position> found = reads.stream().flatMap(read -> read.page().rows().stream())
-                    .map(row -> Position.ofKey(row.key()))
-                    .distinct().sorted(newestFirst ? Position.ORDER.reversed() : Position.ORDER).toList();
-            List<Position> page = found.subList(0, Math.min(max, found.size()));
-            boolean more = found.size() > max || reads.stream().anyMatch(read -> read.page().more());
-            return rows.values(page.stream().map(position -> HubRows.head(position.id)).toList()).thenApply(values -> new Page<>(
-                    values.stream().flatMap(Optional::stream).map(value -> HubRows.parse(Head.parser(), value))
-                            .filter(selection::covers).toList(), more ? page.getLast().cursor() : ""));
-        }, rows.executor());
+    /**
+     * By the time of creation, or by id if the selection has a prefix.
+     *
+     * @param unindexed as in {@link IndexJoin}
+     */
+    static CompletionStage<Page<Head>> heads(
+            HubReader rows, Selection selection, boolean newestFirst, int max, String cursor, Runnable unindexed) {
+        Optional<ListPosition> after = ListPosition.ofCursor(cursor);
+        IndexJoin join = new IndexJoin(rows, selection, newestFirst, unindexed);
+        return selection.idPrefix().isEmpty() ? byTime(join, max, after, 1, new ArrayList<>()) : byId(join, max, after);
     }
 
     /** The ids of finished workflows. The order and the selection's times are those of their ends. */
     static CompletionStage<Page<String>> finished(HubReader rows, Selection selection, int max, String cursor) {
-        byte[] from = Position.ofCursor(cursor).map(after -> HubRows.after(HubRows.finished(after.millis, after.id)))
+        byte[] from = ListPosition.ofCursor(cursor).map(after -> HubRows.after(HubRows.finished(after.millis(), after.id())))
                 .orElse(HubRows.finished(selection.fromMillis(), ""));
         byte[] to = HubRows.finished(selection.toMillis() + 1, "");
         if (Arrays.compareUnsigned(from, to) >= 0) {
@@ -106,7 +55,7 @@ public final class Listing {
         return rows.page(RowRange.ascending(from, to, max)).thenApply(page -> new Page<>(
                 page.rows().stream().filter(row -> selection.phases().stream().anyMatch(phase -> phase.code() == row.value()[0]))
                         .map(row -> HubRows.idOf(row.key())).toList(),
-                page.more() ? Position.ofKey(page.rows().getLast().key()).cursor() : ""));
+                page.more() ? ListPosition.ofKey(page.rows().getLast().key()).cursor() : ""));
     }
 
     /**
@@ -123,7 +72,7 @@ public final class Listing {
             }
             fitting.add(head);
         }
-        String cursor = fitting.size() == page.values().size() ? page.cursor() : cursorBehind(fitting.getLast());
+        String cursor = fitting.size() == page.values().size() ? page.cursor() : ListPosition.of(fitting.getLast()).cursor();
         return all(fitting.stream().map(head -> Snapshot.read(rows, head, withPayloads)))
                 .thenApply(found -> new Page<>(found.stream().flatMap(Optional::stream).toList(), cursor));
     }
@@ -134,30 +83,74 @@ public final class Listing {
                 .thenApply(done -> futures.stream().map(CompletableFuture::join).toList());
     }
 
-    private static CompletionStage<Page<Head>> byId(HubReader rows, Selection selection, int max, Optional<Position> after) {
-        Checks.atMost("a prefix of ids", selection.idPrefix().getBytes(StandardCharsets.UTF_8).length,
-                WorkflowLimits.MAX_ID_BYTES);
-        byte[] from = after.filter(position -> position.id.startsWith(selection.idPrefix()))
-                .map(position -> HubRows.after(HubRows.head(position.id))).orElse(HubRows.head(selection.idPrefix()));
+    /** The first step is small, because it fills the page unless the conditions are rarely met together. */
+    private static CompletionStage<Page<Head>> byTime(
+            IndexJoin join, int max, Optional<ListPosition> after, int step, List<Head> found) {
+        return join.step(after, step == 1 ? max : MAX_PAGE).thenCompose(block -> take(join, block.positions(), max, max, found)
+                .thenCompose(rest -> {
+                    Optional<ListPosition> last = rest ? Optional.of(ListPosition.of(found.getLast())) : block.horizon();
+                    return last.isPresent() && found.size() < max && step < MAX_STEPS ? byTime(join, max, last, step + 1, found)
+                            : CompletableFuture.completedStage(new Page<>(found, last.map(ListPosition::cursor).orElse("")));
+                }));
+    }
+
+    /** Adds the heads of candidates that the selection covers, until the page is full. Returns whether candidates are left. */
+    private static CompletionStage<Boolean> take(
+            IndexJoin join, List<ListPosition> candidates, int reads, int max, List<Head> found) {
+        if (candidates.isEmpty() || found.size() == max) {
+            return CompletableFuture.completedStage(!candidates.isEmpty());
+        }
+        List<ListPosition> next = candidates.subList(0, Math.min(reads, candidates.size()));
+        return join.rows().values(next.stream().map(position -> HubRows.head(position.id())).toList()).thenCompose(values -> {
+            int taken = 0;
+            while (taken < next.size() && found.size() < max) {
+                ListPosition position = next.get(taken);
+                // An id that was used again meanwhile has another place in the list.
+                values.get(taken++).map(value -> HubRows.parse(Head.parser(), value))
+                        .filter(head -> head.getCreatedMillis() == position.millis() && join.selection().covers(head))
+                        .ifPresent(found::add);
+            }
+            return take(join, candidates.subList(taken, candidates.size()), StoreLimits.MAX_READ_KEYS, max, found);
+        });
+    }
+
+    /** The indexes have another order, so they serve only if one block has all candidates. */
+    private static CompletionStage<Page<Head>> byId(IndexJoin join, int max, Optional<ListPosition> cursor) {
+        Selection selection = join.selection();
+        String prefix = selection.idPrefix();
+        Checks.atMost("a prefix of ids", prefix.getBytes(StandardCharsets.UTF_8).length, WorkflowLimits.MAX_ID_BYTES);
+        Optional<ListPosition> after = cursor.filter(position -> position.id().startsWith(prefix));
+        if (selection.terms().isEmpty()) {
+            return scanById(join.rows(), selection, max, after);
+        }
+        return join.step(Optional.empty(), MAX_PAGE).thenCompose(block -> {
+            if (block.horizon().isPresent()) {
+                return scanById(join.rows(), selection, max, after);
+            }
+            List<Head> found = new ArrayList<>();
+            return take(join, block.positions().stream().filter(position -> position.id().startsWith(prefix)
+                    && (after.isEmpty() || ListPosition.BY_ID.compare(position, after.get()) > 0)).sorted(ListPosition.BY_ID)
+                    .toList(), max, max, found).thenApply(rest -> new Page<>(found, rest ? idCursor(found.getLast()) : ""));
+        });
+    }
+
+    private static CompletionStage<Page<Head>> scanById(
+            HubReader rows, Selection selection, int max, Optional<ListPosition> after) {
+        byte[] from = after.map(position -> HubRows.after(HubRows.head(position.id())))
+                .orElse(HubRows.head(selection.idPrefix()));
         // More are read than wanted, since the others may not have the phase or time.
         return rows.page(RowRange.ascending(from, HubRows.headsEnd(selection.idPrefix()), Math.max(max + 1, MAX_PAGE)))
                 .thenApply(read -> {
             List<Head> heads = read.rows().stream().map(row -> HubRows.parse(Head.parser(), row.value())).toList();
             List<Head> found = heads.stream().filter(selection::covers).toList();
             if (found.size() > max) {
-                return new Page<>(found.subList(0, max), new Position(0, found.get(max - 1).getId()).cursor());
+                return new Page<>(found.subList(0, max), idCursor(found.get(max - 1)));
             }
-            return new Page<>(found, read.more() ? new Position(0, heads.getLast().getId()).cursor() : "");
+            return new Page<>(found, read.more() ? idCursor(heads.getLast()) : "");
         });
     }
 
-    private static Optional<RowRange> range(Phase phase, Selection selection, boolean newestFirst, int max,
-            Optional<Position> after) {
-        Optional<byte[]> last = after.map(position -> HubRows.index(phase, position.millis, position.id));
-        byte[] from = last.filter(key -> !newestFirst).map(HubRows::after)
-                .orElse(HubRows.index(phase, selection.fromMillis(), ""));
-        byte[] to = last.filter(key -> newestFirst).orElse(HubRows.index(phase, selection.toMillis() + 1, ""));
-        return Arrays.compareUnsigned(from, to) >= 0 ? Optional.empty()
-                : Optional.of(new RowRange(from, to, max, StoreLimits.MAX_PAGE_BYTES, newestFirst));
+    private static String idCursor(Head last) {
+        return new ListPosition(0, last.getId()).cursor();
     }
 }

@@ -62,7 +62,7 @@ final class Purging {
 
     /** Returns whether it has come to the end. */
     CompletionStage<Boolean> selected(Selection selection, String cursor, BooleanSupplier goesOn) {
-        return hub.read(rows -> Listing.heads(rows, selection, false, PAGE, cursor), page -> page.values().isEmpty())
+        return hub.heads(selection, false, PAGE, cursor)
                 .thenCompose(page -> finished(page.values()).thenCompose(done -> page.cursor().isEmpty() || !goesOn.getAsBoolean()
                         ? CompletableFuture.completedStage(page.cursor().isEmpty())
                         : selected(selection, page.cursor(), goesOn)));

@@ -5,7 +5,6 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.util.Locale;
 import java.util.stream.Stream;
 
 /** A name, a tag or a parent by which workflows are indexed, as the start of its SHA-256. A durable format. */
@@ -13,9 +12,11 @@ public record Term(long high, long low) {
 
     static final int BYTES = 2 * Long.BYTES;
 
-    /** Letter case does not count. */
+    /** Names that {@link String#equalsIgnoreCase} calls equal have the same term. */
     public static Term ofName(String name) {
-        return of("name " + name.toLowerCase(Locale.ROOT));
+        StringBuilder folded = new StringBuilder("name ");
+        name.codePoints().forEach(point -> folded.appendCodePoint(Character.toLowerCase(Character.toUpperCase(point))));
+        return of(folded.toString());
     }
 
     public static Term ofTag(String key, String value) {

@@ -5,6 +5,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.api.backup.BackupException;
 import io.lazuli.api.backup.Entry;
 import io.lazuli.api.backup.TransferJson;
+import io.lazuli.api.workflow.HubApi;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.store.Row;
 import io.lazuli.storage.store.RowOp;
 import io.lazuli.storage.store.StoreLimits;
@@ -12,6 +14,7 @@ import io.lazuli.storage.workflow.directory.HubPlace;
 import io.lazuli.storage.workflow.proto.Command;
 import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.proto.HubEntry;
+import io.lazuli.storage.workflow.proto.HubSettings;
 import io.lazuli.storage.workflow.rows.HubRows;
 import io.lazuli.storage.workflow.rows.Phase;
 import java.time.Instant;
@@ -19,6 +22,7 @@ import java.time.format.DateTimeParseException;
 import java.util.Base64;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Hubs and their rows in the backup format. What cannot be read fails with a {@link BackupException}. */
@@ -26,7 +30,12 @@ final class HubJson {
 
     /** Of keys and values. A version that changes them has to convert those of this number. */
     private static final int ROW_FORMAT = 1;
-    /** The header is among the properties, and the answers of calls mean nothing in another cloud. */
+    /** Of a hub that has the forms of {@link FormatLevel#REWIND}, which an older release would misread. */
+    private static final int REWIND_ROW_FORMAT = 2;
+    /**
+     * The header is among the properties, and the answers of calls mean nothing in another cloud. A restored hub builds its index
+     * of terms again.
+     */
     private static final Map<Byte, String> TYPES = Map.ofEntries(
             Map.entry(HubRows.HEAD, "workflow"), Map.entry(HubRows.EVENT, "event"), Map.entry(HubRows.EPISODE, "episode"),
             Map.entry(HubRows.END, "end"), Map.entry(HubRows.CUSTOM_STATUS, "custom-status"), Map.entry(HubRows.STEP, "step"),
@@ -37,9 +46,15 @@ final class HubJson {
     private HubJson() {}
 
     static ObjectNode properties(HubEntry entry, Header header) {
-        ObjectNode json = TransferJson.object().put("rowFormat", ROW_FORMAT).put("createdAt", iso(entry.getCreatedMillis()))
+        boolean rewinds = header.getFormatLevel() >= FormatLevel.REWIND;
+        ObjectNode json = TransferJson.object().put("rowFormat", rewinds ? REWIND_ROW_FORMAT : ROW_FORMAT)
+                .put("createdAt", iso(entry.getCreatedMillis()))
                 .put("retentionMillis", entry.getRetentionMillis()).put("lastNumber", header.getLastNumber())
                 .put("payloadBytes", header.getBytes()).put("pausedMillis", header.getPauseMillis());
+        if (rewinds) {
+            json.put("stepTimeoutMillis", header.getSettings().getStepTimeoutMillis())
+                    .put("maxItemMib", header.getSettings().getMaxItemMib());
+        }
         if (header.getPaused()) {
             json.put("pausedAt", iso(header.getPausedSinceMillis()));
         }
@@ -59,7 +74,8 @@ final class HubJson {
 
     /** Of a hub that has been paused since the backup, or for longer. */
     static Header pausedHeader(ObjectNode properties, Instant backupTime) {
-        if (number(properties, "rowFormat") != ROW_FORMAT) {
+        long format = number(properties, "rowFormat");
+        if (format != ROW_FORMAT && format != REWIND_ROW_FORMAT) {
             throw new BackupException(BackupException.Reason.FAILED, "a later version of Lazuli has written this hub");
         }
         Header.Builder header = Header.newBuilder().setPaused(true).setLastNumber(number(properties, "lastNumber"))
@@ -67,7 +83,22 @@ final class HubJson {
                 .setPausedSinceMillis(properties.has("pausedAt") ? millis(properties, "pausedAt") : backupTime.toEpochMilli());
         Stream.of(Phase.values())
                 .forEach(phase -> header.putCounts(phase.code(), number(properties.path("counts"), phase.word())));
+        if (format == REWIND_ROW_FORMAT) {
+            header.setFormatLevel(FormatLevel.REWIND).setSettings(settings(properties));
+        }
         return header.build();
+    }
+
+    private static HubSettings settings(ObjectNode properties) {
+        long timeoutMillis = number(properties, "stepTimeoutMillis");
+        long itemMib = number(properties, "maxItemMib");
+        if (timeoutMillis < 0 || timeoutMillis > TimeUnit.SECONDS.toMillis(HubApi.MAX_SECONDS)) {
+            throw malformed("stepTimeoutMillis", "0 to " + TimeUnit.SECONDS.toMillis(HubApi.MAX_SECONDS));
+        }
+        if (itemMib != 0 && (itemMib < HubApi.MIN_ITEM_MIB || itemMib > HubApi.MAX_ITEM_MIB)) {
+            throw malformed("maxItemMib", "0, or " + HubApi.MIN_ITEM_MIB + " to " + HubApi.MAX_ITEM_MIB);
+        }
+        return HubSettings.newBuilder().setStepTimeoutMillis(timeoutMillis).setMaxItemMib((int) itemMib).build();
     }
 
     /** Empty for a row that is no entry. */

@@ -103,8 +103,10 @@ final class HubTransfer implements ItemTransfer {
     public Page<Entry> entries(FrozenRows rows, Item item, String cursor) {
         RowRange range = new RowRange(HexFormat.of().parseHex(cursor), null, TransferLimits.MAX_BATCH_ENTRIES, PAGE_BYTES, false);
         RowPage page = Blocking.await(rows.store().scan(placeOf(item.location()).partition(), range, ReadPoint.latest()));
+        // The index of terms is left out, so it need not be read.
+        byte[] next = page.more() && page.next()[0] == HubRows.TERM ? HubRows.end(HubRows.TERM) : page.next();
         return new Page<>(page.rows().stream().map(HubJson::entry).flatMap(Optional::stream).toList(),
-                page.more() ? HexFormat.of().formatHex(page.next()) : "");
+                page.more() ? HexFormat.of().formatHex(next) : "");
     }
 
     @Override
@@ -119,9 +121,14 @@ final class HubTransfer implements ItemTransfer {
 
     @Override
     public void check(Item item, RestoreOptions options) {
-        HubJson.pausedHeader(item.properties(), options.backupTime());
+        Header header = HubJson.pausedHeader(item.properties(), options.backupTime());
         if (!store.formatLevel().hasReached(FormatLevel.WORKFLOWS)) {
             throw new BackupException(BackupException.Reason.FAILED, "not all nodes know workflows; upgrade them first");
+        }
+        if (header.getFormatLevel() != 0 && !store.formatLevel().hasReached(header.getFormatLevel())) {
+            // A cloud that has just started reaches the level within seconds.
+            throw new BackupException(BackupException.Reason.BUSY,
+                    "this hub needs format level " + header.getFormatLevel() + "; finish the upgrade");
         }
     }
 

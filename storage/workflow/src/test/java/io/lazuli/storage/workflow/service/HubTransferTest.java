@@ -29,7 +29,9 @@ import io.lazuli.storage.workflow.directory.HubDirectory;
 import io.lazuli.storage.workflow.directory.HubPlace;
 import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.proto.HubEntry;
+import io.lazuli.storage.workflow.proto.HubSettings;
 import io.lazuli.storage.workflow.rows.HubRows;
+import io.lazuli.storage.workflow.rows.Term;
 import io.lazuli.storage.workflow.service.manage.HubsOfDeployments;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -38,6 +40,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,7 +57,13 @@ class HubTransferTest {
     private final ManualClock clock = new ManualClock(1_700_000_000_000L);
     private final RandomGenerator random = Seeds.random();
     private final MemoryRowStore source = new MemoryRowStore();
-    private final MemoryRowStore target = new MemoryRowStore();
+    private final FormatLevel level = FormatLevel.at(FormatLevel.REWIND - 1);
+    private final MemoryRowStore target = new MemoryRowStore() {
+        @Override
+        public FormatLevel formatLevel() {
+            return level;
+        }
+    };
     private final FrozenRows frozen = new FrozenRows(source, List.of(0), 0);
     private final Hubs hubs = hubsOn(target);
     private boolean room = true;
@@ -93,6 +102,34 @@ class HubTransferTest {
         assertEquals(List.of(true, 5_000L, 42L),
                 List.of(header.getPaused(), header.getPausedSinceMillis(), header.getLastNumber()));
         assertRefused(BackupException.Reason.GONE, () -> transfer.write(handle, List.of()));
+    }
+
+    @Test
+    void aHubThatCanRewindKeepsItsSettingsAndWaitsForItsFormatLevel() {
+        HubPlace from = fill(NAME, 3);
+        assertEquals(1, onlyItem(NAME).properties().path("rowFormat").asInt(), "the release before can read an old hub");
+        HubSettings settings = HubSettings.newBuilder().setStepTimeoutMillis(9_000).setMaxItemMib(16).build();
+        List<RowOp> rows = new ArrayList<>(List.of(new RowOp.Put(HubRows.longHistory("behind the terms"), new byte[0]),
+                new RowOp.Put(HubRows.header(), Header.newBuilder().setFormatLevel(FormatLevel.REWIND).setIndexed(true)
+                        .setSettings(settings).build().toByteArray())));
+        IntStream.range(0, 3 * TransferLimits.MAX_BATCH_ENTRIES)
+                .forEach(number -> rows.add(new RowOp.Put(HubRows.term(Term.ofName("order"), number, "id"), new byte[0])));
+        Blocking.await(
+                source.commit(new RowBatch(from.partition(), Blocking.await(source.claim(from.partition())).epoch(), rows)));
+        Item item = onlyItem(NAME);
+        assertEquals(2, item.properties().path("rowFormat").asInt());
+        Page<Entry> second = transfer.entries(frozen, item, transfer.entries(frozen, item, "").next());
+        assertEquals(List.of("behind the terms"), second.values().stream().map(Entry::key).toList());
+
+        assertRefused(BackupException.Reason.BUSY, () -> transfer.begin(item, ADD));
+        level.learn(FormatLevel.REWIND);
+        transfer.finish(written(item), item, ADD);
+
+        Header header = Blocking.await(hubs.readHeader(places().getFirst()));
+        assertEquals(List.of(settings, FormatLevel.REWIND, false),
+                List.of(header.getSettings(), header.getFormatLevel(), header.getIndexed()));
+        item.properties().put("maxItemMib", 3);
+        assertRefused(BackupException.Reason.FAILED, () -> transfer.check(item, ADD));
     }
 
     @Test
@@ -179,7 +216,7 @@ class HubTransferTest {
             }
         }
         assertRefused(BackupException.Reason.FAILED, () -> transfer.write("0.M.other", List.of()));
-        item.properties().put("rowFormat", 2);
+        item.properties().put("rowFormat", 3);
         assertRefused(BackupException.Reason.FAILED, () -> transfer.check(item, ADD));
         room = false;
         assertThrows(StorageException.class, () -> transfer.write(handle, List.of(sound)));

@@ -6,6 +6,8 @@ import { Hub } from './service.js';
 
 const DAY_SECONDS = 86_400;
 const MAX_DAYS = 36_500;
+const MIN_ITEM_MIB = 4;
+const MAX_ITEM_MIB = 64;
 const ORDERS = {
   suspend: { submit: 'Suspend', text: 'It gets no events until it is resumed. Steps that are scheduled still run.' },
   cancel: { submit: 'Cancel workflow', danger: true, text: 'Its code compensates the steps that have run, and then it ends.' },
@@ -13,14 +15,18 @@ const ORDERS = {
     submit: 'Terminate', danger: true,
     text: 'It ends at once with its children. Its code does not run again, so nothing is compensated.',
   },
+  rewind: {
+    submit: 'Rewind',
+    text: 'It goes on from where it has failed, with its failed children. No step that has succeeded runs again.',
+  },
 };
 
-const payloadField = label => field({
+export const payloadField = label => field({
   label, name: 'payload', type: 'textarea', mono: true, hint: 'JSON, such as true, "yes" or {"by": "Ada"}. Empty for none.',
 });
 
 /** The text as it was typed. A worker would fail on what is no JSON, and much later. */
-function checkedJson(text) {
+export function checkedJson(text) {
   try {
     if (text.trim()) JSON.parse(text);
     return text.trim();
@@ -45,7 +51,7 @@ export async function createHub(account) {
       if (!/^[a-z\d]{3,45}$/i.test(name.trim())) throw new Error('A name has 3 to 45 letters and digits.');
       const made = new Hub(account, name.trim().toLowerCase());
       if (!(await made.create()).created) throw new Error('A hub has this name already.');
-      if (days) await made.create(seconds(days));
+      if (days) await made.create({ retentionSeconds: seconds(days) });
       return made;
     },
   });
@@ -56,7 +62,22 @@ export const setRetention = (hub, retentionSeconds) => formDialog({
   title: 'Retention',
   fields: [retentionField(Number((retentionSeconds / DAY_SECONDS).toFixed(3)) || ''),
     notice({ tone: 'warn' }, 'A shorter time also deletes the workflows that have finished before.')],
-  onsubmit: ({ days }) => hub.create(seconds(days)),
+  onsubmit: ({ days }) => hub.create({ retentionSeconds: seconds(days) }),
+});
+
+export const setForSdks = (hub, { stepTimeoutSeconds = '', maxItemMib = '' }) => formDialog({
+  title: 'Settings for SDKs',
+  fields: [
+    field({
+      label: 'Step timeout (seconds)', name: 'timeout', type: 'number', min: 0, max: MAX_DAYS * DAY_SECONDS,
+      value: stepTimeoutSeconds, hint: 'A step fails so long after a worker first got it. Empty for never.',
+    }),
+    field({
+      label: 'Largest item (MiB)', name: 'item', type: 'number', min: MIN_ITEM_MIB, max: MAX_ITEM_MIB, value: maxItemMib,
+      hint: 'An item holds a history. The workers must accept messages of this size. Empty for the default of each SDK.',
+    }),
+  ],
+  onsubmit: ({ timeout, item }) => hub.create({ stepTimeoutSeconds: timeout || 0, maxItemMib: item || 0 }),
 });
 
 export const deleteHub = hub => confirmDestroy({
@@ -109,7 +130,7 @@ export const sendSignal = (hub, id) => formDialog({
   },
 });
 
-/** `verb` is 'suspend', 'cancel' or 'terminate'. */
+/** `verb` is 'suspend', 'cancel', 'terminate' or 'rewind'. */
 export function giveOrder(hub, id, verb) {
   const { text, ...button } = ORDERS[verb];
   return formDialog({
@@ -118,6 +139,19 @@ export function giveOrder(hub, id, verb) {
     onsubmit: ({ reason }) => hub.order(verb, id, reason.trim()),
   });
 }
+
+/** Gives the id of the new workflow. One that is open can only get a twin. */
+export const restartWorkflow = (hub, id, finished) => formDialog({
+  title: `Restart ${id}?`, submit: 'Restart', danger: finished,
+  fields: [
+    h('p', 'It begins anew with its last input, and all its steps run again.'),
+    finished ? field({
+      label: 'Keep its id', name: 'sameId', type: 'checkbox',
+      hint: 'That deletes its history, and cannot be undone. Otherwise the new workflow gets a random id.',
+    }) : notice({}, 'The new workflow gets a random id, and this one goes on.'),
+  ],
+  onsubmit: async ({ sameId }) => (await hub.restart(id, !sameId)).id,
+});
 
 export const purgeWorkflow = (hub, id) => confirmDestroy({
   title: 'Purge workflow?', names: [id], submit: 'Purge', text: 'It goes with its history and its finished children.',

@@ -7,7 +7,7 @@ import {
 } from '../../ui/index.js';
 import { accountNames } from '../storage/frame.js';
 import { createHub } from './dialogs.js';
-import { statusBadge, unservedText } from './parts.js';
+import { settingsText, statusBadge, unservedText } from './parts.js';
 import { Hub, listHubs, ownAccount } from './service.js';
 
 const POLL_MILLIS = 5000;
@@ -37,6 +37,7 @@ export async function showHubs(view) {
         cell: hub => [
           h('span', { class: 'row' }, h(operator ? 'a' : 'span', { href: link(hub) }, userText(hub.name)),
             hub.paused && badge('Paused', 'warn')),
+          settingsText(hub) && h('div', { class: 'small muted' }, settingsText(hub)),
           hub.unserved.slice(0, MAX_UNSERVED).map(name => h('div', { class: 'small tone-warn' }, unservedText(name)))],
       },
       {

@@ -1,4 +1,4 @@
-// One workflow: what it waits for, its facts, and its timeline.
+// One workflow: what it waits for, its facts, its timeline, its children and its rounds.
 import { hrefWith, navigate } from '../../links.js';
 import { poll } from '../../live.js';
 import { detached } from '../../ui/detached.js';
@@ -6,13 +6,15 @@ import {
   button, card, download, facts, formatBytes, formatDuration, formatNumber, formatTime, h, notice, pageHeader, patch, plural,
   sentence, timeAgo, troubleBox, userText,
 } from '../../ui/index.js';
-import { giveOrder, purgeWorkflow, sendSignal } from './dialogs.js';
+import { giveOrder, purgeWorkflow, restartWorkflow, sendSignal } from './dialogs.js';
+import { childrenCard, roundsCard } from './family.js';
 import { hubsCrumb, named, statusBadge } from './parts.js';
 import { Hub } from './service.js';
 import { failureBlock, payloadBlock, timeline } from './timeline.js';
 
 const PAGE_ENTRIES = 100;
 const POLL_MILLIS = 2000;
+const CHILDREN_POLL_MILLIS = 4000;
 /** The node reads the whole history for each answer. So a large one is asked for less often. */
 const HISTORY_BYTES_PER_MILLI = 500;
 
@@ -24,6 +26,8 @@ export async function showRun(view) {
   const notices = h('div', { class: 'stack workflow-part' });
   const trouble = troubleBox();
   const drawn = timeline(hub);
+  const children = childrenCard(hub, id, view);
+  const rounds = h('div', { class: 'workflow-part' });
   let nextMillis = 0;
 
   async function load() {
@@ -36,33 +40,47 @@ export async function showRun(view) {
     patch(notices, run.warnings.map(text => notice({ tone: 'warn' }, sentence(text))), waits(hub, run));
     patch(about, factsOf(hub, run));
     patch(pages, pagesOf(run));
+    patch(rounds, roundsCard(run));
     patch(trouble);
     drawn.update(run);
   }
 
   function changed() {
     nextMillis = 0;
-    return refresh();
+    return Promise.all([refresh(), refreshChildren()]);
   }
 
   const refresh = await poll(load, { signal: view.signal, everyMillis: POLL_MILLIS, onError: trouble.show });
+  // Children go on after their parent's end.
+  const refreshChildren =
+    await poll(children.load, { signal: view.signal, everyMillis: CHILDREN_POLL_MILLIS, onError: trouble.show });
   const save = button('Save history', { icon: 'download', small: true, onclick: () => saveHistory(hub, id) });
   const crumbs = [hubsCrumb(account), { label: hub.name, href: hub.href() }];
   view.root.append(pageHeader({ title: id, subtitle, badge: status, crumbs, actions }),
-    trouble, notices, card({}, about), card({ title: 'Timeline', actions: save, flush: true }, drawn, pages));
+    trouble, notices, card({}, about), card({ title: 'Timeline', actions: save, flush: true }, drawn, pages), children, rounds);
 }
 
 function buttons(hub, { id, status, completedMillis, cancelable }, changed) {
+  const order = (label, icon, kind) =>
+    button(label, { icon, kind, onclick: detached(() => giveOrder(hub, id, label.toLowerCase()).then(changed)) });
+  const restart = button('Restart', {
+    icon: 'refresh',
+    onclick: detached(async () => {
+      const started = await restartWorkflow(hub, id, Boolean(completedMillis));
+      if (started && started !== id) navigate(hub.href(started));
+      else await changed();
+    }),
+  });
   if (completedMillis) {
-    return button('Purge',
-      { icon: 'trash', onclick: detached(async () => await purgeWorkflow(hub, id) && navigate(hub.href())) });
+    return [
+      button('Purge', { icon: 'trash', onclick: detached(async () => await purgeWorkflow(hub, id) && navigate(hub.href())) }),
+      restart, status === 'Failed' && order('Rewind', 'undo', 'primary'),
+    ];
   }
-  const order = (label, icon) =>
-    button(label, { icon, onclick: detached(() => giveOrder(hub, id, label.toLowerCase()).then(changed)) });
   return [
     ['Suspended', 'Held'].includes(status)
       && button('Resume', { icon: 'play', onclick: () => hub.order('resume', id).then(changed) }),
-    status !== 'Suspended' && order('Suspend', 'pause'), cancelable && order('Cancel', 'undo'), order('Terminate', 'stop'),
+    status !== 'Suspended' && order('Suspend', 'pause'), cancelable && order('Cancel', 'undo'), order('Terminate', 'stop'), restart,
     button('Send signal', { icon: 'signal', kind: 'primary', onclick: detached(() => sendSignal(hub, id).then(changed)) }),
   ];
 }
@@ -73,7 +91,8 @@ function waits(hub, run) {
     h('span', { class: 'muted' }, `since ${formatTime(wait.sinceMillis)} (`, timeAgo(wait.sinceMillis), ')',
       wait.untilMillis && [`, until ${formatTime(wait.untilMillis)} (`, timeAgo(wait.untilMillis), ')'],
       wait.outSinceMillis && `, out for ${formatDuration(Math.max(0, Date.now() - wait.outSinceMillis))}`,
-      wait.deliveries > 1 && `, handed out ${wait.deliveries} times`));
+      wait.deliveries > 1 && `, handed out ${wait.deliveries} times`,
+      wait.crashes && `, after ${plural(wait.crashes, 'crash', 'crashes')} of its instance`));
   const more = run.waitCount - run.waits.length;
   return run.waits.length > 0 && notice({ tone: run.waits.some(wait => wait.stuck) ? 'warn' : 'info', title: 'It waits for' },
     h('ul', { class: 'workflow-waits' }, run.waits.map(line), more > 0 && h('li', `${formatNumber(more)} more`)));

@@ -20,20 +20,33 @@ export class Hub {
   href = (id, query) => href(['workflows', this.account, this.name, ...id === undefined ? [] : [id]], query);
 
   describe = signal => api.get(this.base, { signal });
-  create = retentionSeconds => api.put(this.base, undefined, { query: { retentionSeconds } });
+  /** Settings that are not given stay as they are. */
+  create = settings => api.put(this.base, undefined, { query: settings });
+  workers = signal => api.get(`${this.base}/workers`, { signal });
   resume = () => api.post(`${this.base}/resume`);
   delete = () => api.delete(this.base);
 
-  list = (query, signal) => api.get(`${this.base}/workflows`, { query, signal });
+  list = (query, signal) => this.#search('workflows', query, signal);
+  select = (query, signal) => this.#search('workflows/selection', query, signal);
+  /** `action` is 'signal', 'terminate' or 'rewind', and `batch` has workflows that `select` gave. */
+  actOn = (action, status, batch) => api.post(`${this.base}/workflows/${action}`, batch, { query: { status } });
   start = (query, input) => this.#postText('workflows', query, input);
   purgeFinished = query => api.delete(`${this.base}/workflows`, { query });
 
   show = (query, signal) => api.get(`${this.base}/workflow`, { query, signal });
   history = query => api.get(`${this.base}/workflow/history`, { query });
+  children = (query, signal) => api.get(`${this.base}/workflow/children`, { query, signal });
+  restart = (id, newId) => api.post(`${this.base}/workflow/restart`, {}, { query: { id, newId } });
   signal = (id, name, payload) => this.#postText('workflow/signal', { id, name }, payload);
-  /** `verb` is 'cancel', 'terminate', 'suspend' or 'resume'. */
+  /** `verb` is 'cancel', 'terminate', 'suspend', 'resume' or 'rewind'. */
   order = (verb, id, reason) => api.post(`${this.base}/workflow/${verb}`, { reason }, { query: { id } });
   purge = id => api.delete(`${this.base}/workflow`, { query: { id } });
+
+  async #search(rest, { tags = [], ...query }, signal) {
+    const address = new URL(apiUrl(`${this.base}/${rest}`, query), location.href);
+    const tagged = tags.map((tag, index) => `${index || address.search ? '&' : '?'}tag=${encodeURIComponent(tag)}`).join('');
+    return (await request(address.pathname + address.search + tagged, { signal })).json();
+  }
 
   async #postText(rest, query, body) {
     const options = { method: 'POST', headers: { 'Content-Type': 'application/json' }, body };

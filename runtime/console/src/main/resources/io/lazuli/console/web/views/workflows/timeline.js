@@ -1,14 +1,20 @@
 // The entries of a workflow, each with a bar for its time. An entry opens to its input, result and attempts.
 import { badge, facts, formatDuration, formatNumber, formatTime, h, icon, patch, plural, userText } from '../../ui/index.js';
+import { timeScale } from './scale.js';
 
 const KINDS = {
   started: ['Started', 'play'], step: ['Step', 'settings'], child: ['Child', 'workflow'], timer: ['Timer', 'clock'],
   signal: ['Signal', 'signal'], sent: ['Sent signal', 'signal'], suspended: ['Suspended', 'pause'], resumed: ['Resumed', 'play'],
-  ended: ['Ended', 'stop'],
+  rewound: ['Rewound', 'undo'], limit: ['Passed a limit, and compensates', 'warn'], ended: ['Ended', 'stop'],
 };
 const TONES = { open: 'info', done: 'ok', failed: 'bad' };
+const INPUT_LABELS = {
+  signal: 'Payload', sent: 'Payload', suspended: 'Reason', resumed: 'Reason', rewound: 'Reason', limit: 'Limit',
+};
 const OPEN_WORDS = { timer: 'Waiting', signal: 'In the inbox' };
 const MAX_PREVIEW_CHARS = 200;
+/** More marks would hide the bars. */
+const MAX_MARKED_FOLDS = 12;
 
 export const payloadBlock = (text, label) =>
   h('pre', { class: 'code workflow-payload', tabindex: 0, role: 'group', 'aria-label': label }, text);
@@ -25,14 +31,21 @@ export const failureBlock = failure => payloadBlock(traceText(failure), 'Failure
 
 /** An element with `update(run)`. What is open or selected stays so. */
 export function timeline(hub) {
-  const element = h('ol', { class: 'timeline' });
+  const list = h('ol', { class: 'timeline' });
+  const note = h('p', { class: 'timeline-note small muted' });
+  const element = h('div', note, list);
   let lines = new Map();
   element.update = run => {
-    const firstMillis = Math.min(...run.timeline.map(entry => entry.startMillis));
-    const endOf = part => part.endMillis ?? run.completedMillis ?? Math.max(Date.now(), run.updatedMillis);
-    const lengthMillis = Math.max(1, ...run.timeline.map(entry => endOf(entry) - firstMillis));
-    const percent = millis => `${(100 * Math.max(0, millis) / lengthMillis).toFixed(1)}%`;
-    const place = part => ({ left: percent(part.startMillis - firstMillis), width: percent(endOf(part) - part.startMillis) });
+    const lastMillis = run.completedMillis ?? Math.max(Date.now(), run.updatedMillis);
+    const spanOf = part => ({ from: part.startMillis, to: Math.max(part.startMillis, part.endMillis ?? lastMillis) });
+    const scale = timeScale(run.timeline.flatMap(entry =>
+      bars(entry).map(([part]) => ({ ...spanOf(part), busy: entry.attemptCount > 0 }))));
+    const percent = share => `${(100 * share).toFixed(1)}%`;
+    const place = ({ from, to }) => ({ left: percent(scale.at(from)), width: percent(scale.at(to) - scale.at(from)) });
+    const marks = () => scale.folds.length <= MAX_MARKED_FOLDS && scale.folds.map(fold => h('b', { style: place(fold) }));
+    const longest = Math.max(...scale.folds.map(({ from, to }) => to - from));
+    patch(note, scale.folds.length > 0 && (scale.folds.length === 1 ? `A wait of ${formatDuration(longest)} is drawn shorter.`
+      : `${scale.folds.length} waits of up to ${formatDuration(longest)} are drawn shorter.`));
     const before = lines;
     lines = new Map();
     for (const entry of run.timeline) {
@@ -40,13 +53,14 @@ export function timeline(hub) {
       while (lines.has(key)) key += '+';
       const line = before.get(key) ?? newLine();
       patch(line.head, head(entry));
-      patch(line.bars, bars(entry).map(([part, tone]) => h('i', { class: `tone-${tone}`, style: place(part) })));
+      patch(line.bars, bars(entry).map(([part, tone]) => h('i', { class: `tone-${tone}`, style: place(spanOf(part)) })),
+        marks());
       patch(line.body, body(hub, entry));
       lines.set(key, line);
     }
     before.forEach((line, key) => lines.has(key) || line.item.remove());
     [...lines.values()].forEach(({ item }, index) => {
-      if (element.children[index] !== item) element.insertBefore(item, element.children[index] ?? null);
+      if (list.children[index] !== item) list.insertBefore(item, list.children[index] ?? null);
     });
   };
   return element;
@@ -59,7 +73,8 @@ function newLine() {
 
 const lasts = entry => entry.attemptCount > 0 || entry.kind === 'timer';
 
-const toneOf = entry => (entry.state !== 'done' || entry.attemptCount > 0) && TONES[entry.state] || 'neutral';
+const toneOf = entry => entry.kind === 'limit' ? 'warn'
+  : (entry.state !== 'done' || entry.attemptCount > 0) && TONES[entry.state] || 'neutral';
 
 function head(entry) {
   const [label, symbol] = KINDS[entry.kind] ?? [entry.kind];
@@ -93,7 +108,7 @@ function body(hub, entry) {
   const first = entry.attemptCount - entry.attempts.length + 1;
   const attempt = (one, index) => h('div', `${formatNumber(first + index)}. ${formatTime(one.startMillis)} `,
     h('span', { class: 'muted' }, took(one)), one.error && h('div', { class: 'tone-bad' }, userText(one.error)));
-  const inputLabel = { signal: 'Payload', sent: 'Payload', suspended: 'Reason', resumed: 'Reason' }[entry.kind] ?? 'Input';
+  const inputLabel = INPUT_LABELS[entry.kind] ?? 'Input';
   return facts([
     [lasts(entry) ? 'Began' : 'Time', formatTime(entry.startMillis)],
     entry.fireAtMillis && ['Due', formatTime(entry.fireAtMillis)],

@@ -54,17 +54,30 @@ public record HubAdmin(Backing backing, long retentionMillis) implements HubOper
         return entry(hub).thenCompose(entry -> describe(hub.account(), entry));
     }
 
+    @Override
+    public CompletionStage<HubApi.Workers> workers(OfHub request) {
+        return backing.client(request.account(), request.hub()).workers()
+                .thenApply(workers -> new HubApi.Workers(workers.stream().map(HubAdmin::worker).toList()));
+    }
+
     /** Only a deployment makes the hub that has its name. */
     @Override
     public CompletionStage<HubApi.Created> create(HubApi.CreateHub request) {
         HubName hub = backing.name(request.account(), request.hub());
+        if (request.maxItemMib() != null && request.maxItemMib() != 0 && request.maxItemMib() < HubApi.MIN_ITEM_MIB) {
+            throw ApiException.invalid("the largest item has " + HubApi.MIN_ITEM_MIB + " to " + HubApi.MAX_ITEM_MIB
+                    + " MiB, or 0 for the default, not " + request.maxItemMib());
+        }
         long millis = TimeUnit.SECONDS.toMillis(Objects.requireNonNullElse(request.retentionSeconds(), 0L));
         CompletionStage<Boolean> made =
                 hub.deployment().isPresent() ? CompletableFuture.completedStage(false) : backing.hubs().create(hub, millis);
-        return made.thenCompose(created -> created || request.retentionSeconds() == null ? made
+        // The settings come first, so that the retention stays if the cloud's format level refuses them.
+        return made.thenCompose(created -> configure(hub, request).thenApply(done -> created))
+                .thenCompose(created -> created || request.retentionSeconds() == null ? made
                         : backing.hubs().setRetention(hub, millis).thenApply(set -> false))
-                .thenCompose(created ->
-                        entry(hub).thenApply(entry -> new HubApi.Created(hub.name(), created, retentionSeconds(entry))));
+                .thenCompose(created -> entry(hub).thenCompose(entry -> backing.hubs()
+                        .readHeader(HubPlace.of(hub.account(), entry)).thenApply(header -> new HubApi.Created(
+                                hub.name(), created, retentionSeconds(entry), stepTimeoutSeconds(header), maxItemMib(header)))));
     }
 
     @Override
@@ -99,6 +112,15 @@ public record HubAdmin(Backing backing, long retentionMillis) implements HubOper
                 hub.isEmpty() ? null : hub, rights.stream().sorted().map(Right::word).toList(), request.key(), endMillis));
     }
 
+    private CompletionStage<Void> configure(HubName hub, HubApi.CreateHub request) {
+        if (request.stepTimeoutSeconds() == null && request.maxItemMib() == null) {
+            return CompletableFuture.completedStage(null);
+        }
+        return backing.hubs().client(hub).configure(
+                request.stepTimeoutSeconds() == null ? -1 : TimeUnit.SECONDS.toMillis(request.stepTimeoutSeconds()),
+                Objects.requireNonNullElse(request.maxItemMib(), -1));
+    }
+
     private CompletionStage<HubEntry> entry(HubName hub) {
         return backing.hubs().listPatiently(hub.account()).thenApply(all -> all.stream()
                 .filter(entry -> entry.getName().equals(hub.name())).findAny()
@@ -114,11 +136,26 @@ public record HubAdmin(Backing backing, long retentionMillis) implements HubOper
                         retentionSeconds(entry), header.getPaused(), counts(header), header.getBytes(),
                         overview.map(HubReply.Overview::workers).orElse(null),
                         overview.stream().flatMap(known -> known.lanes().stream()).filter(lane -> !lane.served())
-                                .map(HubAdmin::unserved).toList()));
+                                .map(HubAdmin::unserved).toList(), stepTimeoutSeconds(header), maxItemMib(header)));
     }
 
     private long retentionSeconds(HubEntry entry) {
         return TimeUnit.MILLISECONDS.toSeconds(entry.getRetentionMillis() == 0 ? retentionMillis : entry.getRetentionMillis());
+    }
+
+    private static Long stepTimeoutSeconds(Header header) {
+        long millis = header.getSettings().getStepTimeoutMillis();
+        return millis == 0 ? null : Math.ceilDiv(millis, TimeUnit.SECONDS.toMillis(1));
+    }
+
+    private static Integer maxItemMib(Header header) {
+        return header.getSettings().getMaxItemMib() == 0 ? null : header.getSettings().getMaxItemMib();
+    }
+
+    private static HubApi.Worker worker(HubReply.WorkerView view) {
+        String state = view.silent() ? "silent" : view.isolated() ? "isolated" : view.maxTasks() == 0 ? "draining" : "active";
+        return new HubApi.Worker(view.label(), view.code().isEmpty() ? null : view.code(), state, view.sinceMillis(),
+                view.episodes(), view.tasks(), view.maxTasks(), view.names(), view.filters());
     }
 
     private static Map<String, Long> counts(Header header) {

@@ -15,6 +15,8 @@ public interface HubOperations {
 
     CompletionStage<HubApi.Hub> show(OfHub request);
 
+    CompletionStage<HubApi.Workers> workers(OfHub request);
+
     CompletionStage<HubApi.Created> create(HubApi.CreateHub request);
 
     CompletionStage<Void> delete(OfHub request);

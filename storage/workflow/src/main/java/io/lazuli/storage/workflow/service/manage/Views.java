@@ -25,9 +25,9 @@ public final class Views {
 
     private Views() {}
 
-    /** Whether it has events that a worker could take now. */
+    /** Whether it has an episode that a worker could take now. */
     static boolean needsWorker(Head head) {
-        return head.getInboxCount() > 0 && !head.getAwaitsStart()
+        return (head.getEpisodeDue() || head.getInboxList().stream().anyMatch(bytes -> bytes != 0)) && !head.getAwaitsStart()
                 && (Phase.of(head) == Phase.PENDING || Phase.of(head) == Phase.RUNNING);
     }
 
@@ -65,11 +65,19 @@ public final class Views {
                 cancelable, events, bytes, warnings(head),
                 waits.stream().limit(MAX_WAITS).toList(),
                 waits.size(), lines.stream().skip(from).limit(request.maxEntries()).map(line -> line.entry(finished)).toList(),
-                from,
-                lines.size());
+                from, lines.size(), rounds(head), head.getRoundsCount() == 0 ? null : head.getRoundMillis());
+    }
+
+    private static List<WorkflowDetail.Round> rounds(Head head) {
+        return head.getRoundsCount() == 0 ? null : head.getRoundsList().stream()
+                .map(round -> new WorkflowDetail.Round(round.getStartedMillis(), round.getEndedMillis(), round.getHistoryEvents()))
+                .toList();
     }
 
     private static List<String> warnings(Head head) {
+        if (head.getOverLimit() && !Phase.of(head).isFinished()) {
+            return List.of("it has passed a limit, so it compensates and then fails");
+        }
         return !HubRows.hasLongHistory(head) ? List.of() : List.of("its history has " + head.getHistoryEvents() + " of at most "
                 + WorkflowLimits.MAX_HISTORY_EVENTS + " events, and " + (head.getHistoryBytes() >> 20) + " of at most "
                 + (WorkflowLimits.MAX_HISTORY_BYTES >> 20) + " MiB; it fails at either limit, so let it continue as new");

@@ -18,6 +18,9 @@ import java.util.stream.Collectors;
 /** Says what a workflow waits for. Pure. */
 final class Waits {
 
+    /** How a role begins the reason of a hold by an exception. */
+    private static final String THROWN = "the code has thrown ";
+
     private Waits() {}
 
     /** Those that are stuck come first. Empty for a workflow that has finished. */
@@ -52,16 +55,19 @@ final class Waits {
             return Optional.of(plain("resume", "somebody to resume it", sinceMillis, true));
         }
         if (head.hasHold()) {
-            return Optional.of(plain("code", "code that matches its history: " + head.getHold().getReason(),
-                    head.getHold().getSinceMillis(), true));
+            String reason = head.getHold().getReason();
+            String code = reason.startsWith(THROWN) ? "corrected code: " : "code that matches its history: ";
+            return Optional.of(plain("code", code + reason, head.getHold().getSinceMillis(), true));
         }
         if (head.getAwaitsStart()) {
             return Optional.of(new Wait("start", "the time of its start", head.getCreatedMillis(), false, null, null,
-                    head.getStartMillis(), null, null, null));
+                    head.getStartMillis(), null, null, null, null));
         }
         String version = head.getVersion().getValue().isEmpty() ? "" : " in version " + head.getVersion().getValue();
-        return history.inbox().stream().findFirst().map(first -> item("worker", "the workflow '" + head.getName() + "'" + version,
-                head.getName(), Events.floorMillis(first.getTime()), episode));
+        // After a rewind an episode may be due without any event.
+        return history.inbox().stream().findFirst().map(first -> Events.floorMillis(first.getTime()))
+                .or(() -> Optional.of(head.getUpdatedMillis()).filter(millis -> head.getEpisodeDue()))
+                .map(millis -> item("worker", "the workflow '" + head.getName() + "'" + version, head.getName(), millis, episode));
     }
 
     private static Optional<Wait> ofLine(Line line, Map<Integer, HubReply.WorkView> items) {
@@ -70,26 +76,29 @@ final class Waits {
         return Optional.ofNullable(switch (line.kind) {
             case "step" -> item("step", "the step '" + action.name() + "'", action.name(), sinceMillis, items.get(action.step()));
             case "child" -> new Wait("child", "the child '" + action.workflowId() + "'", sinceMillis, false, action.name(),
-                    action.workflowId(), null, null, null, null);
-            case "timer" -> new Wait("timer", "a timer", sinceMillis, false, null, null, action.fireAtMillis(), null, null, null);
+                    action.workflowId(), null, null, null, null, null);
+            case "timer" ->
+                    new Wait("timer", "a timer", sinceMillis, false, null, null, action.fireAtMillis(), null, null, null, null);
             default -> null;
         });
     }
 
     /** @param item null if it was answered after the history was read */
     private static Wait item(String kind, String what, String name, long sinceMillis, HubReply.WorkView item) {
+        Integer crashes = item == null || item.crashes() == 0 ? null : item.crashes();
         if (item != null && item.outSinceMillis() != 0) {
             return new Wait(kind, what + ", which runs at " + item.worker(), sinceMillis, false, name, null, null, item.worker(),
-                    item.outSinceMillis(), item.deliveries());
+                    item.outSinceMillis(), item.deliveries(), crashes);
         }
         boolean stuck = item != null && !item.served();
         String text = !stuck ? "a worker to take " + what : item.large()
-                ? "a worker that streams histories: that of " + what + " is too large for one item"
+                ? "a worker that takes larger items: the history of " + what + " is too large; the hub can allow more"
                 : "a worker: none serves " + what;
-        return new Wait(kind, text, sinceMillis, stuck, name, null, null, null, null, item == null ? null : item.deliveries());
+        return new Wait(kind, text, sinceMillis, stuck, name, null, null, null, null,
+                item == null ? null : item.deliveries(), crashes);
     }
 
     private static Wait plain(String kind, String text, long sinceMillis, boolean stuck) {
-        return new Wait(kind, text, sinceMillis, stuck, null, null, null, null, null, null);
+        return new Wait(kind, text, sinceMillis, stuck, null, null, null, null, null, null, null);
     }
 }

@@ -6,10 +6,12 @@ import io.lazuli.api.ApiException;
 import io.lazuli.api.ApiJson;
 import io.lazuli.api.workflow.WorkflowApi;
 import io.lazuli.storage.workflow.Events;
+import io.lazuli.storage.workflow.client.Selection;
 import io.lazuli.storage.workflow.rows.Phase;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
@@ -49,6 +51,20 @@ final class Words {
             tags.put(text.substring(0, mark), text.substring(mark + 1));
         }
         return tags;
+    }
+
+    /** A key with two values is refused. To keep one of them would select more than was asked for. */
+    static Selection selection(WorkflowApi.Filter filter, Set<Phase> phases) {
+        Map<String, String> tags = tags(filter.tags());
+        if (tags.size() > WorkflowApi.MAX_FILTER_TAGS) {
+            throw ApiException.invalid("a search has at most " + WorkflowApi.MAX_FILTER_TAGS + " tags, not " + tags.size());
+        }
+        if (tags.size() < Set.copyOf(filter.tags()).size()) {
+            throw ApiException.invalid("a workflow must have all tags of a search, so no key can have two values");
+        }
+        return new Selection(phases, Objects.requireNonNullElse(filter.fromMillis(), 0L),
+                Objects.requireNonNullElse(filter.toMillis(), Selection.END_OF_TIME), filter.prefix(), filter.name(), tags,
+                Optional.empty());
     }
 
     /** Empty for an empty body. */

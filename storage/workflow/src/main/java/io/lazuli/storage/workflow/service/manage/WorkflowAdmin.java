@@ -21,7 +21,6 @@ import io.lazuli.storage.workflow.proto.TerminateRequest;
 import io.lazuli.storage.workflow.rows.History;
 import io.lazuli.storage.workflow.rows.Phase;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -39,23 +38,16 @@ public record WorkflowAdmin(Backing backing, Hooks.RoleKinds roleKinds) implemen
     @Override
     public CompletionStage<WorkflowApi.WorkflowPage> list(WorkflowApi.ListWorkflows request) {
         HubClient hub = backing.client(request.account(), request.hub());
-        Selection selection = new Selection(Words.phases("a status", request.statuses(), List.of(Phase.values())),
-                Objects.requireNonNullElse(request.fromMillis(), 0L),
-                Objects.requireNonNullElse(request.toMillis(), Selection.END_OF_TIME), request.prefix());
-        // Names have no index, so more are read than wanted.
-        int read = request.name().isEmpty() ? request.maxResults() : Listing.MAX_PAGE;
-        return hub.list(selection, true, read, request.marker(), false).thenCompose(page -> {
-            List<Snapshot> named = page.values().stream()
-                    .filter(found -> request.name().isEmpty() || found.head().getName().equalsIgnoreCase(request.name()))
-                    .toList();
-            List<Snapshot> shown = named.stream().limit(request.maxResults()).toList();
-            String next = shown.size() < named.size() ? Listing.cursorBehind(shown.getLast().head()) : page.cursor();
+        Selection selection = Words.selection(
+                request.filter(), Words.phases("a status", request.filter().statuses(), List.of(Phase.values())));
+        return hub.list(selection, true, request.maxResults(), request.marker(), false).thenCompose(page -> {
+            List<Snapshot> shown = page.values();
             CompletionStage<Optional<HubReply.Overview>> overview = shown.stream().map(Snapshot::head)
                     .anyMatch(Views::needsWorker)
                     ? Backing.overview(hub) : CompletableFuture.completedStage(Optional.empty());
             return overview.thenApply(known -> new WorkflowApi.WorkflowPage(shown.stream()
                     .map(found -> Views.summary(found, known.map(HubReply.Overview::lanes).orElse(List.of()))).toList(),
-                    next.isEmpty() ? null : next));
+                    page.cursor().isEmpty() ? null : page.cursor()));
         });
     }
 
@@ -133,6 +125,22 @@ public record WorkflowAdmin(Backing backing, Hooks.RoleKinds roleKinds) implemen
     @Override
     public CompletionStage<Boolean> resume(WorkflowApi.WithReason request) {
         return backing.client(request.account(), request.hub()).resume(request.id(), request.remark().reason());
+    }
+
+    @Override
+    public CompletionStage<Void> rewind(WorkflowApi.WithReason request) {
+        return backing.client(request.account(), request.hub()).rewind(request.id(), request.remark().reason());
+    }
+
+    @Override
+    public CompletionStage<String> restart(WorkflowApi.Restart request) {
+        return backing.client(request.account(), request.hub()).restart(request.id(), request.newId());
+    }
+
+    @Override
+    public CompletionStage<WorkflowApi.ChildPage> children(WorkflowApi.ListChildren request) {
+        HubClient hub = backing.client(request.account(), request.hub());
+        return head(hub, request.id()).thenCompose(head -> ChildTree.read(hub, head, request.maxResults(), request.marker()));
     }
 
     @Override

@@ -33,6 +33,13 @@ public interface WorkflowOperations {
 
     CompletionStage<Boolean> resume(WorkflowApi.WithReason request);
 
+    CompletionStage<Void> rewind(WorkflowApi.WithReason request);
+
+    /** Returns the id. */
+    CompletionStage<String> restart(WorkflowApi.Restart request);
+
+    CompletionStage<WorkflowApi.ChildPage> children(WorkflowApi.ListChildren request);
+
     CompletionStage<WorkflowApi.Purged> purge(WorkflowApi.PurgeWorkflow request);
 
     CompletionStage<WorkflowApi.Purged> purgeFinished(WorkflowApi.PurgeFinished request);

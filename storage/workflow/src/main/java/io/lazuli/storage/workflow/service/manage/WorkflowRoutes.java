@@ -2,21 +2,25 @@ package io.lazuli.storage.workflow.service.manage;
 
 import io.lazuli.api.Answer;
 import io.lazuli.api.ApiException;
+import io.lazuli.api.Call;
 import io.lazuli.api.Empty;
 import io.lazuli.api.Routes;
+import io.lazuli.api.workflow.BulkApi;
 import io.lazuli.api.workflow.Changed;
 import io.lazuli.api.workflow.HubApi;
 import io.lazuli.api.workflow.WorkflowApi;
 import io.lazuli.storage.workflow.WorkflowException;
+import java.util.concurrent.CompletionStage;
 
 /** Serves the endpoints of hubs and workflows, and words their errors. */
-public record WorkflowRoutes(HubOperations hubs, WorkflowOperations workflows) {
+public record WorkflowRoutes(HubOperations hubs, WorkflowOperations workflows, BulkOperations bulk) {
 
     public void addTo(Routes routes) {
         routes.explain(WorkflowException.class, WorkflowRoutes::error);
         routes.serve(HubApi.LIST, hubs::list);
         routes.serve(HubApi.NAMES, hubs::names);
         routes.serve(HubApi.SHOW, hubs::show);
+        routes.serve(HubApi.WORKERS, hubs::workers);
         routes.answer(HubApi.CREATE,
                 (request, call) -> hubs.create(request).thenApply(hub -> new Answer<>(hub.created() ? 201 : 200, hub)));
         routes.serve(HubApi.DELETE, request -> hubs.delete(request).thenApply(Empty::after));
@@ -33,6 +37,21 @@ public record WorkflowRoutes(HubOperations hubs, WorkflowOperations workflows) {
         routes.serve(WorkflowApi.TERMINATE, request -> workflows.terminate(request).thenApply(Changed::new));
         routes.serve(WorkflowApi.SUSPEND, request -> workflows.suspend(request).thenApply(Changed::new));
         routes.serve(WorkflowApi.RESUME, request -> workflows.resume(request).thenApply(Changed::new));
+        routes.serve(WorkflowApi.REWIND, request -> workflows.rewind(request).thenApply(done -> new Changed(true)));
+        routes.serve(WorkflowApi.RESTART, request -> workflows.restart(request).thenApply(WorkflowApi.WorkflowId::new));
+        routes.serve(WorkflowApi.CHILDREN, workflows::children);
+
+        routes.serve(BulkApi.SELECT, bulk::select);
+        routes.serve(BulkApi.SIGNAL, (request, call) -> noted(bulk.signal(request), call));
+        routes.serve(BulkApi.TERMINATE, (request, call) -> noted(bulk.terminate(request), call));
+        routes.serve(BulkApi.REWIND, (request, call) -> noted(bulk.rewind(request), call));
+    }
+
+    private static CompletionStage<BulkApi.Report> noted(CompletionStage<BulkApi.Report> work, Call call) {
+        return work.thenApply(report -> {
+            call.note(report.done() + " done, " + report.skipped() + " skipped, " + report.refused() + " refused");
+            return report;
+        });
     }
 
     /** Clients repeat what is answered 503, so a call that may have been done gets another status. */
