@@ -57,7 +57,8 @@ abstract class BulkCall extends HubCall {
             try {
                 report = report.plus(Patience.patiently(() -> send.apply(filter.statuses(), batch)));
             } catch (AdminException | CliException e) {
-                if (from == 0 && e instanceof AdminException refusal && refusal.status() < HttpURLConnection.HTTP_INTERNAL_ERROR) {
+                if (from == 0 && e instanceof AdminException refusal
+                        && refusal.status() < HttpURLConnection.HTTP_INTERNAL_ERROR) {
                     throw e;
                 }
                 print(report, count);

@@ -16,14 +16,15 @@ public record Counted(String id, long createdMillis, long execution, long nextEv
     private static final Pattern STAMP = Pattern.compile("([0-9]{1,18})_([0-9]{1,18})_(-?[0-9]{1,18})");
 
     static Counted of(Head head) {
-        return new Counted(head.getId(), head.getCreatedMillis(), head.getExecution(), head.getInboxFrom() + head.getInboxCount());
+        return new Counted(head.getId(), head.getCreatedMillis(), head.getExecution(),
+                head.getInboxFrom() + head.getInboxCount());
     }
 
     /** @throws WorkflowException if either is wrong */
     public static Counted parse(String id, String stamp) {
         Matcher parts = STAMP.matcher(stamp);
         if (!parts.matches()) {
-            throw new WorkflowException(Reason.INVALID, "the stamp of '" + Checks.id(id) + "' is none that a selection has given");
+            throw new WorkflowException(Reason.INVALID, "the stamp of '" + Checks.id(id) + "' is not from a selection");
         }
         return new Counted(
                 Checks.id(id), Long.parseLong(parts.group(1)), Long.parseLong(parts.group(2)), Long.parseLong(parts.group(3)));

@@ -106,7 +106,8 @@ export const purgeFinished = (hub, chosen) => formDialog({
       options: [{ value: '', label: 'All that have finished' }, ...FINISHED],
     }),
     daysField('Finished for at least (days)', { min: 0, required: true, hint: '0 for any age.' }),
-    notice({ tone: 'warn' }, 'Their finished children go too. This cannot be undone.'),
+    notice({ tone: 'warn' },
+      'The filters of the list do not apply here. Finished children go too. This cannot be undone.'),
   ],
   async onsubmit({ status, days }, element) {
     let purged = 0;

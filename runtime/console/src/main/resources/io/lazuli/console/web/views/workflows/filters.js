@@ -4,7 +4,7 @@ import { debounce, field, h } from '../../ui/index.js';
 const MINUTE_MILLIS = 60_000;
 const FIELDS = [
   { name: 'prefix', label: 'Id begins with' }, { name: 'name', label: 'Name is' },
-  { name: 'tags', label: 'Has the tags', placeholder: 'KEY=VALUE, KEY=VALUE' },
+  { name: 'tags', label: 'Has the tags', placeholder: 'KEY=VALUE, …' },
   { name: 'since', label: 'Created since', type: 'datetime-local' },
   { name: 'until', label: 'Created until', type: 'datetime-local' },
 ];

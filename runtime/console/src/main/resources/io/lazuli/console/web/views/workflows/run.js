@@ -80,7 +80,8 @@ function buttons(hub, { id, status, completedMillis, cancelable }, changed) {
   return [
     ['Suspended', 'Held'].includes(status)
       && button('Resume', { icon: 'play', onclick: () => hub.order('resume', id).then(changed) }),
-    status !== 'Suspended' && order('Suspend', 'pause'), cancelable && order('Cancel', 'undo'), order('Terminate', 'stop'), restart,
+    status !== 'Suspended' && order('Suspend', 'pause'), cancelable && order('Cancel', 'undo'), order('Terminate', 'stop'),
+    restart,
     button('Send signal', { icon: 'signal', kind: 'primary', onclick: detached(() => sendSignal(hub, id).then(changed)) }),
   ];
 }

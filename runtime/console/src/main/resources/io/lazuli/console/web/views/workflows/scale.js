@@ -7,6 +7,8 @@ const MIN_BUSY_MILLIS = 60_000;
 const MIN_BUSY_RATIO = 20;
 /** Of the axis, for all folds together. */
 const FOLDS_SHARE = 0.25;
+/** Where there are only waits, none is drawn longer than so many times the shortest. */
+const MAX_WAIT_RATIO = 4;
 
 /**
  * `spans` are `{ from, to, busy }` in milliseconds, and not empty. Gives `at(millis)`, from 0 to 1 for each end of a span, and
@@ -30,8 +32,8 @@ export function timeScale(spans) {
   const long = parts.filter(part => part.long);
   const workMillis = parts.reduce((sum, part) => sum + (part.long ? 0 : part.to - part.from), 0);
   const waitMillis = times.at(-1) - times[0] - workMillis;
-  const foldMillis = lengths.length > 0 && workMillis > 0 && waitMillis > workMillis
-    ? workMillis * FOLDS_SHARE / (1 - FOLDS_SHARE) / long.length : Infinity;
+  const foldMillis = lengths.length === 0 || workMillis === 0 ? MAX_WAIT_RATIO * Math.min(...long.map(({ from, to }) => to - from))
+    : waitMillis > workMillis ? workMillis * FOLDS_SHARE / (1 - FOLDS_SHARE) / long.length : Infinity;
   const places = new Map([[times[0], 0]]);
   parts.forEach(({ from, to, long: folded }) =>
     places.set(to, places.get(from) + Math.min(to - from, folded ? foldMillis : Infinity)));

@@ -1,5 +1,5 @@
 // The workers that are connected to a hub.
-import { badge, card, formatNumber, h, patch, table, timeAgo, userText } from '../../ui/index.js';
+import { badge, card, emptyState, formatNumber, h, patch, table, timeAgo, userText } from '../../ui/index.js';
 import { named } from './parts.js';
 
 const MAX_SHOWN = 100;
@@ -12,7 +12,7 @@ const STATES = {
 export function workersCard(hub) {
   const more = h('span');
   const list = table({
-    label: 'Workers', empty: 'No worker is connected',
+    label: 'Workers', empty: emptyState({ icon: 'node', title: 'No worker is connected' }),
     columns: [
       { title: 'Worker', cell: ({ label, code }) => named({ name: label, version: code }) },
       { title: 'State', cell: ({ state }) => badge(...STATES[state] ?? [state]) },

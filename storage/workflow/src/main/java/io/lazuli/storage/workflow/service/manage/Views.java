@@ -70,7 +70,7 @@ public final class Views {
 
     private static List<WorkflowDetail.Round> rounds(Head head) {
         return head.getRoundsCount() == 0 ? null : head.getRoundsList().stream()
-                .map(round -> new WorkflowDetail.Round(round.getStartedMillis(), round.getEndedMillis(), round.getHistoryEvents()))
+                .map(one -> new WorkflowDetail.Round(one.getStartedMillis(), one.getEndedMillis(), one.getHistoryEvents()))
                 .toList();
     }
 

@@ -67,7 +67,8 @@ final class Waits {
         // After a rewind an episode may be due without any event.
         return history.inbox().stream().findFirst().map(first -> Events.floorMillis(first.getTime()))
                 .or(() -> Optional.of(head.getUpdatedMillis()).filter(millis -> head.getEpisodeDue()))
-                .map(millis -> item("worker", "the workflow '" + head.getName() + "'" + version, head.getName(), millis, episode));
+                .map(sinceMillis -> item("worker", "the workflow '" + head.getName() + "'" + version, head.getName(), sinceMillis,
+                        episode));
     }
 
     private static Optional<Wait> ofLine(Line line, Map<Integer, HubReply.WorkView> items) {
