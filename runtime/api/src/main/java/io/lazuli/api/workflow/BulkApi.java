@@ -27,9 +27,9 @@ public final class BulkApi {
     public static final int MAX_EXAMPLES = 5;
 
     /** The quotes of the largest payload are escaped, and a full batch stands beside it. */
-    private static final int MAX_SIGNAL_BODY_BYTES = 3 * WorkflowApi.MAX_PAYLOAD_BYTES;
+    static final int MAX_SIGNAL_BODY_BYTES = 3 * WorkflowApi.MAX_PAYLOAD_BYTES;
     private static final String ALL = HubApi.HUB + "/workflows";
-    private static final String STATUSES = "A workflow that has none of these by now is skipped; any open one if none is given";
+    static final String STATUSES = "A workflow that has none of these by now is skipped; any open one if none is given";
 
     public static final Endpoint<Select, Selected> SELECT = Endpoint.get(
             ALL + "/selection", Permission.OPERATE, Select.class, Selected.class,
