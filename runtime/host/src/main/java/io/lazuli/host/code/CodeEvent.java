@@ -2,7 +2,6 @@ package io.lazuli.host.code;
 
 import io.lazuli.host.Exits;
 
-
 /** What an instance's supervisor hears of the code of one run, wherever it runs. */
 public sealed interface CodeEvent {
 

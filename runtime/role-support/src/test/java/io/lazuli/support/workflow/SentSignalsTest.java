@@ -56,6 +56,22 @@ class SentSignalsTest {
         assertTrue(assertInstanceOf(Decision.Hold.class, without).reason().contains("has a sent signal and then a timer"));
     }
 
+    @Test
+    void aSendThatAnEarlierVersionHasLetAnUpdateRemoveStillReplays() throws InterruptedException {
+        history.past.addAll(List.of(new HistoryEvent.EpisodeStarted(0), new HistoryEvent.Started("", null),
+                new HistoryEvent.TaskScheduled(0, "flow.work"), new HistoryEvent.SignalSent(1, "first"),
+                new HistoryEvent.EpisodeStarted(1), new HistoryEvent.Completed(0, null), new HistoryEvent.TimerCreated(1)));
+
+        Decision decision = failing(flow -> {
+            flow.call(WORK, "");
+            flow.sleep(Duration.ZERO);
+            return null;
+        }).replay(new Episode("w", "e", history.past,
+                List.of(new HistoryEvent.EpisodeStarted(2), new HistoryEvent.TimerFired(1)), true));
+
+        assertEquals(new Decision.Proceed(List.of(new Action.Complete(2, null)), null), decision);
+    }
+
     /** Running workflows continue as new by these numbers. The release that hid sent signals gave the same. */
     @Test
     void theSizeOfAHistoryCountsEachSentSignalOnceWhetherTheHubShowsItOrNot() throws InterruptedException {

@@ -10,6 +10,7 @@ import io.lazuli.storage.workflow.proto.Remark;
 import io.lazuli.storage.workflow.proto.Signal;
 import io.lazuli.storage.workflow.proto.Status;
 import io.lazuli.storage.workflow.proto.TerminateRequest;
+import io.lazuli.storage.workflow.rows.Ancestry;
 import io.lazuli.storage.workflow.rows.HubRows;
 import io.lazuli.storage.workflow.rows.Phase;
 import java.nio.charset.StandardCharsets;
@@ -115,7 +116,7 @@ public final class Bulk {
         return heads(lines.values().stream().map(head -> head.getParent().getId())).thenCompose(parents -> {
             Map<String, Head> next = new HashMap<>();
             lines.forEach((id, child) -> Optional.ofNullable(parents.get(child.getParent().getId()))
-                    .filter(parent -> parent.getStatus() == Status.FAILED && Selection.isOfLastRound(parent, child))
+                    .filter(parent -> parent.getStatus() == Status.FAILED && Ancestry.isOfLastRound(parent, child))
                     .ifPresent(parent -> {
                         if (selection.covers(parent)) {
                             below.add(id);

@@ -36,9 +36,7 @@ record RewindCheck(HubAccess hub) {
 
     /** Whether the round that has started the child was over when that failed. */
     private static boolean hadEndedBefore(Head parent, Head child) {
-        boolean sameRound = child.getParent().getExecution() >= (parent.getRewoundFrom() != 0 ? parent.getRewoundFrom()
-                : parent.getExecution());
-        long endMillis = sameRound ? parent.getCompletedMillis() : parent.getRoundsList().stream()
+        long endMillis = Ancestry.isOfLastRound(parent, child) ? parent.getCompletedMillis() : parent.getRoundsList().stream()
                 .filter(round -> round.getEndedMillis() > child.getCreatedMillis()).mapToLong(Round::getEndedMillis).findFirst()
                 .orElse(parent.getRoundMillis());
         return Ancestry.isChildOf(Ancestry.of(parent), child) && endMillis != 0 && endMillis < child.getCompletedMillis();

@@ -40,12 +40,6 @@ public record Selection(Set<Phase> phases, long fromMillis, long toMillis, Strin
                 Map.of(), Optional.of(Ancestry.of(parent)));
     }
 
-    /** Whether the present round of the parent has started it, perhaps before a rewind. */
-    public static boolean isOfLastRound(Head parent, Head child) {
-        return Ancestry.isChildOf(Ancestry.of(parent), child) && child.getParent().getExecution()
-                >= (parent.getRewoundFrom() != 0 ? parent.getRewoundFrom() : parent.getExecution());
-    }
-
     Selection onlyFinished() {
         return new Selection(phases.stream().filter(Phase::isFinished).collect(Collectors.toSet()), fromMillis, toMillis,
                 idPrefix, name, tags, parent);

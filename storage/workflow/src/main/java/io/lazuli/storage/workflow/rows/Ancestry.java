@@ -2,6 +2,7 @@ package io.lazuli.storage.workflow.rows;
 
 import io.lazuli.storage.store.RowRange;
 import io.lazuli.storage.workflow.proto.Ancestor;
+import io.lazuli.storage.workflow.proto.Head;
 import io.lazuli.storage.workflow.proto.HeadOrBuilder;
 
 /** Tells the children of a workflow from strangers, since both the parent's and the child's id can be used again. Pure. */
@@ -25,6 +26,12 @@ public final class Ancestry {
         }
         return ancestor.getFirstExecution() != 0 ? execution >= ancestor.getFirstExecution()
                 : execution == ancestor.getLastExecution() || child.getCreatedMillis() > ancestor.getCreatedMillis();
+    }
+
+    /** Whether the present round of the parent has started it, perhaps before a rewind. */
+    public static boolean isOfLastRound(Head parent, Head child) {
+        return isChildOf(of(parent), child) && child.getParent().getExecution()
+                >= (parent.getRewoundFrom() != 0 ? parent.getRewoundFrom() : parent.getExecution());
     }
 
     /** Before format level 21 a head forgot the children of earlier rounds. */

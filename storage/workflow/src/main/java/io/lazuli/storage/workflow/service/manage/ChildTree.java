@@ -53,7 +53,7 @@ final class ChildTree {
     private CompletionStage<Void> add(Head parent, Snapshot child, int depth) {
         Head head = child.head();
         WorkflowApi.Summary summary = Views.summary(child, List.of());
-        boolean earlierRound = !Selection.isOfLastRound(parent, head);
+        boolean earlierRound = !Ancestry.isOfLastRound(parent, head);
         if (!indexed || !Ancestry.mayHaveChildren(head) || depth == MAX_DEPTH || nestedLists == MAX_NESTED_LISTS) {
             found.add(new Descendant(depth, summary, earlierRound, head.getHasChildren()));
             return CompletableFuture.completedStage(null);
