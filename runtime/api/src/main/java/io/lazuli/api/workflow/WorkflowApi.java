@@ -92,8 +92,12 @@ public final class WorkflowApi {
             @InQuery(fallback = "100") @Range(min = 1, max = MAX_PAGE) Integer maxResults,
             @InQuery(value = "The nextMarker of the page before", fallback = "") String marker) {}
 
-    /** It may be short or empty, and still have a next one. */
-    public record WorkflowPage(List<Summary> workflows, @Omittable String nextMarker) {}
+    /**
+     * It may be short or empty, and still have a next one.
+     *
+     * @param tags those of the filter. A node of an earlier version ignores them, and answers without them
+     */
+    public record WorkflowPage(List<Summary> workflows, @Omittable String nextMarker, @Omittable List<String> tags) {}
 
     /**
      * @param status as in {@link WorkflowDetail}

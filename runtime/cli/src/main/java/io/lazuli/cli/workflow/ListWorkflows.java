@@ -55,6 +55,9 @@ final class ListWorkflows extends HubCall {
         do {
             Reply<WorkflowApi.WorkflowPage> page = cloud().ask(WorkflowApi.LIST, new WorkflowApi.ListWorkflows(account(), hub(),
                     filter, Math.min(WorkflowApi.MAX_PAGE, wanted - found.size()), marker));
+            if (!filter.tags().isEmpty() && (page.value().tags() == null || page.value().tags().isEmpty())) {
+                throw new CliException("this node cannot search by tags; upgrade it first");
+            }
             found.addAll(page.elements(WorkflowApi.WorkflowPage::workflows, "workflows"));
             marker = page.value().nextMarker();
         } while (marker != null && found.size() < wanted);

@@ -7,6 +7,9 @@ import java.util.function.IntFunction;
 /** A step or a child: an operation that runs elsewhere, and whose result is recorded. */
 abstract class Call<T> extends Operation<T> {
 
+    /** The type of failure that a hub stores in place of a result, when a history is far beyond its limit. */
+    private static final String RESULT_NOT_KEPT = "ResultNotKept";
+
     private final Type resultType;
     private boolean atWork;
     private boolean windingDown;
@@ -57,7 +60,12 @@ abstract class Call<T> extends Operation<T> {
         atWork = false;
         switch (outcome) {
             case HistoryEvent.Completed completed -> succeed(() -> read(completed.result()));
-            case HistoryEvent.Failed failed -> failed(failed.failure());
+            case HistoryEvent.Failed failed -> {
+                if (failed.failure().type().equals(RESULT_NOT_KEPT)) {
+                    loseResult();
+                }
+                failed(failed.failure());
+            }
             default -> resume();
         }
     }

@@ -17,6 +17,7 @@ abstract class Operation<T> implements Pending<T> {
     /** Null unless it has succeeded. That can also happen after it was given up. */
     private Supplier<T> result;
     private Supplier<RuntimeException> failure;
+    private boolean resultLost;
 
     Operation(Flow flow) {
         this.flow = flow;
@@ -51,12 +52,20 @@ abstract class Operation<T> implements Pending<T> {
         return overAt() != NEVER;
     }
 
+    /** Also if the history has had no room for the result. */
     final boolean hasSucceeded() {
-        return result != null;
+        return result != null || resultLost;
     }
 
-    /** After a success. */
+    final void loseResult() {
+        resultLost = true;
+    }
+
+    /** After a success. It throws an {@link IllegalArgumentException} if the result is lost. */
     final T result() {
+        if (resultLost) {
+            throw new IllegalArgumentException("the history has had no room for the result of " + this);
+        }
         return result.get();
     }
 

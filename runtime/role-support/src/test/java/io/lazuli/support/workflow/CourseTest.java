@@ -149,6 +149,17 @@ class CourseTest {
         assertFails("LimitExceeded", refund(code));
     }
 
+    @Test
+    void aCompensationWhoseInputTheHistoryHasNotKeptIsNamed() throws InterruptedException {
+        WorkflowCode code = failing(flow -> flow.start(WORK, "book").compensateWith(UNDO).get());
+        history.proceed(code);
+        history.receive(LIMIT).receive(new HistoryEvent.Failed(0, new Failure("ResultNotKept", "no room", "", true)));
+
+        Action.Fail end = assertInstanceOf(Action.Fail.class, history.proceed(code).getFirst());
+
+        assertTrue(end.failure().message().endsWith("no room for the result of the step 'work'"), end.toString());
+    }
+
     private static TestHistory.Code charged(TestHistory.Code rest) {
         return flow -> {
             flow.compensateWith(UNDO, flow.call(WORK, "charge"));

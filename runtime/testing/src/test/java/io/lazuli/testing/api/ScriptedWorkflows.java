@@ -83,7 +83,7 @@ record ScriptedWorkflows(Script script) {
                 "purge", new WorkflowApi.Purged(2, null), "purgeFinished", new WorkflowApi.Purged(1_000, "more")));
         replies.put("list", new WorkflowApi.WorkflowPage(List.of(Views.summary(
                 new Snapshot(HEAD, Optional.empty(), Optional.empty(), Optional.empty()),
-                List.of(new HubReply.LaneView(true, "order", "2", false, false, false, 1, 60)))), "more"));
+                List.of(new HubReply.LaneView(true, "order", "2", false, false, false, 1, 60)))), "more", null));
         replies.put("restart", "order/2");
         replies.put("children", new WorkflowApi.ChildPage(List.of(new WorkflowApi.Descendant(0, new WorkflowApi.Summary(
                 "order/1/mail", "mail", null, "Running", 50, 50, null, "order/1", false, null), false, true)), "more"));

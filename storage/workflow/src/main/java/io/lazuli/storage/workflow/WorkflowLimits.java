@@ -15,9 +15,12 @@ public final class WorkflowLimits {
     /** Of one execution, with its inbox. */
     public static final int MAX_HISTORY_EVENTS = 50_000;
     public static final long MAX_HISTORY_BYTES = 32L << 20;
-    /** The workflow of a role that has passed any limit may grow to these, so that it can compensate. */
+    /**
+     * The workflow of a role that has passed any limit may grow to these, so that it can compensate. Each result that
+     * it keeps may be the input of a compensation.
+     */
     public static final int MAX_COMPENSATING_EVENTS = 3 * MAX_HISTORY_EVENTS;
-    public static final long MAX_COMPENSATING_BYTES = 72L << 20;
+    public static final long MAX_COMPENSATING_BYTES = 88L << 20;
     /** Signals are refused beyond these, so that no sender can end a workflow. */
     public static final int MAX_INBOX_EVENTS = 5_000;
     public static final long MAX_INBOX_BYTES = 8L << 20;

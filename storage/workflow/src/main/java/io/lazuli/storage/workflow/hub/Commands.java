@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.StringValue;
 import io.lazuli.storage.store.RowPage;
 import io.lazuli.storage.workflow.Events;
+import io.lazuli.storage.workflow.WorkToken;
 import io.lazuli.storage.workflow.WorkflowException.Reason;
 import io.lazuli.storage.workflow.WorkflowLimits;
 import io.lazuli.storage.workflow.proto.Ancestor;
@@ -180,7 +181,11 @@ final class Commands {
     }
 
     private static boolean isCancellation(Transition change, Signal signal) {
-        return change.head.getOfRole() && signal.getName().equals(Events.CANCEL_SIGNAL);
+        // A workflow is known to be of a role only from its first answer on.
+        boolean ofRole = change.head.getOfRole() || (change.hub.hasRewindLevel()
+                && change.hub.backlog.find(change.id, WorkToken.EPISODE) instanceof Work episode && episode.lease != null
+                && episode.lease.worker.profile.isRole());
+        return ofRole && signal.getName().equals(Events.CANCEL_SIGNAL);
     }
 
     /** The children of one that has finished may still run. */

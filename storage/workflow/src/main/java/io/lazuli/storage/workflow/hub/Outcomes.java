@@ -17,6 +17,9 @@ final class Outcomes {
     /** Beyond so many bytes, a workflow that compensates keeps the rest of its reserve for small events. */
     private static final long MAX_BYTES_WITH_RESULTS = WorkflowLimits.MAX_HISTORY_BYTES + (8 << 20);
     private static final int SMALL_EVENT_BYTES = 1 << 10;
+    /** By this type a role knows that the step or child has succeeded. */
+    private static final String RESULT_NOT_KEPT = "ResultNotKept";
+    private static final Failure NOT_BEGUN = Events.failure(Events.LIMIT_EXCEEDED, "the history is full, so it has not begun");
 
     private Outcomes() {}
 
@@ -46,6 +49,7 @@ final class Outcomes {
         change.historyExcess(1, Events.bytesOf(event)).ifPresent(change::exceedLimit);
         if (change.isOpen()) {
             change.receive(event);
+            failWaitingTasksIfFull(change);
         }
         change.save();
         return HubReply.CHANGED;
@@ -85,14 +89,30 @@ final class Outcomes {
         return HubReply.CHANGED;
     }
 
+    /** A step whose result cannot be kept could not be compensated, so it does not begin. */
+    private static void failWaitingTasksIfFull(Transition change) {
+        if (change.head.getOverLimit() && bytesOf(change.head) > WorkflowLimits.MAX_HISTORY_BYTES) {
+            for (Work task : change.hub.backlog.tasksOf(change.id).stream().filter(Work::isUntouched).toList()) {
+                Event failure = Events.taskFailed(task.key.taskId(), NOT_BEGUN);
+                close(change, failure, task.key.taskId());
+                change.receive(Events.at(change.nowMillis).mergeFrom(failure).build());
+            }
+        }
+    }
+
+    private static long bytesOf(HeadOrBuilder head) {
+        return head.getHistoryBytes() + Inbox.bytes(head);
+    }
+
     private static Event fitted(Transition change, Event outcome) {
         Event.Builder event = Events.at(change.nowMillis).mergeFrom(outcome);
         if (!change.head.getOverLimit() || Events.bytesOf(outcome) <= SMALL_EVENT_BYTES
-                || change.head.getHistoryBytes() + Inbox.bytes(change.head) < MAX_BYTES_WITH_RESULTS) {
+                || bytesOf(change.head) < MAX_BYTES_WITH_RESULTS) {
             return event.build();
         }
         Failed.Builder failed = Failed.newBuilder().setTaskId(Events.stepOf(outcome)).setFailure(
-                Events.failure(Events.LIMIT_EXCEEDED, "the history has no room for its outcome").toBuilder()
+                Events.failure(Events.isSuccess(outcome) ? RESULT_NOT_KEPT : Events.LIMIT_EXCEEDED,
+                        "the history has no room for its outcome").toBuilder()
                         .setPermanent(!outcome.hasTaskFailed() || outcome.getTaskFailed().getFailure().getPermanent()));
         return (outcome.hasTaskCompleted() || outcome.hasTaskFailed() ? event.setTaskFailed(failed)
                 : event.setChildFailed(failed)).build();

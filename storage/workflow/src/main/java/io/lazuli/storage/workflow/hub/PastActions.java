@@ -13,12 +13,14 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * The actions of a history, and which of them the code has chosen. The protocol has no retries, so they are told by their form: a
- * timer after a failure, and a call with the name and input of one that has failed. A role also tags them. Pure.
+ * timer after a failure, and a call with the name and input of one that has failed. A role tags them instead. Pure.
  */
 final class PastActions {
 
@@ -27,8 +29,14 @@ final class PastActions {
 
     private record Call(String name, String input) {}
 
-    /** The numbers of the failures of one episode, and how many timers it has set. */
-    private record Setback(List<Long> failures, long timers) {}
+    /** The failures of one episode that may be retried. */
+    private static final class Setback {
+        final List<Long> failures = new ArrayList<>();
+        int timers;
+        int retries;
+    }
+
+    private record Unanswered(long number, Setback setback) {}
 
     /** In their order, by their ids. */
     final SequencedMap<Integer, RewindPlan.Taken> all = new LinkedHashMap<>();
@@ -44,8 +52,9 @@ final class PastActions {
     private final boolean ofRole;
     /** By the id of a call, what the code had seen at its first attempt. */
     private final Map<Integer, Long> firstAttemptAt = new HashMap<>();
-    /** The numbers of the failures that no retry has followed yet. */
-    private final Map<Call, Deque<Long>> unanswered = new HashMap<>();
+    private final NavigableSet<Long> signals = new TreeSet<>();
+    /** The failures that no retry has followed yet. */
+    private final Map<Call, Deque<Unanswered>> unanswered = new HashMap<>();
     /** As {@link #lastDecisionAt}, without timers. */
     private long lastEffectAt;
 
@@ -57,30 +66,31 @@ final class PastActions {
         lastDecisionAt = seenTo;
         lastEffectAt = seenTo;
         List<Setback> setbacks = new ArrayList<>();
-        List<Long> failures = List.of();
-        long timers = 0;
         for (int number = 0; number < history.episodes().size(); number++) {
             EpisodeRow row = history.episodes().get(number);
             if (row.getStartedMillis() != 0) {
-                setbacks.add(new Setback(failures, timers));
-                failures = noteFailures(seenTo, row.getTakenTo());
+                setbacks.add(take(seenTo, row.getTakenTo()));
                 seenTo = row.getTakenTo();
-                timers = 0;
             }
             for (Event event : row.getEventsList().stream().filter(Events::isAction).toList()) {
-                add(new RewindPlan.Taken(event, number, seenTo),
-                        event.hasTimerCreated() ? ++timers <= failures.size() : repeats(event));
+                add(new RewindPlan.Taken(event, number, seenTo), !event.hasTimerCreated() ? repeats(event)
+                        : ++setbacks.getLast().timers <= setbacks.getLast().failures.size());
             }
         }
-        setbacks.add(new Setback(failures, timers));
         // A timer whose retry has not come yet may be for any failure of its episode.
-        setbacks.stream().filter(setback -> setback.timers > setback.failures.stream().filter(retried::contains).count())
+        setbacks.stream().filter(setback -> setback.timers > setback.retries)
                 .forEach(setback -> retried.addAll(setback.failures));
     }
 
-    /** Whether the code has had an effect after the episode of the call's first attempt. It may have gone on without the call. */
-    boolean isOvertaken(RewindPlan.Taken call) {
-        return lastEffectAt > firstAttemptAt.get(call.event().getId());
+    /**
+     * Whether the code may have gone on without the call. It has had an effect after the episode of the first attempt, or has
+     * seen a signal before the outcome.
+     *
+     * @param outcome its number; {@link Long#MAX_VALUE} if there is none
+     */
+    boolean isOvertaken(RewindPlan.Taken call, long outcome) {
+        long begunAt = firstAttemptAt.get(call.event().getId());
+        return lastEffectAt > begunAt || (signals.ceiling(begunAt) instanceof Long signal && signal < outcome);
     }
 
     static boolean fails(Event event) {
@@ -96,30 +106,34 @@ final class PastActions {
         return call.hasTaskScheduled() ? call.getTaskScheduled().getName() : call.getChildCreated().getName();
     }
 
-    /** Returns the numbers of those that may be retried. */
-    private List<Long> noteFailures(long from, long to) {
-        List<Long> failures = new ArrayList<>();
+    /** Notes the incoming events of one episode. */
+    private Setback take(long from, long to) {
+        Setback setback = new Setback();
         history.incoming().subMap(from, to).forEach((number, event) -> {
-            if (fails(event) && !(ofRole && isFinal(event)) && all.containsKey(Events.stepOf(event))) {
-                failures.add(number);
+            if (event.hasSignal()) {
+                signals.add(number);
+            } else if (fails(event) && !(ofRole && isFinal(event)) && all.containsKey(Events.stepOf(event))) {
+                setback.failures.add(number);
                 unanswered.computeIfAbsent(callOf(all.get(Events.stepOf(event)).event()), first -> new ArrayDeque<>())
-                        .add(number);
+                        .add(new Unanswered(number, setback));
             }
         });
-        return failures;
+        return setback;
     }
 
-    /** Notes the failure that the action answers, if it is a retry. */
+    /** Notes the failure that the action answers. A call that an SDK repeats after other effects is no mere retry. */
     private boolean repeats(Event action) {
-        boolean possible = ofRole ? action.getTaskScheduled().containsTags(FIRST_STEP_TAG) : !action.hasSignalSent();
-        Deque<Long> failures = possible ? unanswered.get(callOf(action)) : null;
+        Deque<Unanswered> failures = action.hasSignalSent() ? null : unanswered.get(callOf(action));
         if (failures == null || failures.isEmpty()) {
             return false;
         }
-        long failure = failures.remove();
-        retried.add(failure);
-        firstAttemptAt.put(action.getId(), firstAttemptAt.get(Events.stepOf(history.incoming().get(failure))));
-        return true;
+        Unanswered failure = failures.stream().filter(one -> one.setback.timers > one.setback.retries).findFirst()
+                .orElse(failures.getLast());
+        failures.remove(failure);
+        failure.setback.retries++;
+        retried.add(failure.number);
+        firstAttemptAt.put(action.getId(), firstAttemptAt.get(Events.stepOf(history.incoming().get(failure.number))));
+        return ofRole || failure.number >= lastEffectAt;
     }
 
     private void add(RewindPlan.Taken action, boolean retry) {
@@ -131,7 +145,10 @@ final class PastActions {
         lastEffectAt = retry || action.event().hasTimerCreated() ? lastEffectAt : action.seenTo();
     }
 
-    private static Call callOf(Event action) {
+    private Call callOf(Event action) {
+        if (ofRole) {
+            return new Call("", action.getTaskScheduled().getTagsOrDefault(FIRST_STEP_TAG, Integer.toString(action.getId())));
+        }
         StringValue input =
                 action.hasTaskScheduled() ? action.getTaskScheduled().getInput() : action.getChildCreated().getInput();
         return new Call(nameOf(action), input.getValue());

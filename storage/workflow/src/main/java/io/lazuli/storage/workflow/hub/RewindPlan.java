@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -28,6 +29,8 @@ public final class RewindPlan {
 
     /** It is in the message of a role's workflow that has ended so. */
     private static final String FAILED_COMPENSATIONS = "; compensations that have failed: ";
+    /** The types by which roles and SDKs pass on the failure of one step or of several. */
+    private static final Pattern FAILURE_OF_STEPS = Pattern.compile("Failed|Aggregate");
 
     /**
      * An action of the history.
@@ -76,14 +79,14 @@ public final class RewindPlan {
             }
         });
         actions.all.values().stream().filter(action -> !action.event.hasSignalSent()).forEach(this::decide);
-        if (tasks.stream().anyMatch(task -> !outcomes.containsKey(task.event.getId()))) {
-            history.incoming().tailMap(actions.lastActionAt).forEach((number, event) -> {
-                if (event.hasTimerFired() && actions.all.get(Events.stepOf(event)) instanceof Taken timer
-                        && dropped.add(number)) {
-                    timeouts.add(timer);
-                }
-            });
-        }
+        long lastRepeated = Stream.concat(tasks.stream(), children.stream().filter(Rejoined::rewinds).map(Rejoined::created))
+                .mapToLong(this::firstOutcomeOf).max().orElse(Long.MIN_VALUE);
+        history.incoming().tailMap(actions.lastActionAt).forEach((number, event) -> {
+            if (event.hasTimerFired() && number < lastRepeated && actions.all.get(Events.stepOf(event)) instanceof Taken timer
+                    && dropped.add(number)) {
+                timeouts.add(timer);
+            }
+        });
     }
 
     /** Why the workflow cannot be rewound. It continues a sentence whose subject is the workflow. */
@@ -122,9 +125,14 @@ public final class RewindPlan {
         return actions.lastActionAt;
     }
 
+    /** Its number, or {@link Long#MAX_VALUE} if there is none. */
+    private long firstOutcomeOf(Taken action) {
+        return outcomes.getOrDefault(action.event.getId(), List.of(Long.MAX_VALUE)).getFirst();
+    }
+
     private void decide(Taken action) {
         List<Long> numbers = outcomes.getOrDefault(action.event.getId(), List.of());
-        boolean overtaken = actions.isOvertaken(action);
+        boolean overtaken = actions.isOvertaken(action, firstOutcomeOf(action));
         boolean undone = !numbers.isEmpty() && isUndone(numbers.getFirst(), overtaken);
         Optional<Long> kept = numbers.stream()
                 .filter(number -> !undone || Events.isSuccess(history.incoming().get(number))).findFirst();
@@ -146,14 +154,17 @@ public final class RewindPlan {
     private boolean isUndone(long number, boolean overtaken) {
         Event outcome = history.incoming().get(number);
         return PastActions.fails(outcome) && number >= actions.lastDecisionAt && !actions.retried.contains(number)
+                && !outcome.getTaskFailed().getFailure().getType().equals(Rewinding.NOT_REPEATED)
                 && (!overtaken || (number < history.head().getInboxFrom() && hasCausedTheEnd(messageOf(outcome))));
     }
 
-    /** The JavaScript SDK passes on only the message, so that must be of one step alone. */
+    /** A worker repeats the message, alone or in a list. JavaScript does not name the step, so no other may have that message. */
     private boolean hasCausedTheEnd(String message) {
         return !message.isEmpty() && failedNames.get(message).size() == 1
                 && Stream.iterate(ending, Objects::nonNull, outer -> outer.hasCause() ? outer.getCause() : null)
-                        .anyMatch(cause -> cause.getMessage().contains(message));
+                        .filter(cause -> FAILURE_OF_STEPS.matcher(cause.getType()).find())
+                        .map(cause -> ": " + cause.getMessage() + "; ")
+                        .anyMatch(text -> text.contains(": " + message + "; ") || text.contains("; " + message + "; "));
     }
 
     /** A full history has dropped results, and the mark of a limit before an action makes a role end again. */

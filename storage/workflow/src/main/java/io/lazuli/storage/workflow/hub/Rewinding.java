@@ -28,6 +28,9 @@ import java.util.stream.Stream;
  */
 final class Rewinding {
 
+    /** The step may have run all the same, so no later rewind undoes this failure. */
+    static final String NOT_REPEATED = "NotRepeated";
+
     /** What a reopened step adds to a batch beside ids and names. */
     private static final int STEP_BYTES = 240;
 
@@ -138,7 +141,7 @@ final class Rewinding {
     }
 
     private static Event notRepeated(Event scheduled) {
-        return Events.taskFailed(scheduled.getId(), Events.failure("NotRepeated", "the workflow had gone on without the step '"
+        return Events.taskFailed(scheduled.getId(), Events.failure(NOT_REPEATED, "the workflow had gone on without the step '"
                 + scheduled.getTaskScheduled().getName() + "', so its rewind has not run that"));
     }
 

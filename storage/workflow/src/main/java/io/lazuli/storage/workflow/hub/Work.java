@@ -56,6 +56,11 @@ final class Work {
         return key.taskId == WorkToken.EPISODE;
     }
 
+    /** Whether no worker has had it. One that a former writer has left was delayed, and may have been out. */
+    boolean isUntouched() {
+        return deliveries == 0 && dueTick == 0;
+    }
+
     /** The row of an activity. */
     OpenTask row() {
         return OpenTask.newBuilder().setName(lane.key.name()).setVersion(lane.key.version()).setExecution(execution)

@@ -89,7 +89,7 @@ class RewindTest {
         sdk.pass(HOUR_MILLIS);
         sdk.answer("order", task("refund"));
         if (failsLate) {
-            sdk.fail("order", 0, "no stock");
+            sdk.fail("order", 0, "late");
         }
         sdk.succeed("order", 2);
         sdk.answer("order", failure("too late"));
@@ -276,6 +276,40 @@ class RewindTest {
 
         assertEquals(List.of(0), sdk.openTasks("order"));
         assertEquals("REWOUND", kinds(sdk.answer("order")).getLast());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aStepThatHasLostAgainstASignalBeforeABugDoesNotRunAtAnyRewind(boolean ofRole) {
+        ScriptedWork work = ofRole ? role : sdk;
+        work.start("order");
+        work.answer("order", task("ship"));
+        work.signal("order", "withdrawn", "");
+        work.answer("order", failure("a bug"));
+
+        work.rewind("order");
+        String notRepeated = work.answer("order").getLast().getTaskFailed().getFailure().getMessage();
+        work.signal("order", "more", "");
+        work.answer("order", failure(notRepeated));
+        work.rewind("order");
+
+        assertEquals(List.of(), work.openTasks("order"));
+    }
+
+    @Test
+    void aRefundThatRepeatsAnEarlierFailedCallIsNoRetry() {
+        sdk.start("order");
+        sdk.answer("order", task("release"));
+        sdk.fail("order", 0, "nothing to release");
+        sdk.answer("order", task("ship"));
+        sdk.fail("order", 1, "no stock");
+        sdk.answer("order", task("release"));
+        sdk.succeed("order", 2);
+        sdk.answer("order", failure("no stock"));
+
+        sdk.rewind("order");
+
+        assertEquals(List.of(), sdk.openTasks("order"));
     }
 
     @Test

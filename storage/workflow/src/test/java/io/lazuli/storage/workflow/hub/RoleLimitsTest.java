@@ -35,16 +35,18 @@ class RoleLimitsTest {
     @Test
     void aFullHistoryKeepsTheLastResultAndHasRoomForCompensations() {
         role.start("order");
-        role.answer("order", IntStream.range(0, 50).mapToObj(i -> task("read")).toArray(Action.Builder[]::new));
+        role.answer("order", IntStream.range(0, 60).mapToObj(i -> task("read")).toArray(Action.Builder[]::new));
+        role.lease("order", 49);
         IntStream.range(0, 50).forEach(step -> role.succeed("order", role.head("order").getExecution(), step, MEBIBYTE));
 
         List<String> seen = kinds(role.answer("order", task("refund")));
 
         assertEquals(1, Collections.frequency(seen, "LIMIT_EXCEEDED"));
+        assertEquals(List.of(60), role.openTasks("order"), "no step begins whose result could not be kept");
         assertTrue(seen.containsAll(List.of("TASK_COMPLETED 31", "TASK_FAILED 49")), seen.toString());
         assertInstanceOf(HubReply.Rejected.class, role.signal("order", "more", ""));
-        role.succeed("order", 50);
-        assertEquals("TASK_COMPLETED 50", kinds(role.answer("order", failure("the limit"))).getLast());
+        role.succeed("order", 60);
+        assertEquals("TASK_COMPLETED 60", kinds(role.answer("order", failure("the limit"))).getLast());
     }
 
     @Test
@@ -82,6 +84,17 @@ class RoleLimitsTest {
 
         assertEquals(idChars == 36 ? WorkflowLimits.MAX_OPEN_STEPS : 0, hub.workflow(id).steps.size());
         assertEquals(idChars != 36, role.head(id).getOverLimit());
+    }
+
+    @Test
+    void aCancellationDuringTheFirstEpisodeIsNotLeftBehindItsHold() {
+        role.start("order");
+        Lease lease = role.lease("order", WorkToken.EPISODE);
+        role.signal("order", Events.CANCEL_SIGNAL, "");
+
+        hub.apply(Command.newBuilder().setId("order").setHold(HoldRequest.newBuilder().setToken(lease.token).setCode("code")));
+
+        assertEquals(List.of("STARTED", "SIGNAL"), kinds(role.answer("order")));
     }
 
     @Test

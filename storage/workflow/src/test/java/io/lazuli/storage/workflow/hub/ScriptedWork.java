@@ -62,7 +62,8 @@ final class ScriptedWork {
 
     static Action.Builder failure(String message, Compensation compensation) {
         return Action.newBuilder().setEnd(
-                End.newBuilder().setStatus(Status.FAILED).setFailure(Events.failure("E", message)).setCompensation(compensation));
+                End.newBuilder().setStatus(Status.FAILED).setCompensation(compensation)
+                        .setFailure(Events.failure("TaskFailedError", message)));
     }
 
     Action.Builder timer(long delayMillis) {

@@ -47,7 +47,8 @@ public record WorkflowAdmin(Backing backing, Hooks.RoleKinds roleKinds) implemen
                     ? Backing.overview(hub) : CompletableFuture.completedStage(Optional.empty());
             return overview.thenApply(known -> new WorkflowApi.WorkflowPage(shown.stream()
                     .map(found -> Views.summary(found, known.map(HubReply.Overview::lanes).orElse(List.of()))).toList(),
-                    page.cursor().isEmpty() ? null : page.cursor()));
+                    page.cursor().isEmpty() ? null : page.cursor(),
+                    request.filter().tags().isEmpty() ? null : request.filter().tags()));
         });
     }
 
