@@ -325,6 +325,19 @@ class ProtocolTest {
     }
 
     @Test
+    void aHubsStepTimeoutFailsTheStepOfAnSdkSoThatItMayBeRetried() {
+        cloud.command("workflow", "hub", "create", name, "--step-timeout", "1s");
+        RawHub.Worker worker = hub.work();
+        hub.start("one", "flow");
+        hub.answer(worker.next(), task(0, "hangs", ""));
+        assertTrue(worker.next().hasTask());
+
+        Failure failure = worker.next().getEpisode().getFreshList().getLast().getTaskFailed().getFailure();
+
+        assertEquals(List.of("TimeoutException", false), List.of(failure.getType(), failure.getPermanent()));
+    }
+
+    @Test
     void thePolicyOfReuseIsReadAsItsSdkMeansIt() {
         hub.start("one", "first");
         try (RawHub go = new RawHub(Channels.plain(cloud.workflowEndpoint("node-1"), "grpc-go/1.65.0"), name, "")) {
