@@ -67,6 +67,7 @@ final class Lane {
     /** One process at a time is emptied, so the others go on with the rest of the work. */
     private Worker idleIsolatedWorker() {
         if (isolated == null || isolated.process.isolatedBy != this || !isolated.takesWork() || !workers.contains(isolated)) {
+            // The former choice must not count as isolated in this search.
             isolated = null;
             isolated = workers.stream().filter(worker -> worker.takesWork() && !worker.process.isIsolated())
                     .min(Comparator.comparingInt(worker -> worker.process.leases())).orElse(null);

@@ -58,8 +58,7 @@ final class Transition {
         String executionId = started.getExecution().getExecutionId().getValue();
         head.setExecution(hub.nextNumber()).setExecutionId(executionId.isEmpty() ? hub.randomId() : executionId)
                 .setName(started.getName()).clearVersion().clearEpisodeRows().clearHistoryEvents().clearHistoryBytes()
-                .clearSentBelow().clearChildrenBelow()
-                .clearRewoundFrom().clearOverLimit();
+                .clearSentBelow().clearChildrenBelow().clearRewoundFrom().clearOverLimit();
         if (hub.hasRewindLevel()) {
             head.setRoundMillis(nowMillis);
             Events.copy(started.hasParent(), started.getParent(), head::setParentInfo);

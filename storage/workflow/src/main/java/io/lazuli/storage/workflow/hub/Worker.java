@@ -24,7 +24,6 @@ final class Worker {
     long syncNanos;
     /** Its session is late, so it gets nothing new. */
     boolean silent;
-
     /** Whether the hub has taken an answer to one of its items. */
     boolean hasAnswered;
 
