@@ -136,7 +136,7 @@ final class EpisodeRecording {
             return Optional.of("each step needs an id of its own, but the worker has used " + repeated.get().getId() + " twice");
         }
         long more = actions.stream().filter(action -> !action.hasSignal()).count();
-        long free = WorkflowLimits.MAX_OPEN_STEPS + (head.getOverLimit() ? COMPENSATING_STEPS : 0) - change.workflow.steps.size();
+        int free = WorkflowLimits.MAX_OPEN_STEPS + (head.getOverLimit() ? COMPENSATING_STEPS : 0) - change.workflow.steps.size();
         // The activities of one workflow are counted one by one, so that is done last.
         if (more > 0 && more + change.hub.backlog.tasks() > free && more + change.hub.backlog.tasksOf(change.id).size() > free) {
             return Optional.of("a workflow has at most " + WorkflowLimits.MAX_OPEN_STEPS
