@@ -115,9 +115,9 @@
               <copy file="${root}/samples/cart/target/cart.jar" todir="${lazuli.distribution}/samples" preservelastmodified="true"/>
               <copy file="${root}/samples/order/target/order.jar" todir="${lazuli.distribution}/samples" preservelastmodified="true"/>
               <copy file="${root}/samples/soap/target/soap.war" todir="${lazuli.distribution}/samples" preservelastmodified="true"/>
-              <delete><fileset dir="${root}/runtime" includes="servlet-*/target/lib/lazuli-*.jar" excludes="**/*-${project.version}.jar"/></delete>
-              <sync todir="${lazuli.distribution}/servlet/javax"><fileset dir="${root}/runtime/servlet-javax/target/lib"/></sync>
-              <sync todir="${lazuli.distribution}/servlet/jakarta"><fileset dir="${root}/runtime/servlet-jakarta/target/lib"/></sync>
+              <delete><fileset dir="${root}/runtime/compute" includes="servlet-*/target/lib/lazuli-*.jar" excludes="**/*-${project.version}.jar"/></delete>
+              <sync todir="${lazuli.distribution}/servlet/javax"><fileset dir="${root}/runtime/compute/servlet-javax/target/lib"/></sync>
+              <sync todir="${lazuli.distribution}/servlet/jakarta"><fileset dir="${root}/runtime/compute/servlet-jakarta/target/lib"/></sync>
               <copy todir="${lazuli.distribution}/feeder-lib" preservelastmodified="true"><fileset dir="${sample}/feeder-lib"/></copy>
               <copy todir="${lazuli.distribution}/conf" preservelastmodified="true"><fileset dir="${root}/conf"/></copy>
               <!-- The manual, and all that it links to. -->
@@ -125,12 +125,13 @@
                 <fileset dir="${root}">
                   <include name="LICENSE"/><include name="README.md"/>
                   <include name="runtime/*/*.md"/><include name="storage/*/*.md"/>
+                  <include name="runtime/*/*/*.md"/><include name="storage/*/*/*.md"/>
                   <include name="runtime/docs/*.png"/><include name="samples/*/docs/*"/>
                   <include name="samples/*/README.md"/><include name="samples/*/pom.xml"/><include name="samples/*/src/**"/>
-                  <include name="runtime/cluster/src/main/resources/lazuli-crowded.conf"/>
+                  <include name="runtime/platform/cluster/src/main/resources/lazuli-crowded.conf"/>
                   <include name="storage/conformance/clients/nginx.conf"/><include name="storage/conformance/clients/jobs.sh"/>
-                  <include name="storage/protocol/src/main/resources/reference.conf"/>
-                  <include name="storage/workflow/src/main/protobuf/lazuli/workflow/stored.proto"/>
+                  <include name="storage/engine/protocol/src/main/resources/reference.conf"/>
+                  <include name="storage/services/workflow/src/main/protobuf/lazuli/workflow/stored.proto"/>
                 </fileset>
               </copy>
               <copy todir="${lazuli.distribution}/bin" preservelastmodified="true"><fileset dir="${root}/runtime/bin"/></copy>

@@ -5,7 +5,7 @@
     <groupId>io.lazuli</groupId>
     <artifactId>lazuli</artifactId>
     <version>${revision}</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>lazuli-gateway</artifactId>
   <name>Lazuli gateway</name>

@@ -5,7 +5,7 @@
     <groupId>io.lazuli</groupId>
     <artifactId>lazuli</artifactId>
     <version>${revision}</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>lazuli-console</artifactId>
   <name>Lazuli console</name>
@@ -26,8 +26,8 @@
   <build>
     <resources>
       <resource><directory>src/main/resources</directory></resource>
-      <resource><directory>../docs</directory><targetPath>io/lazuli/console/manual/runtime/docs</targetPath></resource>
-      <resource><directory>../..</directory><targetPath>io/lazuli/console/manual</targetPath>
+      <resource><directory>../../docs</directory><targetPath>io/lazuli/console/manual/runtime/docs</targetPath></resource>
+      <resource><directory>../../..</directory><targetPath>io/lazuli/console/manual</targetPath>
         <includes><include>README.md</include><include>samples/*/README.md</include>
           <include>samples/*/docs/*</include></includes></resource>
     </resources>

@@ -5,7 +5,7 @@
     <groupId>io.lazuli</groupId>
     <artifactId>lazuli</artifactId>
     <version>${revision}</version>
-    <relativePath>../../pom.xml</relativePath>
+    <relativePath>../../../pom.xml</relativePath>
   </parent>
   <artifactId>lazuli-meter</artifactId>
   <name>Lazuli meter</name>
@@ -29,7 +29,7 @@
     <resources>
       <resource><directory>src/main/resources</directory></resource>
       <resource>
-        <directory>../../conf</directory>
+        <directory>../../../conf</directory>
         <includes><include>prices.txt</include></includes>
         <targetPath>io/lazuli/meter/price</targetPath>
       </resource>

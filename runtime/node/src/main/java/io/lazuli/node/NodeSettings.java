@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * What a node is, read once at its start; each key is documented in the {@code reference.conf} of {@code runtime/service}.
+ * What a node is, read once at its start; each key is documented in the {@code reference.conf} of {@code runtime/platform/service}.
  *
  * @param configuredId the id that the configuration asks for, empty to keep or make one
  * @param host where others reach this node

@@ -41,7 +41,7 @@ class LauncherTest {
             Files.createFile(distribution.resolve(file));
         }
         launcher = distribution.resolve("bin/lazuli");
-        Files.copy(Path.of("..", "bin", "lazuli"), launcher);
+        Files.copy(Path.of("../../bin/lazuli"), launcher);
         assertTrue(launcher.toFile().setExecutable(true));
     }
 

@@ -68,7 +68,7 @@ class ManualTest {
     void everyShippedPageIsThereAndEveryLinkFindsItsSection() throws IOException {
         Manual shipped = Manual.shipped();
         List<String> names = list(shipped, "contents", "pages").stream().map(page -> page.getString("name")).toList();
-        try (Stream<Path> docs = Files.list(Path.of("../docs"))) {
+        try (Stream<Path> docs = Files.list(Path.of("../../docs"))) {
             assertEquals(List.of(), docs.map(file -> file.getFileName().toString()).filter(file -> file.endsWith(".md"))
                     .filter(file -> !names.contains(file.replace(".md", ""))).toList());
         }

@@ -23,7 +23,7 @@ class BuildVersionTest {
     @Test
     void sourcesWithoutGitHaveAVersionAndNoCommit() throws Exception {
         Path script = Files.createDirectories(sources.resolve("runtime/dist")).resolve("describe-build");
-        Files.copy(Path.of("../dist/describe-build"), script);
+        Files.copy(Path.of("../../dist/describe-build"), script);
         assertEquals(0, new ProcessBuilder("sh", script.toString(), "0.1.0-SNAPSHOT")
                 .redirectOutput(sources.resolve("build.properties").toFile()).start().waitFor());
         assertEquals(List.of("lazuli 0.1", "version: 0.1.0-SNAPSHOT", "commit: unknown", LEVELS), BuildVersion.of(sources));

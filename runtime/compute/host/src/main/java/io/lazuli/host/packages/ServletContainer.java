@@ -50,7 +50,7 @@ public record ServletContainer(List<String> arguments, Path libraries) {
     /** Beside {@code lib}. A node that runs from the modules of a checkout, as in a test, takes the distribution built there. */
     private static Path find(ServletApi api) {
         Path jars = ownJar().getParent();
-        List<Path> places = Stream.of(jars.resolveSibling(FOLDER), jars.resolve("../../node/target/lazuli/" + FOLDER))
+        List<Path> places = Stream.of(jars.resolveSibling(FOLDER), jars.resolve("../../../node/target/lazuli/" + FOLDER))
                 .map(folder -> folder.resolve(api.word()).normalize()).toList();
         return places.stream().filter(Files::isDirectory).findFirst().orElseThrow(() -> new StartFailure(
                 StartFailure.Kind.LASTING, "this installation lacks the servlet container " + FOLDER + "/" + api.word()

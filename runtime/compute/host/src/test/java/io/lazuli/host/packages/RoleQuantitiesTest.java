@@ -30,8 +30,8 @@ class RoleQuantitiesTest {
     @Test
     void theDurationsAndSizesOfTheManualAreAcceptedInFilesAndOptions() throws IOException {
         Set<String> texts = new TreeSet<>();
-        try (Stream<Path> manual = Files.list(Path.of("../docs"))) {
-            Stream<Path> pages = Stream.concat(manual, Stream.of(Path.of("../../README.md")));
+        try (Stream<Path> manual = Files.list(Path.of("../../docs"))) {
+            Stream<Path> pages = Stream.concat(manual, Stream.of(Path.of("../../../README.md")));
             for (Path page : pages.filter(file -> file.toString().endsWith(".md")).toList()) {
                 Files.readAllLines(page).forEach(line -> (line.startsWith("| `") ? IN_ROW : EXAMPLE).matcher(line).results()
                         .forEach(found -> texts.add(found.group(1))));

@@ -27,7 +27,7 @@ import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A node's part of metering and quotas; see {@code runtime/meter/DESIGN.md}. Its tasks block. */
+/** A node's part of metering and quotas; see {@code runtime/services/meter/DESIGN.md}. Its tasks block. */
 final class Metering {
 
     private static final Logger LOG = LoggerFactory.getLogger(Metering.class);

@@ -135,8 +135,8 @@ class MonitoringTest {
             }
             end(monitoring.gatewayRequests().begin("shop", new DefaultHttpHeaders()));
             int port = await(monitoring.endpoint().listen(vertx, HOST, 0));
-            String named = Files.readString(Path.of("../../conf/monitoring/dashboard.json"))
-                    + Files.readString(Path.of("../../conf/monitoring/alerts.yml"));
+            String named = Files.readString(Path.of("../../../conf/monitoring/dashboard.json"))
+                    + Files.readString(Path.of("../../../conf/monitoring/alerts.yml"));
 
             stack.kit.createTestProbe().awaitAssert(Duration.ofMinutes(1), () -> {
                 String text = get(port, "/metrics", "").body() + BoundedLabelsTest.instances(new InstanceSamples(1), "web:0");

@@ -30,8 +30,8 @@ final class FutureVersion {
     /** The level that only the future understands. */
     static final int LEVEL = FormatLevel.UNDERSTOOD.highest() + 1;
 
-    private static final String LEVELS = "runtime/kernel/src/main/java/io/lazuli/kernel/FormatLevel.java";
-    private static final String STORE = "storage/store/src/main/java/io/lazuli/storage/store/";
+    private static final String LEVELS = "runtime/base/kernel/src/main/java/io/lazuli/kernel/FormatLevel.java";
+    private static final String STORE = "storage/engine/store/src/main/java/io/lazuli/storage/store/";
 
     private FutureVersion() {}
 
