@@ -175,7 +175,7 @@ class EveryTestRunsTest {
         }
         assertEquals(declared, sources().flatMap(source -> source.areas().stream()).collect(Collectors.toSet()));
 
-        String manual = Files.readString(ROOT.resolve("runtime/docs/contributing.md"));
+        String manual = Files.readString(ROOT.resolve("runtime/docs/internals/contributing.md"));
         assertEquals(List.of(), Stream.concat(declared.stream().map(area -> area.toLowerCase(Locale.ROOT)),
                 sources().filter(source -> source.areas().contains(PROMISES)).map(TestSource::name))
                 .filter(name -> !manual.contains("`" + name + "`")).toList(), "what contributing.md lacks");

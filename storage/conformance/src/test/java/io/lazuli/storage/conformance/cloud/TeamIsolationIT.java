@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
 @Tag(Area.TLS)
 class TeamIsolationIT {
 
-    private static final Path MANUAL = Path.of("../../runtime/docs/security.md");
+    private static final Path MANUAL = Path.of("../../runtime/docs/access/security.md");
     private static final String NODE = "node-1";
     private static final String NOBODY = "65534";
     private static final int FIRST_PORT_OF_SYSTEM = 32_768;

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Needs(Prerequisite.CURL)
 class TutorialIT {
 
-    private static final Path PAGE = Path.of("../../runtime/docs/tutorial.md");
+    private static final Path PAGE = Path.of("../../runtime/docs/start/tutorial.md");
     private static final Path DISTRIBUTION = Path.of("../../runtime/node/target/lazuli").toAbsolutePath().normalize();
     private static final String LAZULI = "lazuli ";
     private static final String SHOWN_GATEWAY_PORT = ":10088";
