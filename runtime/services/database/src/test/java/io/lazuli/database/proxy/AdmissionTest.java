@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.lazuli.database.model.Topology.Route;
 import io.lazuli.kernel.DatabasePorts;
 import io.lazuli.kernel.HostPort;
+import io.lazuli.service.PortOwner;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -139,8 +140,8 @@ class AdmissionTest {
     @Test
     void aPortTellsWhoseItIs() throws Exception {
         start("");
-        assertEquals(PortOwner.STRANGER, PortOwner.of(edge.address(DatabasePorts.WRITE), "theirs"));
-        assertEquals(PortOwner.OWN_CLOUD, PortOwner.of(edge.address(DatabasePorts.WRITE), "ours"));
-        assertEquals(PortOwner.NOBODY, PortOwner.of(new HostPort(HOST, edge.reservePort()), "ours"));
+        assertEquals(PortOwner.STRANGER, EdgePorts.probe(edge.address(DatabasePorts.WRITE), "theirs"));
+        assertEquals(PortOwner.OWN_CLOUD, EdgePorts.probe(edge.address(DatabasePorts.WRITE), "ours"));
+        assertEquals(PortOwner.NOBODY, EdgePorts.probe(new HostPort(HOST, edge.reservePort()), "ours"));
     }
 }
