@@ -2,7 +2,7 @@ package io.lazuli.bench;
 
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.gateway.Gateway;
-import io.lazuli.gateway.GatewayPlace;
+import io.lazuli.gateway.GatewayLocation;
 import io.lazuli.gateway.GatewaySettings;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceState;
@@ -45,7 +45,7 @@ final class GatewayProcess {
     }
 
     public static void main(String[] args) throws IOException {
-        GatewayPlace place = new GatewayPlace("bench", "bench", LOOPBACK, Integer.parseInt(args[0]), 0, "", false);
+        GatewayLocation place = new GatewayLocation("bench", "bench", LOOPBACK, Integer.parseInt(args[0]), 0, "", false);
         WebInstance origin =
                 new WebInstance(new InstanceKey("bench", "web", 0), LOOPBACK, Integer.parseInt(args[1]), InstanceState.READY, "");
         GatewaySettings settings = GatewaySettings.of(ConfigFactory.load());

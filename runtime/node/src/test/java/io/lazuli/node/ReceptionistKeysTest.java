@@ -3,9 +3,9 @@ package io.lazuli.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lazuli.cluster.Roster;
-import io.lazuli.database.archive.RestoreDesk;
+import io.lazuli.database.archive.RestoreEndpoint;
+import io.lazuli.database.board.AgentReport;
 import io.lazuli.database.board.AgentRequest;
-import io.lazuli.database.board.Bulletin;
 import io.lazuli.database.proxy.DatabaseEdge;
 import io.lazuli.gateway.feed.GatewayFeed;
 import io.lazuli.host.GatewayDemand;
@@ -27,6 +27,6 @@ class ReceptionistKeysTest {
                 .filter(line -> !line.startsWith("#")).toList();
         assertEquals(released, Stream.of(Roster.SERVICE_KEY, Informant.keyOf("node-1"), GatewayFeed.SERVICE_KEY,
                 NodeAgentProtocol.SERVICE_KEY, WebPublisher.SERVICE_KEY, WebPublisher.GATEWAYS_KEY, AgentRequest.KEY,
-                Bulletin.KEY, DatabaseEdge.SERVICE_KEY, RestoreDesk.KEY, GatewayDemand.KEY).map(Object::toString).toList());
+                AgentReport.KEY, DatabaseEdge.SERVICE_KEY, RestoreEndpoint.KEY, GatewayDemand.KEY).map(Object::toString).toList());
     }
 }

@@ -12,7 +12,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * </pre>
  *
  * <p>The cloud reaches a level when every node can read it, never before and never back (the store's
- * {@code FormatKeeper}). A component added at the end of a message needs no level.
+ * {@code FormatUpgrader}). A component added at the end of a message needs no level.
  *
  * <p>Levels: 2 is the first. Rows, events and entries that the release {@code 78f5267} has stored are of level 2, too;
  * its messages are not ({@link FormatRange#FIRST_RELEASE}). 3 is {@link #SELF_HEALING}, 4 {@link #WEB_ROLES},

@@ -34,7 +34,7 @@ final class DiskFolder {
         SortedMap<String, Item> items = new TreeMap<>();
         try (DirectoryStream<Path> paths = Files.newDirectoryStream(folder)) {
             for (Path path : paths) {
-                item(path).ifPresent(item -> items.put(Names.of(path.getFileName()), item));
+                item(path).ifPresent(item -> items.put(FileNameDecoder.of(path.getFileName()), item));
             }
         } catch (DirectoryIteratorException e) {
             throw e.getCause();
@@ -63,9 +63,9 @@ final class DiskFolder {
 
     /** An absolute target inside the folder becomes relative, so that it holds wherever the package is unpacked. */
     private String target(Path link) throws IOException {
-        String target = Names.of(Files.readSymbolicLink(link));
+        String target = FileNameDecoder.of(Files.readSymbolicLink(link));
         for (Path folder : target.startsWith("/") ? List.of(top, named) : List.<Path>of()) {
-            String prefix = Names.of(folder);
+            String prefix = FileNameDecoder.of(folder);
             if ((target + "/").startsWith(prefix + "/")) {
                 String up = "../".repeat(link.getNameCount() - top.getNameCount() - 1);
                 String relative = up + target.substring(Math.min(target.length(), prefix.length() + 1));

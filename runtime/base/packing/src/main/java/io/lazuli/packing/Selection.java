@@ -49,7 +49,7 @@ final class Selection {
     private void add(Item.Folder folder, List<String> above, List<IgnoreRule> inherited) throws IOException, PackingException {
         SortedMap<String, Item> items = folder.listing().list();
         if (items.containsKey("cloud.lock") && items.keySet().stream().anyMatch(name -> name.startsWith("node-"))) {
-            leftOut.add("the data of the cloud in " + Names.join(String.join("/", above), "").replaceFirst("^$", "./"));
+            leftOut.add("the data of the cloud in " + FileNameDecoder.join(String.join("/", above), "").replaceFirst("^$", "./"));
             return;
         }
         List<IgnoreRule> rules = rules(items.get(IGNORE_FILE), above, inherited);
@@ -74,7 +74,7 @@ final class Selection {
         if (ignoreFile == null) {
             return inherited;
         }
-        String path = Names.join(String.join("/", folder), IGNORE_FILE);
+        String path = FileNameDecoder.join(String.join("/", folder), IGNORE_FILE);
         if (!(ignoreFile instanceof Item.File file)) {
             throw new PackingException("'" + path + "' must be a file, not a link or a folder");
         }

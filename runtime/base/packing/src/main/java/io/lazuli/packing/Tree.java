@@ -58,7 +58,7 @@ public final class Tree {
 
     /** Returns its path. @param item empty for a folder */
     private String put(String folder, String name, Optional<Item> item) throws PackingException {
-        String path = Names.join(folder, name);
+        String path = FileNameDecoder.join(folder, name);
         Item before = folders.get(folder).get(name);
         if (before != null && (before instanceof Item.Folder) == item.isPresent()) {
             throw new PackingException("the archive has '" + path + "' both as a folder and as a file or link");
@@ -134,7 +134,7 @@ public final class Tree {
 
     private void walk(String folder, Visitor visitor) throws IOException, PackingException {
         for (Map.Entry<String, Item> entry : folders.get(folder).entrySet()) {
-            String path = Names.join(folder, entry.getKey());
+            String path = FileNameDecoder.join(folder, entry.getKey());
             visitor.visit(path, entry.getValue());
             if (entry.getValue() instanceof Item.Folder) {
                 walk(path, visitor);

@@ -33,7 +33,7 @@ final class TreeCheck {
 
     private static void checkName(String path) throws PackingException {
         String name = path.substring(path.lastIndexOf('/') + 1);
-        if (name.indexOf(Names.UNREADABLE) >= 0) {
+        if (name.indexOf(FileNameDecoder.UNREADABLE) >= 0) {
             throw new PackingException("the name of '" + path + "' is not in UTF-8; rename it, or " + IGNORE_IT);
         }
         if (name.contains("\\") || name.contains("\0")) {

@@ -76,7 +76,7 @@ final class ZipReader {
     }
 
     private String name(byte[] bytes, ZipEntry entry) {
-        return Names.utf8(bytes).or(() -> unicodePath(entry)).orElseGet(() -> {
+        return FileNameDecoder.utf8(bytes).or(() -> unicodePath(entry)).orElseGet(() -> {
             guessedName = Optional.of(new String(bytes, LEGACY));
             return guessedName.get();
         });
@@ -89,7 +89,7 @@ final class ZipReader {
             byte[] field = new byte[Math.min(extra.getChar(), extra.remaining())];
             extra.get(field);
             if (id == UNICODE_PATH && field.length > UNICODE_PATH_HEAD_BYTES) {
-                return Names.utf8(Arrays.copyOfRange(field, UNICODE_PATH_HEAD_BYTES, field.length));
+                return FileNameDecoder.utf8(Arrays.copyOfRange(field, UNICODE_PATH_HEAD_BYTES, field.length));
             }
         }
         return Optional.empty();

@@ -210,13 +210,13 @@ class PackerTest {
     @Test
     void stampsChangeWithThePackageButNotWithWhatStaysOut() throws Exception {
         Path folder = Folders.write(root, PROCFILE, ".lazuliignore=*.log", "node_modules/a/index.js=");
-        Map<String, String> first = FolderStamps.of(folder);
+        Map<String, String> first = FolderFingerprints.of(folder);
         Files.writeString(folder.resolve("app.log"), "x");
         Files.writeString(folder.resolve(".env"), "x");
-        assertEquals(first, FolderStamps.of(folder));
+        assertEquals(first, FolderFingerprints.of(folder));
         assertFalse(first.containsKey("node_modules/a/index.js"));
         Files.writeString(folder.resolve("node_modules/.package-lock.json"), "x");
-        assertNotEquals(first, FolderStamps.of(folder));
+        assertNotEquals(first, FolderFingerprints.of(folder));
     }
 
     private String digest(Path source) throws Exception {

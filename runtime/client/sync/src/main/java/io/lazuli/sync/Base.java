@@ -10,14 +10,14 @@ import java.time.Instant;
  * @param attributes that need not be sent
  * @param md5 as the blob named it; it only helps to find a similar file
  */
-record Base(String etag, String sha256, Stamp stamp, Remote.Attributes attributes, String md5) {
+record Base(String etag, String sha256, FileFingerprint stamp, Remote.Attributes attributes, String md5) {
 
     static Base ofFolder(String etag) {
-        Stamp none = new Stamp(0, Instant.EPOCH, Instant.EPOCH, 0, false, Instant.EPOCH);
+        FileFingerprint none = new FileFingerprint(0, Instant.EPOCH, Instant.EPOCH, 0, false, Instant.EPOCH);
         return new Base(etag, "", none, none.attributes(), "");
     }
 
-    static Base of(Remote.Blob blob, String sha256, Stamp stamp) {
+    static Base of(Remote.Blob blob, String sha256, FileFingerprint stamp) {
         return new Base(blob.etag(), sha256, stamp, stamp.attributes(), blob.md5());
     }
 
@@ -25,7 +25,7 @@ record Base(String etag, String sha256, Stamp stamp, Remote.Attributes attribute
         return sha256.isEmpty();
     }
 
-    Base with(Stamp newStamp) {
+    Base with(FileFingerprint newStamp) {
         return new Base(etag, sha256, newStamp, attributes, md5);
     }
 

@@ -18,8 +18,8 @@ final class Connection {
     private final RemoteView view;
     private final Records records;
     private final Mailbox mailbox;
-    private final Teller teller;
-    private final Pace pace;
+    private final SyncReporter teller;
+    private final SyncTiming pace;
     private final boolean once;
     private int failures;
     private long awaySince;
@@ -29,7 +29,7 @@ final class Connection {
     private boolean behind;
     private boolean ended;
 
-    Connection(Remote remote, RemoteView view, Records records, Mailbox mailbox, Teller teller, Pace pace, boolean once) {
+    Connection(Remote remote, RemoteView view, Records records, Mailbox mailbox, SyncReporter teller, SyncTiming pace, boolean once) {
         this.remote = remote;
         this.view = view;
         this.records = records;
@@ -70,7 +70,7 @@ final class Connection {
         do {
             String cursor = view.cursor().orElseThrow();
             // Nothing is being written, so all own writes lie before this request.
-            apply(call(() -> remote.changes(cursor, Duration.ZERO)), Pace.now() + 1, changed);
+            apply(call(() -> remote.changes(cursor, Duration.ZERO)), SyncTiming.now() + 1, changed);
         } while (behind);
     }
 
@@ -78,7 +78,7 @@ final class Connection {
     long poll(long now, Consumer<String> changed) {
         long due = Math.max(nextPoll, pausedUntil);
         if (polling || now < due) {
-            return polling ? Agenda.NEVER : due;
+            return polling ? SyncQueue.NEVER : due;
         }
         polling = true;
         String cursor = view.cursor().orElseThrow();
@@ -93,12 +93,12 @@ final class Connection {
                 Remote.Changes changes = result.run();
                 answered();
                 apply(changes, now, changed);
-                nextPoll = behind ? 0 : Pace.now() + POLL_PAUSE_MILLIS;
+                nextPoll = behind ? 0 : SyncTiming.now() + POLL_PAUSE_MILLIS;
             } catch (RemoteException e) {
                 failed(e);
             }
         });
-        return Agenda.NEVER;
+        return SyncQueue.NEVER;
     }
 
     /** The answer of a poll that is still under way is dropped. */
@@ -130,7 +130,7 @@ final class Connection {
             } catch (RemoteException e) {
                 failed(e);
             }
-            while (Pace.now() < pausedUntil) {
+            while (SyncTiming.now() < pausedUntil) {
                 mailbox.checkStop();
                 mailbox.read(pausedUntil);
             }
@@ -151,7 +151,7 @@ final class Connection {
         if (failure.reason() == Reason.OTHER_HISTORY) {
             throw view.otherHistory("The cloud says: " + failure.getMessage() + ".");
         }
-        long now = Pace.now();
+        long now = SyncTiming.now();
         if (failure.reason() != Reason.UNREACHABLE || (once && failures > 0 && now - awaySince > pace.patience().toMillis())) {
             throw failure;
         }

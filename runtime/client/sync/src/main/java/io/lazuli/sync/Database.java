@@ -41,7 +41,7 @@ final class Database implements AutoCloseable {
                 agreed_modified integer, agreed_executable integer, md5 text) without rowid""",
             "create index entries_by_fold on entries (fold) where base_etag is not null",
             "create index entries_by_content on entries (sha256, agreed_modified) where sha256 is not null",
-            "create index entries_by_length on entries (length) where length >= " + Stamp.LARGE,
+            "create index entries_by_length on entries (length) where length >= " + FileFingerprint.LARGE,
             "create table unconfirmed (id integer primary key, name text not null, etag text not null, made integer not null)",
             "create index unconfirmed_by_name on unconfirmed (name)",
             """
@@ -161,7 +161,7 @@ final class Database implements AutoCloseable {
         Function.create(connection, "fold_name", new Function() {
             @Override
             protected void xFunc() throws SQLException {
-                result(Names.fold(value_text(0)));
+                result(SyncPaths.fold(value_text(0)));
             }
         });
         statement.execute("update entries set fold = fold_name(name) where fold <> fold_name(name)");

@@ -12,7 +12,7 @@ final class DeletionGuard {
     /** A few deletions do not wait longer for a pause. */
     private static final long MAX_WAIT_MILLIS = 10_000;
 
-    private static final String READY = "lane = 'UNJUDGED' and not " + Agenda.OVERTAKEN + " and not " + Agenda.HELD;
+    private static final String READY = "lane = 'UNJUDGED' and not " + SyncQueue.OVERTAKEN + " and not " + SyncQueue.HELD;
     /** A file whose bytes and time do not stay under another name. */
     private static final String LOSES = """
              and exists (select 1 from entries e where e.name = agenda.name and e.sha256 > '' and not exists (
@@ -94,7 +94,7 @@ final class DeletionGuard {
 
     /** When the deletions that were noted have had their pause. */
     long due() {
-        return firstNoted == 0 ? Agenda.NEVER : lastNoted + quietMillis;
+        return firstNoted == 0 ? SyncQueue.NEVER : lastNoted + quietMillis;
     }
 
     /** A question stays until it is answered or its files are back. Nothing of another disk is sent before it is asked. */

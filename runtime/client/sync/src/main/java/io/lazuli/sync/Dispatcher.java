@@ -1,9 +1,9 @@
 package io.lazuli.sync;
 
 import io.lazuli.kernel.pacing.Backoff;
-import io.lazuli.sync.Agenda.Lane;
-import io.lazuli.sync.Agenda.Task;
 import io.lazuli.sync.Job.Outcome;
+import io.lazuli.sync.SyncQueue.Lane;
+import io.lazuli.sync.SyncQueue.Task;
 import java.io.IOException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 final class Dispatcher {
 
     /** The parts that a dispatcher works with. */
-    record Parts(Records records, Agenda agenda, Planner planner, RenamePlanner renames, RemoteView view, Connection connection,
-            Mailbox mailbox, Teller teller) {}
+    record Parts(Records records, SyncQueue agenda, Planner planner, RenamePlanner renames, RemoteView view, Connection connection,
+            Mailbox mailbox, SyncReporter teller) {}
 
     /** What the run does for the dispatcher. */
     interface Folder {
@@ -40,16 +40,16 @@ final class Dispatcher {
     private static final Backoff LEASE_RETRY = Backoff.exponential(1_000, 15_000);
 
     private final Records records;
-    private final Agenda agenda;
+    private final SyncQueue agenda;
     private final Planner planner;
     private final RenamePlanner renames;
     private final RemoteView view;
     private final Connection connection;
     private final Mailbox mailbox;
-    private final Teller teller;
+    private final SyncReporter teller;
     private final Transfers transfers;
     private final Remote remote;
-    private final Pace pace;
+    private final SyncTiming pace;
     private final boolean once;
     private final Folder folder;
     private final Map<String, Lane> running = new HashMap<>();
@@ -61,7 +61,7 @@ final class Dispatcher {
     private boolean progress;
     private boolean ending;
 
-    Dispatcher(Parts parts, Transfers transfers, Remote remote, Pace pace, boolean once, Folder folder) {
+    Dispatcher(Parts parts, Transfers transfers, Remote remote, SyncTiming pace, boolean once, Folder folder) {
         this.records = parts.records();
         this.agenda = parts.agenda();
         this.planner = parts.planner();
@@ -132,7 +132,7 @@ final class Dispatcher {
             progress = false;
             agenda.release();
         }
-        long next = Agenda.NEVER;
+        long next = SyncQueue.NEVER;
         for (Lane lane : List.of(Lane.SMALL, Lane.LARGE, Lane.CLEARED)) {
             for (Task task : room(lane) > 0 ? agenda.due(lane, now, room(lane)) : List.<Task>of()) {
                 begin(task);
@@ -141,7 +141,7 @@ final class Dispatcher {
         for (Lane lane : WIDTH.keySet()) {
             next = room(lane) > 0 ? Math.min(next, agenda.nextDue(lane)) : next;
         }
-        return progress && next == Agenda.NEVER && running.isEmpty() ? now : next;
+        return progress && next == SyncQueue.NEVER && running.isEmpty() ? now : next;
     }
 
     private int room(Lane lane) {
@@ -151,7 +151,7 @@ final class Dispatcher {
     private void begin(Task task) throws IOException {
         String name = task.name();
         if (isWorkedOn(name)) {
-            agenda.postpone(name, Pace.now() + pace.retry().delayMillis(task.failures()), task.failures(), task.problem());
+            agenda.postpone(name, SyncTiming.now() + pace.retry().delayMillis(task.failures()), task.failures(), task.problem());
             return;
         }
         Job job = planner.decide(name);
@@ -161,7 +161,7 @@ final class Dispatcher {
         }
         Set<String> busy = new HashSet<>(running.keySet());
         busy.addAll(reserved);
-        Optional<RenamePlanner.Step> step = renames.step(job, task, busy, Pace.now());
+        Optional<RenamePlanner.Step> step = renames.step(job, task, busy, SyncTiming.now());
         if (step.orElse(null) instanceof RenamePlanner.Wait(long until)) {
             agenda.postpone(name, until, task.failures(), task.problem());
         } else if (step.orElse(null) instanceof RenamePlanner.Respell(String target)) {
@@ -180,7 +180,7 @@ final class Dispatcher {
 
     /** @param other a second name that the work may write */
     private void start(Task task, Job job, Optional<String> other, Mailbox.Task<Outcome> work) {
-        agenda.postpone(task.name(), Agenda.NEVER, task.failures(), task.problem());
+        agenda.postpone(task.name(), SyncQueue.NEVER, task.failures(), task.problem());
         running.put(task.name(), task.lane());
         view.begin(task.name());
         other.ifPresent(reserved::add);
@@ -198,22 +198,22 @@ final class Dispatcher {
             Outcome outcome = result.run();
             record(job, outcome);
             other.ifPresent(second -> outcome.other().ifPresentOrElse(
-                    its -> record(second, its), () -> view.end(second, Optional.empty(), Pace.now())));
+                    its -> record(second, its), () -> view.end(second, Optional.empty(), SyncTiming.now())));
             if (!again && job.action() == Action.CHECK && outcome.base().equals(job.entry().base())) {
                 agenda.remove(name);
                 return;
             }
             agenda.done(name);
         } catch (IOException | RemoteException e) {
-            view.end(name, Optional.empty(), Pace.now());
-            other.ifPresent(second -> view.end(second, Optional.empty(), Pace.now()));
+            view.end(name, Optional.empty(), SyncTiming.now());
+            other.ifPresent(second -> view.end(second, Optional.empty(), SyncTiming.now()));
             if (!ending) {
                 retry(task, job, e);
             }
         }
         planAnew(name);
         other.ifPresent(this::planAnew);
-        other.or(() -> Optional.of(name).filter(left -> job.action().deletes())).map(Names::parent)
+        other.or(() -> Optional.of(name).filter(left -> job.action().deletes())).map(SyncPaths::parent)
                 .filter(parent -> !parent.isEmpty()).ifPresent(parent -> plan(planner.decide(parent)));
     }
 
@@ -226,7 +226,7 @@ final class Dispatcher {
     }
 
     private void record(String name, Outcome outcome) {
-        view.end(name, outcome.written(), Pace.now());
+        view.end(name, outcome.written(), SyncTiming.now());
         outcome.base().ifPresentOrElse(base -> records.setBase(name, base), () -> records.forgetBase(name));
         folder.recorded(name);
         outcome.event().ifPresent(teller::tell);
@@ -261,7 +261,7 @@ final class Dispatcher {
         boolean passing = backoff.equals(pace.retry()) && (failures < MAX_QUIET_FAILURES || !connection.isCurrent());
         Optional<String> problem = passing ? Optional.empty() : Optional.of(LocalFolder.reason(failure));
         problem.ifPresent(text -> teller.problem(new SyncStatus.Problem(task.name(), text)));
-        long due = once && problem.isPresent() ? Agenda.NEVER : Pace.now() + backoff.delayMillis(failures);
+        long due = once && problem.isPresent() ? SyncQueue.NEVER : SyncTiming.now() + backoff.delayMillis(failures);
         agenda.postpone(task.name(), due, failures, problem);
     }
 

@@ -1,7 +1,7 @@
 package io.lazuli.sync;
 
-import io.lazuli.sync.Agenda.Task;
 import io.lazuli.sync.SyncEvent.Kind;
+import io.lazuli.sync.SyncQueue.Task;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
@@ -26,10 +26,10 @@ final class DryRun {
         this.first = records.files() == 0;
     }
 
-    static void run(Path root, Database copy, SyncOptions options, Remote remote, Teller teller, Pace pace,
+    static void run(Path root, Database copy, SyncOptions options, Remote remote, SyncReporter teller, SyncTiming pace,
             CompletableFuture<Void> stop) throws IOException, RemoteException {
         Records records = new Records(copy);
-        Agenda agenda = new Agenda(copy);
+        SyncQueue agenda = new SyncQueue(copy);
         Mailbox mailbox = new Mailbox(stop);
         agenda.restart();
         try {
@@ -54,7 +54,7 @@ final class DryRun {
             }
         }
         guard.askAgain();
-        guard.judge(Pace.now());
+        guard.judge(SyncTiming.now());
     }
 
     private Optional<SyncEvent> foresee(Job job) {
@@ -90,7 +90,7 @@ final class DryRun {
     }
 
     private boolean hasAgreedBytes(Job job) throws IOException {
-        Stamp stamp = job.stamp().orElseThrow();
+        FileFingerprint stamp = job.stamp().orElseThrow();
         return job.entry().agreesWith(stamp)
                 || (job.entry().mayAgreeWith(stamp) && sha256(job).equals(job.entry().base().orElseThrow().sha256()));
     }

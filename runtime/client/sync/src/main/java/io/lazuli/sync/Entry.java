@@ -22,12 +22,12 @@ record Entry(String name, Optional<Base> base, Optional<Remote.Item> remote) {
     }
 
     /** Whether the local file is known to have the agreed bytes. */
-    boolean agreesWith(Stamp stamp) {
+    boolean agreesWith(FileFingerprint stamp) {
         return fileBase().filter(agreed -> agreed.stamp().isUnchanged(stamp)).isPresent();
     }
 
     /** Whether only reading the local file can tell that. */
-    boolean mayAgreeWith(Stamp stamp) {
+    boolean mayAgreeWith(FileFingerprint stamp) {
         return fileBase().filter(agreed -> agreed.stamp().length() == stamp.length()).isPresent() && !agreesWith(stamp);
     }
 }

@@ -23,19 +23,19 @@ public final class FolderSync {
 
     private final SyncOptions options;
     private final Remote remote;
-    private final Teller teller;
-    private final Pace pace;
+    private final SyncReporter teller;
+    private final SyncTiming pace;
     private volatile CompletableFuture<Void> stop = new CompletableFuture<>();
     private volatile boolean stopped;
 
     public FolderSync(SyncOptions options, Remote remote, Consumer<SyncEvent> events) {
-        this(options, remote, events, Pace.USUAL);
+        this(options, remote, events, SyncTiming.USUAL);
     }
 
-    FolderSync(SyncOptions options, Remote remote, Consumer<SyncEvent> events, Pace pace) {
+    FolderSync(SyncOptions options, Remote remote, Consumer<SyncEvent> events, SyncTiming pace) {
         this.options = options;
         this.remote = remote;
-        this.teller = new Teller(events);
+        this.teller = new SyncReporter(events);
         this.pace = pace;
     }
 
@@ -227,7 +227,7 @@ public final class FolderSync {
 
     private static SyncStatus status(Database database, boolean running, boolean asking) {
         Records records = new Records(database);
-        Agenda agenda = new Agenda(database);
+        SyncQueue agenda = new SyncQueue(database);
         Optional<Question> question = records.fact(Fact.QUESTION).filter(kind -> asking)
                 .map(kind -> new Question(Question.Kind.valueOf(kind), records.fact(Fact.QUESTION_TEXT).orElseThrow()));
         return new SyncStatus(records.fact(Fact.ADDRESS).orElse(""), running, records.files(), records.bytes(), agenda.pending(),

@@ -43,7 +43,7 @@ record Ignores(List<String> lines, List<IgnoreRule> rules) {
     }
 
     boolean has(String name, boolean folder) {
-        List<String> parts = List.of(Names.bare(name).split("/", -1));
+        List<String> parts = List.of(SyncPaths.bare(name).split("/", -1));
         for (int depth = 1; depth <= parts.size(); depth++) {
             for (IgnoreRule rule : rules) {
                 if (rule.matches(parts.subList(0, depth), folder || depth < parts.size())) {

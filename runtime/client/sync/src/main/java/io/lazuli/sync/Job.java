@@ -41,7 +41,7 @@ record Job(Action action, Entry entry, Local local) {
         return entry.name();
     }
 
-    Optional<Stamp> stamp() {
+    Optional<FileFingerprint> stamp() {
         return local instanceof Local.File file ? Optional.of(file.stamp()) : Optional.empty();
     }
 
@@ -55,7 +55,7 @@ record Job(Action action, Entry entry, Local local) {
     long length() {
         return switch (action) {
             case FETCH, YIELD, DELETE_REMOTE -> entry.remote().orElseThrow().length();
-            case CHECK, SEND, DELETE_LOCAL -> stamp().map(Stamp::length).orElse(0L);
+            case CHECK, SEND, DELETE_LOCAL -> stamp().map(FileFingerprint::length).orElse(0L);
             case NOTHING, REPORT, FORGET, RECORD_FOLDER, SEND_ATTRIBUTES, SEND_FOLDER, FETCH_FOLDER -> 0;
         };
     }

@@ -78,7 +78,7 @@ final class LocalFolder {
         if (!UTF8_NAMES && name.chars().anyMatch(c -> c > Byte.MAX_VALUE)) {
             return Optional.of("the name needs a locale with UTF-8, such as LC_ALL=C.UTF-8");
         }
-        return Names.flaw(name);
+        return SyncPaths.flaw(name);
     }
 
     /** Whether the text of this entry's name leads back to it. */
@@ -102,7 +102,7 @@ final class LocalFolder {
             return new Local.Blocked(flaw.get());
         }
         try {
-            for (String ancestor : Names.ancestors(name)) {
+            for (String ancestor : SyncPaths.ancestors(name)) {
                 Local above = stat(path(ancestor));
                 if (!(above instanceof Local.Folder)) {
                     return above instanceof Local.Blocked no ? new Local.Blocked(ancestor + ": " + no.reason())
@@ -142,9 +142,9 @@ final class LocalFolder {
         }
     }
 
-    private static Stamp stamp(Map<String, Object> all, FolderTraits device) {
-        return new Stamp((Long) all.get("size"), time(all.get("lastModifiedTime")), time(all.get("ctime")),
-                device.changeTime() ? (Long) all.get("ino") : Stamp.NO_INODE,
+    private static FileFingerprint stamp(Map<String, Object> all, FolderTraits device) {
+        return new FileFingerprint((Long) all.get("size"), time(all.get("lastModifiedTime")), time(all.get("ctime")),
+                device.changeTime() ? (Long) all.get("ino") : FileFingerprint.NO_INODE,
                 device.executableBit() && ((Integer) all.get("mode") & OWNER_EXECUTES) != 0,
                 device.birthTime() ? time(all.get("creationTime")) : Instant.EPOCH);
     }
@@ -152,7 +152,7 @@ final class LocalFolder {
     private static Local withoutInode(BasicFileAttributes file) {
         Instant modified = time(file.lastModifiedTime());
         if (file.isRegularFile()) {
-            return new Local.File(new Stamp(file.size(), modified, modified, Stamp.NO_INODE, false, Instant.EPOCH));
+            return new Local.File(new FileFingerprint(file.size(), modified, modified, FileFingerprint.NO_INODE, false, Instant.EPOCH));
         }
         return file.isDirectory() && !file.isOther() ? new Local.Folder(false) : file.isSymbolicLink() ? A_LINK : NO_FILE;
     }
@@ -183,7 +183,7 @@ final class LocalFolder {
         for (Path step = existing; !step.equals(root); step = step.getParent()) {
             String part = step.getFileName().toString();
             Path parent = step.getParent();
-            boolean inDoubt = ignoresCase || Names.otherSpellings(part).stream().filter(other -> flaw(other).isEmpty())
+            boolean inDoubt = ignoresCase || SyncPaths.otherSpellings(part).stream().filter(other -> flaw(other).isEmpty())
                     .anyMatch(other -> Files.exists(parent.resolve(other), NOFOLLOW_LINKS));
             if (inDoubt && !listed.test(step) && list(parent, part::equals, 1).isEmpty()) {
                 return false;
@@ -228,9 +228,9 @@ final class LocalFolder {
 
     /** The other spellings of this name in its folder. */
     List<String> twins(String bare) {
-        String parent = Names.parent(bare);
+        String parent = SyncPaths.parent(bare);
         try {
-            return list(path(parent), part -> Names.clash(parent + part, bare), MAX_TWINS).stream().map(parent::concat).sorted()
+            return list(path(parent), part -> SyncPaths.clash(parent + part, bare), MAX_TWINS).stream().map(parent::concat).sorted()
                     .toList();
         } catch (IOException e) {
             LOG.log(System.Logger.Level.DEBUG, "cannot list " + parent, e);

@@ -50,7 +50,7 @@ final class LocalWriter {
     private final LocalFolder folder;
     private final Records records;
     private final String device;
-    private final Pace pace;
+    private final SyncTiming pace;
     private final Consumer<SyncEvent> events;
     private final Path drafts;
     private final Path asides;
@@ -58,7 +58,7 @@ final class LocalWriter {
     private final long reserveBytes;
     private long counter;
 
-    LocalWriter(StateFolder state, LocalFolder folder, Records records, String device, Pace pace, Consumer<SyncEvent> events)
+    LocalWriter(StateFolder state, LocalFolder folder, Records records, String device, SyncTiming pace, Consumer<SyncEvent> events)
             throws IOException {
         this.folder = folder;
         this.records = records;
@@ -72,7 +72,7 @@ final class LocalWriter {
 
     /** Where a download of this name goes. What an earlier try has left stays there, unless it is a file of the folder by now. */
     Path draft(String name, long length) throws IOException {
-        boolean large = length >= Stamp.LARGE;
+        boolean large = length >= FileFingerprint.LARGE;
         Path draft = drafts.resolve(HexFormat.of().formatHex(LocalFolder.digest().digest(name.getBytes(UTF_8))));
         if (Files.exists(draft) && (!large || !Files.isWritable(draft)
                 || (FolderTraits.isUnix(draft) && (Integer) Files.getAttribute(draft, "unix:nlink") > 1))) {
@@ -116,33 +116,33 @@ final class LocalWriter {
     }
 
     /** Gives a finished draft a name that is free, and returns its stamp. */
-    synchronized Stamp create(String name, Path draft) throws IOException {
-        Stamp written = stamp(draft);
-        makeFolder(Names.parent(name));
-        long start = Pace.now();
+    synchronized FileFingerprint create(String name, Path draft) throws IOException {
+        FileFingerprint written = stamp(draft);
+        makeFolder(SyncPaths.parent(name));
+        long start = SyncTiming.now();
         if (!moveToFreeName(draft, folder.path(name))) {
             throw new LocalChange();
         }
         // A write before this look shows in the time, unless that was now anyway, or the writer had the leisure to set it back.
         // The caller reads a small file again.
-        return folder.stat(folder.path(name)) instanceof Local.File(Stamp found) && found.isSameButMoved(written)
-                && (found.length() < Stamp.LARGE || isWithinTick(start, found))
+        return folder.stat(folder.path(name)) instanceof Local.File(FileFingerprint found) && found.isSameButMoved(written)
+                && (found.length() < FileFingerprint.LARGE || isWithinTick(start, found))
                 && Duration.between(found.modified(), found.changed()).abs().compareTo(found.tick()) > 0
                 ? found : written.doubted();
     }
 
     /** Puts the draft in the place of a file that has this stamp and these bytes. */
-    synchronized Stamp replace(String name, Stamp old, String sha256, Path draft) throws IOException {
+    synchronized FileFingerprint replace(String name, FileFingerprint old, String sha256, Path draft) throws IOException {
         remove(name, old, sha256);
         return create(name, draft);
     }
 
     /** Takes away a file that has this stamp and these bytes. */
-    synchronized void remove(String name, Stamp old, String sha256) throws IOException {
-        long start = Pace.now();
+    synchronized void remove(String name, FileFingerprint old, String sha256) throws IOException {
+        long start = SyncTiming.now();
         folder.expect(name, new Local.File(old));
         Path aside = moveAside(name, sha256);
-        if (!(folder.stat(aside) instanceof Local.File(Stamp found) && found.isSameButMoved(old)
+        if (!(folder.stat(aside) instanceof Local.File(FileFingerprint found) && found.isSameButMoved(old)
                 && (isWithinTick(start, found) || sha256(aside).equals(Optional.of(sha256))))) {
             putBack(aside, name);
             throw new LocalChange();
@@ -151,7 +151,7 @@ final class LocalWriter {
 
     /** Gives a file or folder a name that is free. The records say which bytes a file may lose in a crash. */
     synchronized void rename(String from, String to) throws IOException {
-        makeFolder(Names.parent(to));
+        makeFolder(SyncPaths.parent(to));
         pace.beforeStep().run();
         Local found = folder.look(from);
         if (!(found instanceof Local.File || found instanceof Local.Folder) || !(folder.look(to) instanceof Local.Absent)) {
@@ -164,7 +164,7 @@ final class LocalWriter {
                 return;
             }
         }
-        Path aside = moveAside(from, records.get(from).fileBase().map(Base::sha256).orElse(Aside.UNKNOWN));
+        Path aside = moveAside(from, records.get(from).fileBase().map(Base::sha256).orElse(DisplacedFile.UNKNOWN));
         try {
             if (!moveToFreeName(aside, folder.path(to))) {
                 throw new LocalChange();
@@ -184,19 +184,19 @@ final class LocalWriter {
     /** Makes a conflict copy of the file, under the name that its bytes get on every device. */
     synchronized void keepFileOnce(String name) throws IOException {
         if (folder.look(name) instanceof Local.File) {
-            keepOnce(moveAside(name, Aside.UNKNOWN), name);
+            keepOnce(moveAside(name, DisplacedFile.UNKNOWN), name);
         }
     }
 
     /** The same for a draft of this name. */
     synchronized void keepOnce(Path file, String name) throws IOException {
         Optional<String> sha256 = sha256(file);
-        if (sha256.isEmpty() || !(folder.look(Names.bare(Names.parent(name))) instanceof Local.Folder
-                || Names.parent(name).isEmpty())) {
+        if (sha256.isEmpty() || !(folder.look(SyncPaths.bare(SyncPaths.parent(name))) instanceof Local.Folder
+                || SyncPaths.parent(name).isEmpty())) {
             rescue(file, name);
             return;
         }
-        String copy = Names.sharedConflictCopy(name, sha256.get());
+        String copy = SyncPaths.sharedConflictCopy(name, sha256.get());
         if (!moveToFreeName(file, folder.path(copy))) {
             if (!(folder.look(copy) instanceof Local.File && sha256(folder.path(copy)).equals(sha256))) {
                 rescue(file, name);
@@ -205,20 +205,20 @@ final class LocalWriter {
             Files.move(file, aside(name, sha256.get()), StandardCopyOption.ATOMIC_MOVE);
         }
         events.accept(SyncEvent.of(SyncEvent.Kind.CONFLICT, name, copy));
-        sync(Names.parent(copy));
+        sync(SyncPaths.parent(copy));
     }
 
     /** Makes a conflict copy of whatever file has the name. */
     synchronized void keepAsConflictCopy(String name) throws IOException {
         if (folder.look(name) instanceof Local.File) {
-            rescue(moveAside(name, Aside.UNKNOWN), name);
+            rescue(moveAside(name, DisplacedFile.UNKNOWN), name);
         }
     }
 
     /** A name for a conflict copy that neither side is known to have. */
     String conflictName(String name) {
         for (int number = 1; ; number++) {
-            String copy = Names.conflictCopy(name, device, LocalDate.now(pace.clock()), number);
+            String copy = SyncPaths.conflictCopy(name, device, LocalDate.now(pace.clock()), number);
             if (!records.get(copy).isKnown() && !Files.exists(folder.path(copy), NOFOLLOW_LINKS)) {
                 return copy;
             }
@@ -227,7 +227,7 @@ final class LocalWriter {
 
     /** With the folders on the way. A file that has one of their names becomes a conflict copy. */
     synchronized void makeFolder(String name) throws IOException {
-        for (String step : Names.steps(name)) {
+        for (String step : SyncPaths.steps(name)) {
             Path path = folder.path(step);
             Local found = folder.stat(path);
             if (found instanceof Local.Blocked blocked) {
@@ -246,15 +246,15 @@ final class LocalWriter {
 
     /** Removes this folder and those above it, while they are empty and have no marker. */
     synchronized void prune(String name) throws IOException {
-        for (String step = name; !step.isEmpty() && !records.hasMarker(step); step = Names.parent(step)) {
+        for (String step = name; !step.isEmpty() && !records.hasMarker(step); step = SyncPaths.parent(step)) {
             if (!folder.look(step).equals(new Local.Folder(true))) {
                 return;
             }
             try {
                 // Java's delete would also take a file that has come in the folder's place.
-                Path aside = moveAside(Names.bare(step), Aside.UNKNOWN);
+                Path aside = moveAside(SyncPaths.bare(step), DisplacedFile.UNKNOWN);
                 if (!dropIfEmptyFolder(aside)) {
-                    putBack(aside, Names.bare(step));
+                    putBack(aside, SyncPaths.bare(step));
                 }
             } catch (NoSuchFileException gone) {
                 LOG.log(System.Logger.Level.DEBUG, "a folder went away by itself", gone);
@@ -286,7 +286,7 @@ final class LocalWriter {
         Set<Path> open = OpenFiles.in(asides);
         try (DirectoryStream<Path> all = Files.newDirectoryStream(asides)) {
             for (Path path : all) {
-                Aside aside = Aside.parse(path.getFileName().toString());
+                DisplacedFile aside = DisplacedFile.parse(path.getFileName().toString());
                 if (age.isZero() || aside.since().plus(age).isBefore(now)) {
                     try {
                         sweep(path, aside, open.contains(path));
@@ -300,8 +300,8 @@ final class LocalWriter {
         return !LocalFolder.isEmpty(asides);
     }
 
-    private void sweep(Path path, Aside aside, boolean open) throws IOException {
-        if (folder.stat(path) instanceof Local.File(Stamp stamp) && !aside.sha256().equals(Aside.UNKNOWN)) {
+    private void sweep(Path path, DisplacedFile aside, boolean open) throws IOException {
+        if (folder.stat(path) instanceof Local.File(FileFingerprint stamp) && !aside.sha256().equals(DisplacedFile.UNKNOWN)) {
             if (open && stamp.modified().isBefore(aside.since().minus(stamp.tick()))) {
                 return;
             }
@@ -336,19 +336,19 @@ final class LocalWriter {
     }
 
     private Path aside(String name, String sha256) {
-        return asides.resolve(new Aside(pace.clock().instant(), ++counter, sha256, name).fileName());
+        return asides.resolve(new DisplacedFile(pace.clock().instant(), ++counter, sha256, name).fileName());
     }
 
     /** The copy lies beside its original, or at the top if that folder is gone. */
     private void rescue(Path aside, String name) throws IOException {
-        String parent = Names.parent(name);
-        String beside = folder.look(Names.bare(parent)) instanceof Local.Folder ? name : name.substring(parent.length());
-        String copy = conflictName(LocalFolder.flaw(beside).isEmpty() ? beside : Aside.NAMELESS);
+        String parent = SyncPaths.parent(name);
+        String beside = folder.look(SyncPaths.bare(parent)) instanceof Local.Folder ? name : name.substring(parent.length());
+        String copy = conflictName(LocalFolder.flaw(beside).isEmpty() ? beside : DisplacedFile.NAMELESS);
         if (!moveToFreeName(aside, folder.path(copy))) {
             throw new LocalChange();
         }
         events.accept(SyncEvent.of(SyncEvent.Kind.CONFLICT, name, copy));
-        sync(Names.parent(copy));
+        sync(SyncPaths.parent(copy));
     }
 
     /** Puts the entries of a folder onto the disk, unless the user has taken it away. */
@@ -388,12 +388,12 @@ final class LocalWriter {
         return true;
     }
 
-    private static boolean isWithinTick(long start, Stamp stamp) {
-        return Pace.now() - start < stamp.tick().toMillis();
+    private static boolean isWithinTick(long start, FileFingerprint stamp) {
+        return SyncTiming.now() - start < stamp.tick().toMillis();
     }
 
-    private Stamp stamp(Path file) throws LocalChange {
-        if (folder.stat(file) instanceof Local.File(Stamp stamp)) {
+    private FileFingerprint stamp(Path file) throws LocalChange {
+        if (folder.stat(file) instanceof Local.File(FileFingerprint stamp)) {
             return stamp;
         }
         throw new LocalChange();

@@ -21,7 +21,7 @@ final class Mailbox {
     }
 
     /** Runs on the thread that decides. */
-    interface Letter {
+    interface Completion {
         void read() throws IOException, RemoteException;
     }
 
@@ -32,7 +32,7 @@ final class Mailbox {
 
     private static final long MAX_END_SECONDS = 60;
 
-    private final BlockingQueue<Letter> letters = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Completion> letters = new LinkedBlockingQueue<>();
     private final CompletableFuture<Void> stop;
     private final ExecutorService threads =
             Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("sync-", 1).factory());
@@ -46,7 +46,7 @@ final class Mailbox {
         return threads;
     }
 
-    void post(Letter letter) {
+    void post(Completion letter) {
         letters.add(letter);
     }
 
@@ -65,7 +65,7 @@ final class Mailbox {
         result.whenComplete((value, failure) -> wake());
         while (!result.isDone()) {
             checkStop();
-            read(Agenda.NEVER);
+            read(SyncQueue.NEVER);
         }
         return get(result);
     }
@@ -73,7 +73,7 @@ final class Mailbox {
     /** Reads the letters that are there, or waits until that time for one. */
     void read(long until) throws IOException, RemoteException {
         try {
-            Letter letter = letters.poll(until - Pace.now(), TimeUnit.MILLISECONDS);
+            Completion letter = letters.poll(until - SyncTiming.now(), TimeUnit.MILLISECONDS);
             for (int left = letters.size(); letter != null; letter = left-- > 0 ? letters.poll() : null) {
                 letter.read();
             }

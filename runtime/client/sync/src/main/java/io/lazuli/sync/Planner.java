@@ -1,7 +1,7 @@
 package io.lazuli.sync;
 
-import io.lazuli.sync.Agenda.Lane;
-import io.lazuli.sync.Agenda.Task;
+import io.lazuli.sync.SyncQueue.Lane;
+import io.lazuli.sync.SyncQueue.Task;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -26,17 +26,17 @@ final class Planner {
 
     private final LocalFolder folder;
     private final Records records;
-    private final Agenda agenda;
+    private final SyncQueue agenda;
     private final DeletionGuard guard;
     private final Direction direction;
-    private final Pace pace;
+    private final SyncTiming pace;
     private final boolean once;
     private final List<Ignores> ignores = new ArrayList<>();
 
-    Planner(LocalFolder folder, Database database, DeletionGuard guard, Direction direction, Pace pace, boolean once) {
+    Planner(LocalFolder folder, Database database, DeletionGuard guard, Direction direction, SyncTiming pace, boolean once) {
         this.folder = folder;
         this.records = new Records(database);
-        this.agenda = new Agenda(database);
+        this.agenda = new SyncQueue(database);
         this.guard = guard;
         this.direction = direction;
         this.pace = pace;
@@ -79,7 +79,7 @@ final class Planner {
 
     /** The job once a weak stamp is not believed any more. A deletion reads such a file itself, and so keeps its answer. */
     Job distrust(Job job) {
-        if (job.action() == Action.DELETE_LOCAL || job.stamp().filter(Stamp::isWeak).filter(job.entry()::agreesWith).isEmpty()) {
+        if (job.action() == Action.DELETE_LOCAL || job.stamp().filter(FileFingerprint::isWeak).filter(job.entry()::agreesWith).isEmpty()) {
             return job;
         }
         records.setBase(job.name(), job.entry().base().orElseThrow().with(job.stamp().orElseThrow().doubted()));
@@ -111,7 +111,7 @@ final class Planner {
     }
 
     void report(String name, String reason) {
-        agenda.put(new Task(name, Action.REPORT, "", Lane.REPORTED, 0, Agenda.Trace.NONE, Pace.now(), 0, Agenda.NEVER, 0,
+        agenda.put(new Task(name, Action.REPORT, "", Lane.REPORTED, 0, SyncQueue.Trace.NONE, SyncTiming.now(), 0, SyncQueue.NEVER, 0,
                 Optional.of(reason)));
     }
 
@@ -124,43 +124,43 @@ final class Planner {
         if (earlier.filter(task -> isPlanned(job, task)).isPresent()) {
             return;
         }
-        long now = Pace.now();
+        long now = SyncTiming.now();
         Optional<Task> same = earlier.filter(task -> task.action() == job.action());
         long since = same.map(Task::since).orElse(now);
         int changes = same.map(task -> task.changes() + 1).orElse(0);
         boolean restless = changes > MAX_CHANGES && !job.action().deletes() && (once || now - since > RESTLESS_MILLIS);
-        Lane lane = job.action().deletes() ? Lane.UNJUDGED : job.length() >= Stamp.LARGE ? Lane.LARGE : Lane.SMALL;
+        Lane lane = job.action().deletes() ? Lane.UNJUDGED : job.length() >= FileFingerprint.LARGE ? Lane.LARGE : Lane.SMALL;
         if (job.action().deletes()) {
             guard.note(now);
         }
-        long due = restless && once ? Agenda.NEVER : now + settle(job, now - since);
+        long due = restless && once ? SyncQueue.NEVER : now + settle(job, now - since);
         agenda.put(new Task(job.name(), job.action(), job.premise(), lane, job.length(), trace(job), since, changes, due, 0,
                 restless ? Optional.of("it keeps changing") : Optional.empty()));
     }
 
-    private static Agenda.Trace trace(Job job) {
-        Optional<Stamp> file = job.stamp().or(() -> job.entry().base().map(Base::stamp));
+    private static SyncQueue.Trace trace(Job job) {
+        Optional<FileFingerprint> file = job.stamp().or(() -> job.entry().base().map(Base::stamp));
         Instant created = job.entry().remote().map(Remote.Item::created)
                 .or(() -> file.map(stamp -> stamp.hasIdentity() ? stamp.born() : stamp.modified())).orElse(Instant.EPOCH);
-        return new Agenda.Trace(file.map(Stamp::inode).orElse(0L), file.map(Stamp::modified).map(Records::nanos).orElse(0L),
+        return new SyncQueue.Trace(file.map(FileFingerprint::inode).orElse(0L), file.map(FileFingerprint::modified).map(Records::nanos).orElse(0L),
                 Records.nanos(created));
     }
 
     /** A file is read only when its ctime lies a tick back. Then every write from there on changes its stamp. */
     private long settle(Job job, long changingMillis) {
-        if (!(job.local() instanceof Local.File(Stamp stamp)) || job.entry().agreesWith(stamp)) {
+        if (!(job.local() instanceof Local.File(FileFingerprint stamp)) || job.entry().agreesWith(stamp)) {
             return 0;
         }
         long forLength = job.entry().fileBase().filter(base -> isGrowing(base.stamp(), stamp)).isPresent() ? MAX_SETTLE_MILLIS
-                : Math.min(stamp.length() / Stamp.LARGE * SETTLE_MILLIS_PER_MIB, MAX_SETTLE_FOR_LENGTH_MILLIS);
+                : Math.min(stamp.length() / FileFingerprint.LARGE * SETTLE_MILLIS_PER_MIB, MAX_SETTLE_FOR_LENGTH_MILLIS);
         long forChanges = changingMillis > RESTLESS_MILLIS ? 0 : Math.min(changingMillis / 2, MAX_SETTLE_MILLIS);
         long wanted = Math.max(stamp.tick().toMillis(), Math.max(pace.settle().toMillis() + forLength, forChanges));
         return Math.clamp(wanted - Duration.between(stamp.changed(), pace.clock().instant()).toMillis(), 0, wanted);
     }
 
     /** A large file whose writer had only paused when it was sent. */
-    private static boolean isGrowing(Stamp sent, Stamp now) {
-        return now.length() >= Stamp.LARGE && now.length() > sent.length() && now.inode() == sent.inode()
+    private static boolean isGrowing(FileFingerprint sent, FileFingerprint now) {
+        return now.length() >= FileFingerprint.LARGE && now.length() > sent.length() && now.inode() == sent.inode()
                 && now.modified().isBefore(sent.modified().plusMillis(MAX_SETTLE_MILLIS));
     }
 
@@ -171,9 +171,9 @@ final class Planner {
             case SEND -> job.entry().remote().isEmpty() && records.hasRemoteBelow(name)
                     ? Optional.of("the container has a folder of this name") : fileAbove(job);
             case SEND_FOLDER -> agenda.hasBelow(name, Action.FETCH) || agenda.hasBelow(name, Action.FETCH_FOLDER)
-                    || agenda.hasBelow(name, Action.DELETE_LOCAL) || isLeaving(Names.bare(name))
+                    || agenda.hasBelow(name, Action.DELETE_LOCAL) || isLeaving(SyncPaths.bare(name))
                     ? Optional.of("it waits for the files in it") : fileAbove(job);
-            case FETCH, FETCH_FOLDER -> Names.steps(name).stream().filter(this::isLeaving)
+            case FETCH, FETCH_FOLDER -> SyncPaths.steps(name).stream().filter(this::isLeaving)
                     .findFirst().map(step -> "it waits for the deletion of " + step);
             case YIELD -> agenda.hasBelow(name + "/", Action.DELETE_LOCAL)
                     ? Optional.of("it waits for the deletion of a folder of this name") : Optional.empty();
@@ -188,7 +188,7 @@ final class Planner {
     /** The file system has the last word on which names are one. */
     private Optional<String> takenOtherwise(Job job) {
         return (job.action() != Action.FETCH && job.action() != Action.FETCH_FOLDER) || !(job.local() instanceof Local.Absent)
-                ? Optional.empty() : Names.steps(job.name()).stream().filter(folder::isTakenOtherwise).findFirst()
+                ? Optional.empty() : SyncPaths.steps(job.name()).stream().filter(folder::isTakenOtherwise).findFirst()
                         .map(step -> "this file system has another spelling of " + step + ", and cannot hold both");
     }
 
@@ -197,7 +197,7 @@ final class Planner {
     }
 
     private Optional<String> fileAbove(Job job) {
-        return job.entry().remote().isPresent() ? Optional.empty() : Names.ancestors(job.name()).stream()
+        return job.entry().remote().isPresent() ? Optional.empty() : SyncPaths.ancestors(job.name()).stream()
                 .filter(above -> records.get(above).remoteIs(Remote.Kind.FILE)).findFirst()
                 .map(above -> "the container has a file " + above);
     }
@@ -207,10 +207,10 @@ final class Planner {
         String name = job.name();
         boolean onlyHere = job.entry().remote().isEmpty();
         List<String> others = new ArrayList<>(running);
-        Names.steps(name).forEach(step -> records.spelling(step)
+        SyncPaths.steps(name).forEach(step -> records.spelling(step)
                 .or(() -> agenda.oldestSpelling(step, Action.FETCH))
                 .or(() -> onlyHere ? agenda.oldestSpelling(step, Action.SEND) : Optional.empty()).ifPresent(others::add));
-        return others.stream().filter(other -> Names.clash(name, other)).findFirst()
+        return others.stream().filter(other -> SyncPaths.clash(name, other)).findFirst()
                 .map(other -> "the name differs only in case or Unicode form from " + other);
     }
 }

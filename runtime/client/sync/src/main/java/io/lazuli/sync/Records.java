@@ -80,13 +80,13 @@ final class Records {
     }
 
     void setBase(String name, Base base) {
-        Stamp stamp = base.stamp();
+        FileFingerprint stamp = base.stamp();
         database.run("""
                 insert into entries (name, fold, base_etag, sha256, length, modified, changed, inode, executable, agreed_modified,
                     agreed_executable, md5, born) values (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13)
                 on conflict do update set base_etag = ?3, sha256 = ?4, length = ?5, modified = ?6, changed = ?7, inode = ?8,
                     executable = ?9, agreed_modified = ?10, agreed_executable = ?11, md5 = ?12, born = ?13""",
-                name, Names.fold(name), base.etag(), base.sha256(), stamp.length(), nanos(stamp.modified()),
+                name, SyncPaths.fold(name), base.etag(), base.sha256(), stamp.length(), nanos(stamp.modified()),
                 nanos(stamp.changed()), stamp.inode(), stamp.executable(), nanos(base.attributes().modified()),
                 base.attributes().executable(), base.md5(), nanos(stamp.born()));
     }
@@ -125,7 +125,7 @@ final class Records {
                     values (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8)
                 on conflict do update set kind = ?3, etag = ?4, remote_length = ?5, created = iif(etag is null, ?6, created),
                     remote_sha256 = ?7, source = coalesce(?8, source)""",
-                item.name(), Names.fold(item.name()), marker ? Remote.Kind.FOLDER : item.kind(), item.etag(), item.length(),
+                item.name(), SyncPaths.fold(item.name()), marker ? Remote.Kind.FOLDER : item.kind(), item.etag(), item.length(),
                 nanos(item.created()), sha256.orElse(null), movedFrom.orElse(null));
     }
 
@@ -143,7 +143,7 @@ final class Records {
                 select o.name, n.name, 0 from entries o cross join agenda a cross join entries n
                 where o.fold = ?2 and o.base_etag is not null and o.etag is null and a.action in ('FETCH', 'FETCH_FOLDER')
                     and a.fold = ?2 and n.name = a.name and n.base_etag is null and ?1 in (o.name, n.name) limit ?3""",
-                row -> new Rename(row.getString(1), row.getString(2), row.getBoolean(3)), name, Names.fold(name), MAX_CANDIDATES);
+                row -> new Rename(row.getString(1), row.getString(2), row.getBoolean(3)), name, SyncPaths.fold(name), MAX_CANDIDATES);
     }
 
     /** A file or folder was renamed here as in the cloud. The bases go along whose blobs have left the old name. */
@@ -178,7 +178,7 @@ final class Records {
     }
 
     boolean hasMarker(String folder) {
-        return database.has("select 1 from entries where name in (?1, ?1 || '/') and kind = 'FOLDER'", Names.bare(folder));
+        return database.has("select 1 from entries where name in (?1, ?1 || '/') and kind = 'FOLDER'", SyncPaths.bare(folder));
     }
 
     boolean hasRemoteBelow(String name) {
@@ -199,12 +199,12 @@ final class Records {
     /** A synced name that stays, and is this file or folder, or lies in it, whatever the spelling. */
     Optional<String> spelling(String bare) {
         String query = "select name from entries where base_etag is not null and" + STAYS + " and fold";
-        String fold = Names.fold(bare);
+        String fold = SyncPaths.fold(bare);
         return database.text(query + " = ?", fold).or(() -> database.text(query + BEGINS, fold + "/"));
     }
 
     /** The names under which this very file is synced, with this length. */
-    List<String> withIdentity(Stamp stamp) {
+    List<String> withIdentity(FileFingerprint stamp) {
         return !stamp.hasIdentity() ? List.of() : database.all(
                 "select name from entries where born = ? and born > 0 and inode = ? and +length = ? limit " + MAX_CANDIDATES,
                 row -> row.getString(1), nanos(stamp.born()), stamp.inode(), stamp.length());
@@ -220,7 +220,7 @@ final class Records {
 
     /** A large synced file of this length, with this MD5 if one is given. */
     Optional<String> withLength(long length, Optional<String> md5) {
-        return database.text("select name from entries where length = ?1 and length >= " + Stamp.LARGE
+        return database.text("select name from entries where length = ?1 and length >= " + FileFingerprint.LARGE
                 + " and (?2 is null or md5 = ?2)", length, md5.orElse(null));
     }
 
@@ -242,7 +242,7 @@ final class Records {
                 : new Remote.Item(name, Remote.Kind.valueOf(row.getString(2)), etag, row.getLong(4), instant(row.getLong(16)),
                         Optional.empty());
         Base base = baseEtag == null ? null : new Base(baseEtag, row.getString(6),
-                new Stamp(row.getLong(7), instant(row.getLong(8)), instant(row.getLong(9)), row.getLong(10), row.getBoolean(11),
+                new FileFingerprint(row.getLong(7), instant(row.getLong(8)), instant(row.getLong(9)), row.getLong(10), row.getBoolean(11),
                         instant(row.getLong(15))),
                 new Remote.Attributes(instant(row.getLong(12)), row.getBoolean(13)), row.getString(14));
         return new Entry(name, Optional.ofNullable(base), Optional.ofNullable(remote));

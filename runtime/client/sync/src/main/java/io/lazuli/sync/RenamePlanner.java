@@ -1,6 +1,6 @@
 package io.lazuli.sync;
 
-import io.lazuli.sync.Agenda.Task;
+import io.lazuli.sync.SyncQueue.Task;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -29,16 +29,16 @@ final class RenamePlanner {
 
     private final LocalFolder folder;
     private final Records records;
-    private final Agenda agenda;
+    private final SyncQueue agenda;
     private final Planner planner;
     private final DeletionGuard guard;
     private final Direction direction;
     private final long pauseMillis;
 
-    RenamePlanner(LocalFolder folder, Database database, Planner planner, DeletionGuard guard, Direction direction, Pace pace) {
+    RenamePlanner(LocalFolder folder, Database database, Planner planner, DeletionGuard guard, Direction direction, SyncTiming pace) {
         this.folder = folder;
         this.records = new Records(database);
-        this.agenda = new Agenda(database);
+        this.agenda = new SyncQueue(database);
         this.planner = planner;
         this.guard = guard;
         this.direction = direction;
@@ -92,7 +92,7 @@ final class RenamePlanner {
             return Optional.empty();
         }
         String name = job.name();
-        return Names.steps(name).stream().filter(step -> folder.look(step) instanceof Local.Absent).findFirst()
+        return SyncPaths.steps(name).stream().filter(step -> folder.look(step) instanceof Local.Absent).findFirst()
                 .filter(records::isSynced).flatMap(step -> {
                     boolean isFolder = !step.equals(name) || job.action() == Action.FETCH_FOLDER;
                     return folder.twins(step).stream().filter(twin -> isOfKind(folder.look(twin), isFolder))
@@ -126,10 +126,10 @@ final class RenamePlanner {
 
     /** A folder takes another spelling as a whole, so what is new or changed in it goes along. */
     private Optional<Step> followFolder(Records.Rename rename, Job old, Job next, long now) {
-        List<String> ours = Names.steps(old.name());
-        List<String> theirs = Names.steps(next.name());
+        List<String> ours = SyncPaths.steps(old.name());
+        List<String> theirs = SyncPaths.steps(next.name());
         int depth = (int) ours.stream().takeWhile(theirs::contains).count();
-        if (!Names.clash(old.name(), next.name()) || (theirs.get(depth).equals(next.name()) && next.action() == Action.FETCH)) {
+        if (!SyncPaths.clash(old.name(), next.name()) || (theirs.get(depth).equals(next.name()) && next.action() == Action.FETCH)) {
             return Optional.empty();
         }
         String from = ours.get(depth);
@@ -144,7 +144,7 @@ final class RenamePlanner {
         if (!rename.moved() && old.entry().base().orElseThrow().stamp().length() != next.length()) {
             return Optional.empty();
         }
-        return guard.due() != Agenda.NEVER && now < guard.due() ? Optional.of(new Wait(guard.due())) : followAsWhole(from, to);
+        return guard.due() != SyncQueue.NEVER && now < guard.due() ? Optional.of(new Wait(guard.due())) : followAsWhole(from, to);
     }
 
     /** Patterns mind the case, so the new spelling might send what is left out here, or leave out what is synced. */
@@ -156,7 +156,7 @@ final class RenamePlanner {
 
     /** A change that was made here goes along, but not to a temporary name. */
     private Optional<Step> followFile(Records.Rename rename, Job old, Job next) {
-        boolean twin = Names.parent(old.name()).equals(Names.parent(next.name())) && Names.clash(old.name(), next.name());
+        boolean twin = SyncPaths.parent(old.name()).equals(SyncPaths.parent(next.name())) && SyncPaths.clash(old.name(), next.name());
         if (old.stamp().isEmpty() || old.entry().fileBase().isEmpty() || next.action() != Action.FETCH
                 || (old.action() != Action.DELETE_LOCAL && TemporaryNames.mayBeSave(old.name(), next.name()))
                 || (!twin && planner.obstacle(next, List.of()).isPresent())) {

@@ -1,7 +1,7 @@
 package io.lazuli.sync;
 
-import io.lazuli.sync.Agenda.Lane;
 import io.lazuli.sync.Records.Fact;
+import io.lazuli.sync.SyncQueue.Lane;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -26,11 +26,11 @@ final class Run implements Dispatcher.Folder {
     private final StateFolder state;
     private final Database database;
     private final SyncOptions options;
-    private final Teller teller;
-    private final Pace pace;
+    private final SyncReporter teller;
+    private final SyncTiming pace;
     private final boolean once;
     private final Records records;
-    private final Agenda agenda;
+    private final SyncQueue agenda;
     private final LocalFolder folder;
     private final LocalWriter writer;
     private final Mailbox mailbox;
@@ -51,14 +51,14 @@ final class Run implements Dispatcher.Folder {
     private long examinedAt;
     private long scanMillis;
     /** When the patterns have stayed the same for long enough to drop the earlier ones. */
-    private long relaxAt = Agenda.NEVER;
-    private long sweepAt = Agenda.NEVER;
+    private long relaxAt = SyncQueue.NEVER;
+    private long sweepAt = SyncQueue.NEVER;
     private boolean sweeping;
     private boolean idle;
     /** Whether a conflict copy was made. A single run has no watcher that would find it. */
     private boolean rescued;
 
-    Run(StateFolder state, Database database, SyncOptions options, Remote remote, Teller teller, Pace pace,
+    Run(StateFolder state, Database database, SyncOptions options, Remote remote, SyncReporter teller, SyncTiming pace,
             CompletableFuture<Void> stop, boolean once) throws IOException {
         this.state = state;
         this.database = database;
@@ -67,7 +67,7 @@ final class Run implements Dispatcher.Folder {
         this.pace = pace;
         this.once = once;
         records = new Records(database);
-        agenda = new Agenda(database);
+        agenda = new SyncQueue(database);
         mailbox = new Mailbox(stop);
         folder = new LocalFolder(state.root(), FolderTraits.probe(state.root(), records));
         writer = new LocalWriter(state, folder, records, options.device(), pace, event -> mailbox.post(() -> {
@@ -113,7 +113,7 @@ final class Run implements Dispatcher.Folder {
 
     private void open() throws IOException, RemoteException {
         agenda.restart();
-        sweepAt = writer.sweep(Duration.ZERO) ? Pace.now() + OPEN_FILES_MILLIS : Agenda.NEVER;
+        sweepAt = writer.sweep(Duration.ZERO) ? SyncTiming.now() + OPEN_FILES_MILLIS : SyncQueue.NEVER;
         connection.open();
         if (options.direction() != Direction.DOWN) {
             try {
@@ -142,14 +142,14 @@ final class Run implements Dispatcher.Folder {
                 scan(watcher.take(), true);
             }
             checkMounts();
-            long now = Pace.now();
-            long next = Agenda.NEVER;
+            long now = SyncTiming.now();
+            long next = SyncQueue.NEVER;
             if (!dispatcher.isBusy(Lane.SMALL, now) && connection.isCurrent()) {
                 guard.judge(now);
                 next = guard.due();
             }
             next = Math.min(next, dispatcher.dispatch(now));
-            if (once && !dispatcher.isRunning() && next > Pace.now()) {
+            if (once && !dispatcher.isRunning() && next > SyncTiming.now()) {
                 if (finishOnce(next)) {
                     return;
                 }
@@ -171,20 +171,20 @@ final class Run implements Dispatcher.Folder {
 
     /** Nothing is under way. Returns whether that is the end: the changes confirm all own writes, and bring nothing new. */
     private boolean finishOnce(long next) throws IOException, RemoteException {
-        mailbox.read(next == Agenda.NEVER ? 0 : next);
+        mailbox.read(next == SyncQueue.NEVER ? 0 : next);
         idle = true;
         connection.catchUp(this::changed);
-        if (next != Agenda.NEVER || !idle) {
+        if (next != SyncQueue.NEVER || !idle) {
             return false;
         }
         checkMounts();
-        guard.judge(Pace.now());
-        if (agenda.nextDue(Lane.CLEARED) != Agenda.NEVER) {
+        guard.judge(SyncTiming.now());
+        if (agenda.nextDue(Lane.CLEARED) != SyncQueue.NEVER) {
             return false;
         }
-        if (sweepAt != Agenda.NEVER) {
+        if (sweepAt != SyncQueue.NEVER) {
             commit();
-            sweepAt = Agenda.NEVER;
+            sweepAt = SyncQueue.NEVER;
             writer.sweep(Duration.ZERO);
             mailbox.read(0);
         }
@@ -236,7 +236,7 @@ final class Run implements Dispatcher.Folder {
         records.moveBases(from, to);
         agenda.removeBelow(from + "/");
         try {
-            writer.prune(Names.parent(from));
+            writer.prune(SyncPaths.parent(from));
         } catch (IOException e) {
             LOG.log(System.Logger.Level.DEBUG, "cannot remove the folder that " + from + " has left", e);
         }
@@ -253,8 +253,8 @@ final class Run implements Dispatcher.Folder {
     public void recorded(String name) {
         idle = false;
         unsynced.add("");
-        unsynced.addAll(Names.ancestors(name));
-        sweepAt = Math.min(sweepAt, Pace.now() + 2 * pace.grace().toMillis());
+        unsynced.addAll(SyncPaths.ancestors(name));
+        sweepAt = Math.min(sweepAt, SyncTiming.now() + 2 * pace.grace().toMillis());
     }
 
     private long nextScan() {
@@ -263,7 +263,7 @@ final class Run implements Dispatcher.Folder {
     }
 
     private void scanIfDue() throws IOException {
-        long now = Pace.now();
+        long now = SyncTiming.now();
         if (now >= relaxAt) {
             planner.relax();
         }
@@ -278,18 +278,18 @@ final class Run implements Dispatcher.Folder {
         boolean all = names.contains("");
         if (all || names.contains(Ignores.FILE)) {
             planner.ignore(Ignores.read(state.root(), options.ignore()));
-            relaxAt = planner.hasEarlierPatterns() ? Pace.now() + 2 * pace.quiet().toMillis() : Agenda.NEVER;
+            relaxAt = planner.hasEarlierPatterns() ? SyncTiming.now() + 2 * pace.quiet().toMillis() : SyncQueue.NEVER;
         }
         if (all) {
-            long start = Pace.now();
+            long start = SyncTiming.now();
             scanner.scan("", receiver);
             examinedAt = examine ? start : examinedAt;
-            scannedAt = Pace.now();
+            scannedAt = SyncTiming.now();
             scanMillis = scannedAt - start;
             return;
         }
         for (String name : names) {
-            if (!name.equals(StateFolder.NAME) && Names.ancestors(name).stream().noneMatch(names::contains)) {
+            if (!name.equals(StateFolder.NAME) && SyncPaths.ancestors(name).stream().noneMatch(names::contains)) {
                 scanner.scan(name, receiver);
             }
         }
@@ -299,7 +299,7 @@ final class Run implements Dispatcher.Folder {
     private long sweep(long now) {
         if (!sweeping && now >= sweepAt) {
             sweeping = true;
-            sweepAt = Agenda.NEVER;
+            sweepAt = SyncQueue.NEVER;
             mailbox.start(() -> writer.sweep(pace.grace()), result -> {
                 sweeping = false;
                 boolean left = true;
@@ -308,10 +308,10 @@ final class Run implements Dispatcher.Folder {
                 } catch (IOException e) {
                     teller.problem(new SyncStatus.Problem(StateFolder.NAME, LocalFolder.reason(e)));
                 }
-                sweepAt = Math.min(sweepAt, left ? Pace.now() + OPEN_FILES_MILLIS : Agenda.NEVER);
+                sweepAt = Math.min(sweepAt, left ? SyncTiming.now() + OPEN_FILES_MILLIS : SyncQueue.NEVER);
             });
         }
-        return sweeping ? Agenda.NEVER : sweepAt;
+        return sweeping ? SyncQueue.NEVER : sweepAt;
     }
 
     private void checkFolder() {
@@ -322,7 +322,7 @@ final class Run implements Dispatcher.Folder {
 
     private void checkMounts() throws IOException {
         for (String prefix : mounts.gone()) {
-            scanner.scan(Names.bare(prefix), dispatcher::plan);
+            scanner.scan(SyncPaths.bare(prefix), dispatcher::plan);
             guard.unmounted(prefix, dispatcher.isWorkingBelow(prefix));
         }
     }
@@ -334,7 +334,7 @@ final class Run implements Dispatcher.Folder {
         unsynced.clear();
         pace.beforeStep().run();
         database.commit();
-        committedAt = Pace.now();
+        committedAt = SyncTiming.now();
     }
 
     private void close() throws IOException {

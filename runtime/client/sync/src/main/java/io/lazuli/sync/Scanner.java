@@ -19,7 +19,7 @@ final class Scanner {
 
     private final LocalFolder folder;
     private final Records records;
-    private final Agenda agenda;
+    private final SyncQueue agenda;
     private final Planner planner;
     private final MountPoints mounts;
     private final Consumer<String> beforeListing;
@@ -30,7 +30,7 @@ final class Scanner {
     Scanner(LocalFolder folder, Database database, Planner planner, MountPoints mounts, Consumer<String> beforeListing) {
         this.folder = folder;
         this.records = new Records(database);
-        this.agenda = new Agenda(database);
+        this.agenda = new SyncQueue(database);
         this.planner = planner;
         this.mounts = mounts;
         this.beforeListing = beforeListing;
@@ -77,8 +77,8 @@ final class Scanner {
 
     /** A folder needs a marker when it has become empty. */
     private void decideParent(String name) {
-        if (!Names.parent(name).isEmpty()) {
-            decided.accept(planner.decide(Names.parent(name)));
+        if (!SyncPaths.parent(name).isEmpty()) {
+            decided.accept(planner.decide(SyncPaths.parent(name)));
         }
     }
 

@@ -29,6 +29,6 @@ final class TemporaryNames {
     }
 
     private static String file(String name) {
-        return name.substring(Names.parent(name).length());
+        return name.substring(SyncPaths.parent(name).length());
     }
 }

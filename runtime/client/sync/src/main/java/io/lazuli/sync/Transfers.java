@@ -48,7 +48,7 @@ final class Transfers {
             case FETCH -> fetch(job);
             case YIELD -> yieldName(job);
             case SEND_ATTRIBUTES -> {
-                Stamp stamp = job.stamp().orElseThrow();
+                FileFingerprint stamp = job.stamp().orElseThrow();
                 String etag = writable().setAttributes(name, job.entry().etag().orElseThrow(), stamp.attributes());
                 yield Outcome.of(job.entry().base().orElseThrow().with(etag, stamp.attributes()))
                         .wrote(name, Remote.Kind.FILE, etag, stamp.length());
@@ -95,7 +95,7 @@ final class Transfers {
         expectGone(name, job.local());
         if (job.action() == Action.FETCH_FOLDER) {
             if (!records.hasMarker(target)) {
-                writable().makeFolder(Names.bare(target) + "/");
+                writable().makeFolder(SyncPaths.bare(target) + "/");
             }
             return delete(job);
         }
@@ -105,7 +105,7 @@ final class Transfers {
         }
         String free = there.isKnown() ? writer.conflictName(target) : target;
         // The file at the target takes the blob over. It may be a twin that has nothing to do with it.
-        boolean sure = there.isKnown() || !(folder.look(target) instanceof Local.File(Stamp twin))
+        boolean sure = there.isKnown() || !(folder.look(target) instanceof Local.File(FileFingerprint twin))
                 || job.entry().base().filter(base -> base.stamp().isOfSameFile(twin)).isPresent();
         Optional<Remote.Moved> moved = sure ? writable().move(name, blob.etag(), free) : Optional.empty();
         Remote.Blob copy = moved.isPresent() ? moved.get().blob()
@@ -119,11 +119,11 @@ final class Transfers {
 
     /** @param origin the name that this very file has had */
     Outcome send(Job job, Optional<Entry> origin) throws IOException, RemoteException {
-        Stamp stamp = job.stamp().orElseThrow();
+        FileFingerprint stamp = job.stamp().orElseThrow();
         Entry entry = job.entry();
         try (FileChannel file = folder.open(job.name())) {
             FutureTask<String> hash = new FutureTask<>(() -> hash(job, file));
-            if (stamp.length() >= Stamp.LARGE && !stamp.isWeak()
+            if (stamp.length() >= FileFingerprint.LARGE && !stamp.isWeak()
                     && records.withLength(stamp.length(), Optional.empty()).isEmpty()) {
                 // No synced file can have these bytes, so the upload need not wait for their hash. With a weak stamp it must,
                 // since only a hash before and one after it show an edit in between.
@@ -145,7 +145,7 @@ final class Transfers {
     }
 
     private Outcome upload(Job job, FileChannel file, FutureTask<String> hash) throws IOException, RemoteException {
-        Stamp stamp = job.stamp().orElseThrow();
+        FileFingerprint stamp = job.stamp().orElseThrow();
         Remote.Blob blob = writable().upload(job.name(), job.entry().etag(),
                 new Remote.Upload(file, stamp.length(), stamp.attributes(), () -> {
                     String sha256 = await(hash);
@@ -163,7 +163,7 @@ final class Transfers {
             return Optional.empty();
         }
         expectGone(origin.name(), new Local.Absent());
-        Stamp stamp = job.stamp().orElseThrow();
+        FileFingerprint stamp = job.stamp().orElseThrow();
         return writable().move(origin.name(), base.etag(), job.name()).map(moved -> {
             Outcome stored = Outcome.of(base.with(stamp).with(moved.blob().etag(), base.attributes()))
                     .wrote(job.name(), Remote.Kind.FILE, moved.blob().etag(), stamp.length())
@@ -175,14 +175,14 @@ final class Transfers {
 
     /** A small file is copied only from a name that has lost it, since an upload is as quick. */
     private Optional<Outcome> copy(Job job, String sha256) throws RemoteException {
-        Stamp stamp = job.stamp().orElseThrow();
+        FileFingerprint stamp = job.stamp().orElseThrow();
         if (stamp.length() == 0 || job.entry().remoteIs(Remote.Kind.INCOMPLETE)) {
             // A copy that has failed once may fail for ever.
             return Optional.empty();
         }
         Optional<Entry> source = records.withContent(sha256, stamp.modified()).stream()
-                .filter(other -> stamp.length() >= Stamp.LARGE
-                        || !(folder.look(other.name()) instanceof Local.File(Stamp there) && other.agreesWith(there)))
+                .filter(other -> stamp.length() >= FileFingerprint.LARGE
+                        || !(folder.look(other.name()) instanceof Local.File(FileFingerprint there) && other.agreesWith(there)))
                 .findFirst();
         if (source.isEmpty()) {
             return Optional.empty();
@@ -201,7 +201,7 @@ final class Transfers {
     }
 
     private static Outcome stored(Job job, Remote.Blob blob, String sha256, Kind how, String detail) {
-        Stamp stamp = job.stamp().orElseThrow();
+        FileFingerprint stamp = job.stamp().orElseThrow();
         return Outcome.of(Base.of(blob, sha256, stamp)).wrote(job.name(), Remote.Kind.FILE, blob.etag(), stamp.length())
                 .telling(new SyncEvent(how, job.name(), detail, stamp.length(), sha256));
     }
@@ -220,7 +220,7 @@ final class Transfers {
             return blob.kind() != Remote.Kind.FILE ? noFile(job, blob)
                     : known.equals(localHash) ? Outcome.of(adopt(job, blob, known.get())) : onlyLocal(job, blob);
         }
-        boolean large = job.length() >= Stamp.LARGE;
+        boolean large = job.length() >= FileFingerprint.LARGE;
         Path draft = writer.draft(job.name(), job.length());
         boolean resumable = false;
         try (FileChannel target = FileChannel.open(draft, CREATE, READ, WRITE); FileChannel similar = similar(job)) {
@@ -247,7 +247,7 @@ final class Transfers {
         String name = job.name();
         Optional<Base> base = job.entry().fileBase();
         FutureTask<String> hash = new FutureTask<>(() -> LocalFolder.sha256(target));
-        if (blob.length() >= Stamp.LARGE) {
+        if (blob.length() >= FileFingerprint.LARGE) {
             threads.execute(hash);
             target.force(false);
         } else {
@@ -272,7 +272,7 @@ final class Transfers {
         target.force(true);
         if (merge == Decision.Merge.BOTH) {
             Optional<Question.Answer> answer = records.fact(Records.Fact.HISTORY_ANSWER).map(Question.Answer::valueOf);
-            Stamp local = job.stamp().orElseThrow();
+            FileFingerprint local = job.stamp().orElseThrow();
             if (answer.isEmpty()) {
                 writer.keepAsConflictCopy(name);
             } else if (Decision.keepsName(answer.get(), local.modified(), blob.attributes().modified())) {
@@ -282,9 +282,9 @@ final class Transfers {
                 writer.keepFileOnce(name);
             }
         }
-        Stamp stamp = merge == Decision.Merge.BOTH || job.stamp().isEmpty() ? writer.create(name, draft)
+        FileFingerprint stamp = merge == Decision.Merge.BOTH || job.stamp().isEmpty() ? writer.create(name, draft)
                 : writer.replace(name, job.stamp().get(), base.orElseThrow().sha256(), draft);
-        boolean intact = blob.length() >= Stamp.LARGE || LocalFolder.sha256(target).equals(sha256);
+        boolean intact = blob.length() >= FileFingerprint.LARGE || LocalFolder.sha256(target).equals(sha256);
         return Outcome.of(Base.of(blob, sha256, intact ? stamp : stamp.doubted()))
                 .telling(new SyncEvent(Kind.DOWNLOADED, name, "", blob.length(), sha256));
     }
@@ -296,7 +296,7 @@ final class Transfers {
 
     /** Both sides have the same bytes. The blob's attributes win, unless the executable bit was changed here. */
     private Base adopt(Job job, Remote.Blob blob, String sha256) throws IOException {
-        Stamp stamp = job.stamp().orElseThrow();
+        FileFingerprint stamp = job.stamp().orElseThrow();
         boolean wasExecutable = job.entry().fileBase().map(base -> base.attributes().executable()).orElse(false);
         boolean changedHere = stamp.executable() != wasExecutable && stamp.executable() != blob.attributes().executable();
         if (changedHere || direction == Direction.UP || stamp.attributes().equals(blob.attributes())) {
@@ -305,12 +305,12 @@ final class Transfers {
         folder.expect(job.name(), job.local());
         writer.setAttributes(folder.path(job.name()), folder.path(job.name()), blob.attributes());
         // Setting the time may have hidden a write.
-        return Base.of(blob, sha256, (folder.look(job.name()) instanceof Local.File(Stamp set) ? set : stamp).doubted());
+        return Base.of(blob, sha256, (folder.look(job.name()) instanceof Local.File(FileFingerprint set) ? set : stamp).doubted());
     }
 
     /** Empty if there is no local file, or if its length shows that it is neither the agreed one nor the blob. */
     private Optional<String> localHash(Job job) throws IOException {
-        if (!(job.local() instanceof Local.File(Stamp stamp))) {
+        if (!(job.local() instanceof Local.File(FileFingerprint stamp))) {
             return Optional.empty();
         }
         if (job.entry().agreesWith(stamp)) {
@@ -369,15 +369,15 @@ final class Transfers {
 
     private Outcome deleteLocal(Job job) throws IOException {
         Outcome outcome = Outcome.of(Optional.empty());
-        if (job.local() instanceof Local.File(Stamp stamp)) {
+        if (job.local() instanceof Local.File(FileFingerprint stamp)) {
             Base base = job.entry().base().orElseThrow();
             if (stamp.isWeak() && !sha256(job).equals(base.sha256())) {
                 return Outcome.of(base.with(stamp.doubted()));
             }
             writer.remove(job.name(), stamp, base.sha256());
-            writer.prune(Names.parent(job.name()));
+            writer.prune(SyncPaths.parent(job.name()));
         } else {
-            writer.prune(Names.bare(job.name()) + "/");
+            writer.prune(SyncPaths.bare(job.name()) + "/");
             if (!(folder.look(job.name()) instanceof Local.Absent)) {
                 return outcome;
             }

@@ -97,14 +97,14 @@ final class Watcher implements AutoCloseable {
         String prefix = folders.getOrDefault(key, "");
         for (WatchEvent<?> event : key.pollEvents()) {
             if (!(event.context() instanceof Path entry && LocalFolder.isDecodable(entry))) {
-                names.add(Names.bare(prefix));
+                names.add(SyncPaths.bare(prefix));
             } else if (prefix.isEmpty() || !entry.toString().equals(StateFolder.NAME)) {
                 names.add(prefix + entry);
             }
         }
         if (!key.reset()) {
             folders.remove(key);
-            names.add(Names.bare(prefix));
+            names.add(SyncPaths.bare(prefix));
         }
         if (names.size() > MAX_NAMES) {
             names = new LinkedHashSet<>(Set.of(""));

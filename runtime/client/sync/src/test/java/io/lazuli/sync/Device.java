@@ -65,7 +65,7 @@ final class Device {
     }
 
     FolderSync sync() {
-        Pace pace = new Pace(Clock.system(ZoneOffset.UTC), Duration.ZERO, Duration.ofMillis(50), Duration.ofMillis(100), patience,
+        SyncTiming pace = new SyncTiming(Clock.system(ZoneOffset.UTC), Duration.ZERO, Duration.ofMillis(50), Duration.ofMillis(100), patience,
                 Backoff.exponential(1, 20), () -> beforeStep.run());
         Remote remote = cloud.remote(address, (request, name) -> {
             requests.add(request + " " + name);

@@ -176,7 +176,7 @@ class FilesTest extends TwoDevices {
             for (int i = 0; i < count; i++) {
                 String name = "folder" + i / 1000 + "/file" + i;
                 Files.createDirectories(folder.path(name).getParent());
-                Stamp stamp = ((Local.File) folder.stat(Files.createFile(folder.path(name)))).stamp();
+                FileFingerprint stamp = ((Local.File) folder.stat(Files.createFile(folder.path(name)))).stamp();
                 records.setBase(name, new Base("etag", "hash" + i, stamp, stamp.attributes(), ""));
                 records.setRemote(new Remote.Item(name, Remote.Kind.FILE, "etag", 0));
             }

@@ -287,8 +287,8 @@ class SimulationTest {
 
     /** The file, or a folder on its way. */
     private void respell(Device device, Path file) throws IOException {
-        Path path = device.root.resolve(pick(Names.steps(device.root.relativize(file).toString())));
-        Path other = path.resolveSibling(pick(Names.otherSpellings(path.getFileName().toString())));
+        Path path = device.root.resolve(pick(SyncPaths.steps(device.root.relativize(file).toString())));
+        Path other = path.resolveSibling(pick(SyncPaths.otherSpellings(path.getFileName().toString())));
         if (Files.isDirectory(path)) {
             Files.move(path, other, StandardCopyOption.ATOMIC_MOVE);
         } else if (!CaseBlindDisk.has(other)) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Two folders and one container. */
 abstract class TwoDevices {
 
-    static final String LARGE = "x".repeat((int) Stamp.LARGE);
+    static final String LARGE = "x".repeat((int) FileFingerprint.LARGE);
 
     interface Step {
         void run() throws Exception;

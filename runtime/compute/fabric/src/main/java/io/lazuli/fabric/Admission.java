@@ -9,12 +9,12 @@ import io.lazuli.fabric.api.HistoryEntry.Cause;
 import io.lazuli.fabric.api.Quotas;
 import io.lazuli.fabric.api.Requester;
 import io.lazuli.fabric.controller.Controller;
+import io.lazuli.fabric.deployment.DeploymentPreconditions;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.Footprint;
-import io.lazuli.fabric.deployment.Owning;
+import io.lazuli.fabric.deployment.ProjectAssignment;
 import io.lazuli.fabric.deployment.RoleSpec;
-import io.lazuli.fabric.deployment.Terms;
 import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectTable;
 import io.lazuli.host.Isolation;
@@ -33,7 +33,7 @@ import java.util.regex.Pattern;
  * @param growth what the controller has yet to admit; empty if the deployment needs nothing that it lacks
  * @param arrivesIn the project that gets a name or a deployment by the request
  */
-record Admission(DeploymentRequest request, Terms terms, Optional<Controller.Growth> growth, Optional<String> arrivesIn) {
+record Admission(DeploymentRequest request, DeploymentPreconditions terms, Optional<Controller.Growth> growth, Optional<String> arrivesIn) {
 
     private static final Pattern IP_ADDRESS = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}");
 
@@ -54,11 +54,11 @@ record Admission(DeploymentRequest request, Terms terms, Optional<Controller.Gro
     static Admission of(DeploymentState state, DeploymentRequest asked, Requester requester, ProjectTable projects,
             FabricSettings settings, Optional<String> claim, Set<String> cloudNames) {
         DeploymentRequest request = upToDate(asked, projects);
-        boolean creates = Owning.creates(state, request);
+        boolean creates = ProjectAssignment.creates(state, request);
         checkProject(state, request, requester, creates);
-        Terms terms = Terms.within(requester.admittedIn())
+        DeploymentPreconditions terms = DeploymentPreconditions.within(requester.admittedIn())
                 .at(state.revision(), creates ? projects.getOpen(requester.project()).tenancy() : state.tenancy());
-        Owning.Outcome outcome = Owning.decide(state, request, terms, settings.maxInstancesPerRole(), 0);
+        ProjectAssignment.Outcome outcome = ProjectAssignment.decide(state, request, terms, settings.maxInstancesPerRole(), 0);
         if (outcome.events().isEmpty()) {
             // The entity gives the same answer, or finds that it has changed.
             return new Admission(request, terms, Optional.empty(), Optional.empty());
@@ -124,7 +124,7 @@ record Admission(DeploymentRequest request, Terms terms, Optional<Controller.Gro
         String wanted = requester.project();
         String owner = state.tenure().project().orElse(wanted);
         if (creates && !owner.equals(wanted)) {
-            throw new FabricException(FabricErrorCode.OTHER_PROJECT, Owning.textOfKept(name, owner));
+            throw new FabricException(FabricErrorCode.OTHER_PROJECT, ProjectAssignment.textOfKept(name, owner));
         }
         if (creates && !requester.caller().may(Permission.OPERATE, Resource.deployment(name), wanted)) {
             throw new FabricException(FabricErrorCode.FORBIDDEN, "this needs the role operator in project '" + wanted + "'");

@@ -29,7 +29,7 @@ import io.lazuli.fabric.deployment.DeploymentInfos;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.job.ClusterJobService;
-import io.lazuli.fabric.project.ProjectBook;
+import io.lazuli.fabric.project.ProjectRegistry;
 import io.lazuli.host.ExitCall;
 import io.lazuli.host.FilledDisk;
 import io.lazuli.host.InstanceKey;
@@ -77,7 +77,7 @@ final class ClusterFabricService implements FabricService {
     private final DatabaseBinder databases;
     private final PackageSource packages;
     private final StoredState storedState;
-    private final ProjectBook projects;
+    private final ProjectRegistry projects;
     private final Executor blocking;
     private final Fabric.Needs needs;
 
@@ -118,7 +118,7 @@ final class ClusterFabricService implements FabricService {
     public CompletionStage<List<Holding>> holdings() {
         return FormatLevels.of(system).hasReached(FormatLevel.TEAMS) ? holdings(Optional.empty())
                 : deployments().thenApply(all -> all.stream().map(info -> new Holding(info.name(),
-                        new Tenancy(info.project(), "", false), Holding.Standing.DEPLOYED, 0, 0, false)).toList());
+                        new Tenancy(info.project(), "", false), Holding.ClaimState.DEPLOYED, 0, 0, false)).toList());
     }
 
     private CompletionStage<List<Holding>> holdings(Optional<String> packageDigest) {

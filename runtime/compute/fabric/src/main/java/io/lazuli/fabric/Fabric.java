@@ -11,7 +11,7 @@ import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.controller.Controller;
 import io.lazuli.fabric.controller.MemberWatch;
 import io.lazuli.fabric.deployment.Deployment;
-import io.lazuli.fabric.project.ProjectBook;
+import io.lazuli.fabric.project.ProjectRegistry;
 import io.lazuli.fabric.scaler.Scaler;
 import io.lazuli.host.packages.PackageSource;
 import io.lazuli.kernel.Clock;
@@ -41,7 +41,7 @@ public final class Fabric {
     private static final double CONTROLLER_RESTART_JITTER = 0.2;
 
     /** @param blocking runs the checks of packages, one each, and may block */
-    public record Needs(FabricSettings settings, PackageSource packages, StoredState storedState, ProjectBook projects,
+    public record Needs(FabricSettings settings, PackageSource packages, StoredState storedState, ProjectRegistry projects,
             SecretValues secrets, Clock clock, Executor blocking, Backlogs backlogs, Optional<DatabaseBindings> databases,
             BlobFeeds blobFeeds) {}
 
@@ -49,7 +49,7 @@ public final class Fabric {
     public static FabricService start(
             ActorSystem<?> system, FabricSettings settings, PackageSource packages, StoredState storedState, Clock clock, Executor blocking) {
         return start(system, new Needs(
-                settings, packages, storedState, ProjectBook.NONE, SecretValues.NONE, clock, blocking, Backlogs.NONE,
+                settings, packages, storedState, ProjectRegistry.NONE, SecretValues.NONE, clock, blocking, Backlogs.NONE,
                 Optional.empty(), BlobFeeds.NONE));
     }
 

@@ -12,16 +12,16 @@ import io.lazuli.fabric.controller.Controller;
 import io.lazuli.fabric.controller.ControllerReply;
 import io.lazuli.fabric.deployment.Deployment;
 import io.lazuli.fabric.deployment.DeploymentEvent;
+import io.lazuli.fabric.deployment.DeploymentPreconditions;
 import io.lazuli.fabric.deployment.DeploymentReply;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.Footprint;
-import io.lazuli.fabric.deployment.Owning;
-import io.lazuli.fabric.deployment.Terms;
+import io.lazuli.fabric.deployment.ProjectAssignment;
 import io.lazuli.fabric.job.JobReply;
 import io.lazuli.fabric.job.JobRequest;
-import io.lazuli.fabric.project.ProjectBook;
 import io.lazuli.fabric.project.ProjectEntry;
+import io.lazuli.fabric.project.ProjectRegistry;
 import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.CloudNames;
@@ -48,13 +48,13 @@ final class FabricActors {
     private final FabricSettings settings;
     private final ActorRef<Controller.Command> controller;
     private final Function<String, RecipientRef<Deployment.Command>> deployments;
-    private final ProjectBook projects;
+    private final ProjectRegistry projects;
     private final StoredState storedState;
     private final Requester requester;
 
     FabricActors(
             FabricAsking asking, FormatLevel level, FabricSettings settings, ActorRef<Controller.Command> controller,
-            Function<String, RecipientRef<Deployment.Command>> deployments, ProjectBook projects, StoredState storedState,
+            Function<String, RecipientRef<Deployment.Command>> deployments, ProjectRegistry projects, StoredState storedState,
             Requester requester) {
         this.asking = asking;
         this.level = level;
@@ -160,7 +160,7 @@ final class FabricActors {
 
     /** One attempt, for a request that needs no admission and is soon outdated. */
     CompletionStage<DeploymentState> changeOnce(String name, DeploymentRequest request) {
-        return askOnce(name, request, Terms.within(requester.admittedIn())).thenCompose(this::tellController);
+        return askOnce(name, request, DeploymentPreconditions.within(requester.admittedIn())).thenCompose(this::tellController);
     }
 
     private static boolean isMove(DeploymentRequest request) {
@@ -205,7 +205,7 @@ final class FabricActors {
         return hasOlderState(state).thenAccept(found -> {
             if (found) {
                 throw new FabricException(
-                        FabricErrorCode.OTHER_PROJECT, Owning.textOfKept(state.name(), Resource.DEFAULT_PROJECT));
+                        FabricErrorCode.OTHER_PROJECT, ProjectAssignment.textOfKept(state.name(), Resource.DEFAULT_PROJECT));
             }
         });
     }
@@ -226,7 +226,7 @@ final class FabricActors {
                         .thenCompose(state -> state.tenure().held() ? registerIfAbsent(state)
                                 : CompletableFuture.completedStage(state))
                         .thenCompose(state -> askOnce(
-                                name, purge, Terms.within(requester.admittedIn()).at(state.revision(), state.tenancy())))))
+                                name, purge, DeploymentPreconditions.within(requester.admittedIn()).at(state.revision(), state.tenancy())))))
                 .thenCompose(this::tellController);
     }
 
@@ -237,7 +237,7 @@ final class FabricActors {
     }
 
     private CompletionStage<DeploymentState> get(String name) {
-        return askOnce(name, new DeploymentRequest.Get(), Terms.within(requester.admittedIn()));
+        return askOnce(name, new DeploymentRequest.Get(), DeploymentPreconditions.within(requester.admittedIn()));
     }
 
     CompletionStage<DeploymentState> existing(long deadlineNanos, String name) {
@@ -256,10 +256,10 @@ final class FabricActors {
     }
 
     CompletionStage<DeploymentState> askDeployment(long deadlineNanos, String name, DeploymentRequest request) {
-        return asking.again(deadlineNanos, () -> askOnce(name, request, Terms.within(requester.admittedIn())));
+        return asking.again(deadlineNanos, () -> askOnce(name, request, DeploymentPreconditions.within(requester.admittedIn())));
     }
 
-    private CompletionStage<DeploymentState> askOnce(String name, DeploymentRequest request, Terms terms) {
+    private CompletionStage<DeploymentState> askOnce(String name, DeploymentRequest request, DeploymentPreconditions terms) {
         Function<ActorRef<DeploymentReply>, Deployment.Command> question = replyTo -> new Deployment.Ask(request, replyTo, terms);
         return ask(deployments.apply(name), question).thenApply(reply -> switch (reply) {
             case DeploymentReply.Done done -> done.state();

@@ -31,7 +31,7 @@ public final class FabricJobWireCatalog implements WireCatalog {
                 .message(1931, ControllerReply.WorkListed.class)
                 .message(1932, Work.class)
                 .message(1933, Work.Kind.class)
-                .message(1934, Work.Setback.class)
+                .message(1934, Work.Problem.class)
                 .message(1935, Work.Receiver.class)
                 .message(2260, Work.Obstacle.class)
                 .message(2261, Work.Scaling.class);

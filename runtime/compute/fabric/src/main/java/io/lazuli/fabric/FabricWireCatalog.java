@@ -25,13 +25,13 @@ import io.lazuli.fabric.controller.Controller;
 import io.lazuli.fabric.controller.ControllerReply;
 import io.lazuli.fabric.deployment.Autoscaling;
 import io.lazuli.fabric.deployment.Deployment;
+import io.lazuli.fabric.deployment.DeploymentPreconditions;
 import io.lazuli.fabric.deployment.DeploymentReply;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.EndedNode;
 import io.lazuli.fabric.deployment.Footprint;
 import io.lazuli.fabric.deployment.RoleSpec;
-import io.lazuli.fabric.deployment.Terms;
 import io.lazuli.fabric.deployment.Update;
 import io.lazuli.fabric.deployment.Version;
 import io.lazuli.fabric.deployment.VersionSpec;
@@ -118,7 +118,7 @@ public final class FabricWireCatalog implements WireCatalog {
                 .message(1472, DeploymentRequest.Restore.class)
                 .message(1473, DeploymentRequest.SetStopped.class)
                 .message(1474, DeploymentRequest.SetTenancy.class)
-                .message(1475, Terms.class)
+                .message(1475, DeploymentPreconditions.class)
                 .message(1476, Tenure.class)
                 .message(1477, Footprint.class)
                 .message(1478, Quotas.class)
@@ -130,7 +130,7 @@ public final class FabricWireCatalog implements WireCatalog {
                 .message(1484, Holding.class)
                 .message(1497, DeploymentRequest.StartRestart.class)
                 .message(1498, DeploymentRequest.NoteFirstStart.class)
-                .message(1499, Holding.Standing.class)
+                .message(1499, Holding.ClaimState.class)
                 .message(2290, Autoscaling.class)
                 .message(2291, ScaleDecision.class)
                 .message(2292, RoleScaling.class)

@@ -17,14 +17,14 @@ import io.lazuli.fabric.api.Samples;
 import io.lazuli.fabric.api.StoredState.Disposal;
 import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.deployment.DeploymentEvent;
+import io.lazuli.fabric.deployment.DeploymentPreconditions;
 import io.lazuli.fabric.deployment.DeploymentReply.Refused;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentSnapshot;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.Footprint;
-import io.lazuli.fabric.deployment.Owning;
+import io.lazuli.fabric.deployment.ProjectAssignment;
 import io.lazuli.fabric.deployment.RoleSpec;
-import io.lazuli.fabric.deployment.Terms;
 import io.lazuli.fabric.deployment.VersionSpec;
 import io.lazuli.fabric.durable.FabricDurableSerializer;
 import io.lazuli.fabric.project.ProjectEntry;
@@ -88,7 +88,7 @@ class AdmissionTest {
         DeploymentState moved = after(after(FREE, deploy(WEB), Requester.within("open")), moveTo(BOXED), Requester.CLOUD);
         for (DeploymentRequest request : List.of(new DeploymentRequest.Get(), new DeploymentRequest.Remove(), moveTo(OPEN))) {
             assertEquals(Optional.of(FabricErrorCode.OTHER_PROJECT),
-                    Owning.decide(moved, request, Terms.within(Optional.of("open")), 9, 0).refusal().map(Refused::code));
+                    ProjectAssignment.decide(moved, request, DeploymentPreconditions.within(Optional.of("open")), 9, 0).refusal().map(Refused::code));
         }
     }
 
@@ -105,10 +105,10 @@ class AdmissionTest {
     void aChangeIsMadeOnlyToTheRevisionForWhichItWasAdmitted() {
         DeploymentState state = after(FREE, deploy(WEB), Requester.within("open"));
         DeploymentRequest scale = new DeploymentRequest.Scale(Map.of("web", 3));
-        Terms terms = admission(state, scale, Requester.CLOUD).terms();
+        DeploymentPreconditions terms = admission(state, scale, Requester.CLOUD).terms();
         DeploymentState other = after(state, new DeploymentRequest.Scale(Map.of("web", 1)), Requester.CLOUD);
         assertEquals(Optional.of(FabricErrorCode.UNAVAILABLE),
-                Owning.decide(other, scale, terms, 9, 0).refusal().map(Refused::code));
+                ProjectAssignment.decide(other, scale, terms, 9, 0).refusal().map(Refused::code));
     }
 
     @Test
@@ -207,7 +207,7 @@ class AdmissionTest {
     /** The state as a restarted entity reads it from its snapshot. */
     private static DeploymentState after(DeploymentState state, DeploymentRequest request, Requester requester) {
         Admission admitted = admission(state, request, requester);
-        Owning.Outcome outcome = Owning.decide(state, admitted.request(), admitted.terms(), 9, 0);
+        ProjectAssignment.Outcome outcome = ProjectAssignment.decide(state, admitted.request(), admitted.terms(), 9, 0);
         outcome.refusal().ifPresent(refused -> {
             throw new FabricException(refused.code(), refused.message());
         });

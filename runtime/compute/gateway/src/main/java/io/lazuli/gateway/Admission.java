@@ -4,8 +4,8 @@ import io.lazuli.gateway.http.ForwardedHeaders;
 import io.lazuli.gateway.http.Page;
 import io.lazuli.gateway.http.PrivateAnswers;
 import io.lazuli.gateway.signin.CrossOrigin;
+import io.lazuli.gateway.signin.GuardedRequest;
 import io.lazuli.gateway.signin.Verdict;
-import io.lazuli.gateway.signin.Visit;
 import io.lazuli.host.SignInRule;
 import io.lazuli.security.identity.Login;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -22,7 +22,7 @@ final class Admission {
     static final long RECHECK_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final ProxyLoop loop;
-    private final Visit visit;
+    private final GuardedRequest visit;
     private final List<SignInRule> rules;
     /** Null unless somebody is signed in. */
     private Login login;
@@ -30,7 +30,7 @@ final class Admission {
     private long checkedAtNanos;
     private boolean rechecking;
 
-    Admission(ProxyLoop loop, Visit visit, List<SignInRule> rules, long nowNanos) {
+    Admission(ProxyLoop loop, GuardedRequest visit, List<SignInRule> rules, long nowNanos) {
         this.loop = loop;
         this.visit = visit;
         this.rules = rules;

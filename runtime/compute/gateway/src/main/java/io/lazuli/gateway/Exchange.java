@@ -9,7 +9,7 @@ import io.lazuli.gateway.routing.RoleDemand;
 import io.lazuli.gateway.routing.RouteTable;
 import io.lazuli.gateway.routing.ServedRole;
 import io.lazuli.gateway.routing.Upstream;
-import io.lazuli.gateway.signin.Visit;
+import io.lazuli.gateway.signin.GuardedRequest;
 import io.lazuli.host.EntityShortcut;
 import io.lazuli.host.SignInRule;
 import io.lazuli.host.WebInstance;
@@ -118,7 +118,7 @@ final class Exchange {
             fail(Pages.NO_SIGN_IN);
             return;
         }
-        Visit visit = new Visit(request, match, shared.origins.of(request.target(), shared.table, https, client.isLocal()));
+        GuardedRequest visit = new GuardedRequest(request, match, shared.origins.of(request.target(), shared.table, https, client.isLocal()));
         admission = new Admission(loop, visit, rules, startNanos);
         admission.decide(this::admitted, this::flushRequest);
     }
@@ -553,7 +553,7 @@ final class Exchange {
                     || silentNanos >= loop.times.streamSilenceNanos() || !hasPassed(shared.table.role(role.info()).signIn())) {
                 endStream();
             }
-        } else if (upstream.standing() == Upstream.Standing.LOST && !replay.discarded()
+        } else if (upstream.standing() == Upstream.Availability.LOST && !replay.discarded()
                 && (state == State.CONNECTING || !shared.table.role(role.info()).ready().isEmpty())) {
             tryAnother();
         } else if (state == State.SENT && silentNanos >= loop.times.silenceNanos()) {

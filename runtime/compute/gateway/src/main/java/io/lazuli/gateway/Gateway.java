@@ -50,7 +50,7 @@ public final class Gateway implements AutoCloseable {
     private final Optional<ChannelListener> sharedListener;
     private final Optional<ChannelListener> loopbackListener;
 
-    private Gateway(GatewaySettings settings, GatewayPlace place, Clock clock, BooleanSupplier nodeReady) {
+    private Gateway(GatewaySettings settings, GatewayLocation place, Clock clock, BooleanSupplier nodeReady) {
         shared = new SharedState(settings, place, clock, nodeReady);
         vertx = (VertxInternal) Vertx.vertx(new VertxOptions()
                 .setAddressResolverOptions(new AddressResolverOptions().setCacheMaxTimeToLive(NameCache.FOUND_SECONDS))
@@ -88,7 +88,7 @@ public final class Gateway implements AutoCloseable {
      * @param nodeReady answers {@code /ready}; called on event loops
      */
     public static CompletionStage<Gateway> start(
-            GatewaySettings settings, GatewayPlace place, Clock clock, BooleanSupplier nodeReady) {
+            GatewaySettings settings, GatewayLocation place, Clock clock, BooleanSupplier nodeReady) {
         return CompletableFuture.supplyAsync(
                 () -> new Gateway(settings, place, clock, nodeReady),
                 task -> Thread.ofPlatform().name("gateway-start").start(task));

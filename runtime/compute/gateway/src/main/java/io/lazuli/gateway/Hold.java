@@ -5,18 +5,18 @@ import io.lazuli.gateway.routing.ServedRole;
 import io.netty.handler.codec.http.HttpHeaders;
 import java.util.Map;
 
-/** The place of one held request, in the {@link HoldRoom} and in its {@link HeldLine}. */
+/** The place of one held request, in the {@link HeldRequestLimiter} and in its {@link HeldRequestQueue}. */
 final class Hold {
 
     /** About what the objects of one header take beside its text. */
     private static final int BYTES_PER_HEADER = 96;
 
-    private final HoldRoom room;
-    private final HeldLine line;
+    private final HeldRequestLimiter room;
+    private final HeldRequestQueue line;
     private final Exchange exchange;
     private long bytes;
 
-    private Hold(HoldRoom room, HeldLine line, Exchange exchange, long bytes) {
+    private Hold(HeldRequestLimiter room, HeldRequestQueue line, Exchange exchange, long bytes) {
         this.room = room;
         this.line = line;
         this.exchange = exchange;
@@ -34,7 +34,7 @@ final class Hold {
         for (Map.Entry<String, String> header : headers) {
             bytes += header.getKey().length() + header.getValue().length() + BYTES_PER_HEADER;
         }
-        HoldRoom room = loop.shared.holdRoom;
+        HeldRequestLimiter room = loop.shared.holdRoom;
         return room.tryEnter(role.demand(), bytes) ? new Hold(room, loop.lineOf(role), exchange, bytes) : null;
     }
 

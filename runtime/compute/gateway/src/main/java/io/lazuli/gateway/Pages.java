@@ -35,11 +35,11 @@ final class Pages {
     private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9_-]+");
     private static final int MAX_LISTED = 100;
 
-    private final GatewayPlace place;
+    private final GatewayLocation place;
     private final PortSecurity security;
     private final BooleanSupplier nodeReady;
 
-    Pages(GatewayPlace place, PortSecurity security, BooleanSupplier nodeReady) {
+    Pages(GatewayLocation place, PortSecurity security, BooleanSupplier nodeReady) {
         this.place = place;
         this.security = security;
         this.nodeReady = nodeReady;

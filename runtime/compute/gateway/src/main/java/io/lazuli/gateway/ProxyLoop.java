@@ -50,7 +50,7 @@ final class ProxyLoop {
     private final EventLoop eventLoop;
     private final SplittableRandom random;
     private final Set<ClientConnection> clients = new LinkedHashSet<>();
-    private final Map<RoleDemand, HeldLine> lines = new HashMap<>();
+    private final Map<RoleDemand, HeldRequestQueue> lines = new HashMap<>();
     private final Semaphore refusedConnections = new Semaphore(MAX_REFUSED_CONNECTIONS);
     private final AtomicBoolean reviewRequested = new AtomicBoolean();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
@@ -77,8 +77,8 @@ final class ProxyLoop {
         return stoppingQuickly;
     }
 
-    HeldLine lineOf(ServedRole role) {
-        return lines.computeIfAbsent(role.demand(), demand -> new HeldLine(this, role.info(), demand));
+    HeldRequestQueue lineOf(ServedRole role) {
+        return lines.computeIfAbsent(role.demand(), demand -> new HeldRequestQueue(this, role.info(), demand));
     }
 
     String newRequestId() {
@@ -156,7 +156,7 @@ final class ProxyLoop {
             review(client, nowNanos);
             bufferedBytes += client.bufferedBytes();
         }
-        lines.values().removeIf(HeldLine::isEmpty);
+        lines.values().removeIf(HeldRequestQueue::isEmpty);
         List.copyOf(lines.values()).forEach(line -> line.release(nowNanos));
         long excessBytes = bufferedBytes - limits.bufferMemoryBytes() / shared.settings.eventLoops();
         if (excessBytes > 0) {

@@ -21,7 +21,7 @@ final class SharedState {
     final Origins origins;
     final RequestLog log;
     final Semaphore waitingRequests;
-    final HoldRoom holdRoom;
+    final HeldRequestLimiter holdRoom;
     /** For connections that were held, found the port nearly full afterwards, and end with their answer. */
     final Semaphore extraConnections;
     final AtomicLong replayBytes = new AtomicLong();
@@ -34,7 +34,7 @@ final class SharedState {
     volatile boolean majority = true;
     volatile TrafficListener traffic = (deployment, requests, bytesIn, bytesOut) -> { };
 
-    SharedState(GatewaySettings settings, GatewayPlace place, Clock clock, BooleanSupplier nodeReady) {
+    SharedState(GatewaySettings settings, GatewayLocation place, Clock clock, BooleanSupplier nodeReady) {
         this.settings = settings;
         this.clock = clock;
         pages = new Pages(place, settings.security(), () -> !stopping && nodeReady.getAsBoolean());
@@ -44,7 +44,7 @@ final class SharedState {
         log = new RequestLog(settings.limits().logEntriesPerDeployment(), settings.limits().logEntries());
         waitingRequests = new Semaphore(settings.limits().waitingRequests());
         GatewaySettings.Hold hold = settings.hold().within(JvmFacts.ofThisProcess().maxFiles());
-        holdRoom = new HoldRoom(hold);
+        holdRoom = new HeldRequestLimiter(hold);
         extraConnections = new Semaphore(hold.requests());
         table = new RouteTable(
                 place.cloudDomain(), Stream.concat(Stream.of(place.host()), settings.roleHost().stream()).toList());

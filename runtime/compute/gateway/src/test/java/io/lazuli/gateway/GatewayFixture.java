@@ -114,12 +114,12 @@ abstract class GatewayFixture {
 
     void start(String settings, boolean development, Clock time) throws Exception {
         port = reservePort();
-        gateway = create(settings, new GatewayPlace("node-1", "cloud", LOOPBACK, port, 0, "example.test", development), time);
+        gateway = create(settings, new GatewayLocation("node-1", "cloud", LOOPBACK, port, 0, "example.test", development), time);
         await(gateway.listen());
         list(first.ready());
     }
 
-    Gateway create(String settings, GatewayPlace place, Clock time) throws Exception {
+    Gateway create(String settings, GatewayLocation place, Clock time) throws Exception {
         Config config = ConfigFactory.parseString("lazuli.gateway { event-loops = 1, connect-timeout = 60s\n" + settings + "}")
                 .withFallback(ConfigFactory.defaultReference());
         GatewaySettings chosen = way == null ? GatewaySettings.of(config) : way.settings(config);

@@ -196,17 +196,17 @@ class HoldingTest extends GatewayFixture {
     @Test
     void heldRequestsLeaveInBatchesAndOneMoreWithEachAnswer() throws Exception {
         startAtZero("");
-        for (int i = 0; i < HeldLine.BATCH_REQUESTS + 3; i++) {
+        for (int i = 0; i < HeldRequestQueue.BATCH_REQUESTS + 3; i++) {
             held("/" + i);
         }
         ruled(first.ready());
         List<Wire> instances = new ArrayList<>();
-        for (int i = 0; i < HeldLine.BATCH_REQUESTS; i++) {
+        for (int i = 0; i < HeldRequestQueue.BATCH_REQUESTS; i++) {
             instances.add(first.asked());
         }
         awaitHeld(3);
         instances.getFirst().send("HTTP/1.1 204 No Content\nConnection: close\n\n");
-        assertEquals("GET /" + HeldLine.BATCH_REQUESTS + " HTTP/1.1", first.accept().head().line());
+        assertEquals("GET /" + HeldRequestQueue.BATCH_REQUESTS + " HTTP/1.1", first.accept().head().line());
         awaitHeld(2);
         passMillis(100);
         awaitHeld(0);

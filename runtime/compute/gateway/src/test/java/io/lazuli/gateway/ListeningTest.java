@@ -23,7 +23,7 @@ import org.junit.jupiter.api.condition.OS;
 class ListeningTest extends GatewayFixture {
 
     private Gateway node(String name, int own, int shared) throws Exception {
-        return create("", new GatewayPlace(name, "cloud", LOOPBACK, own, shared, "", true), clock);
+        return create("", new GatewayLocation(name, "cloud", LOOPBACK, own, shared, "", true), clock);
     }
 
     private String whoAnswers() throws IOException {

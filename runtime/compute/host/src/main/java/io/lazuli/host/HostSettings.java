@@ -12,7 +12,7 @@ public record HostSettings(
         int maxInstances, long reportDelayMillis, RestartSettings restart, long interruptAfterMillis, long logMaxBytes,
         RoleHostSettings roleHost, QueueSettings queue, PortSettings ports, HealthSettings health, long packageSweepIntervalMillis,
         long diskCheckIntervalMillis, RoleEnvironment environment, SandboxSettings sandbox, boolean overlays,
-        RoomSettings room) {
+        ResourceSettings room) {
 
     private static final long SECOND = 1_000;
     private static final long MINUTE = 60 * SECOND;
@@ -64,7 +64,7 @@ public record HostSettings(
                 new RoleEnvironment(reader.strings("environment.inherit"), reader.strings("environment.withhold"), trust),
                 SandboxSettings.of(config),
                 reader.bool("overlays"),
-                RoomSettings.of(config));
+                ResourceSettings.of(config));
     }
 
     private static PortSettings ports(SettingsReader reader) {

@@ -8,7 +8,7 @@ package io.lazuli.host;
  * @param requestsPerInstance requests under way
  * @param workPerInstance open episodes and steps of workflows
  * @param cpuPercent of the role's {@link Resources#cpuMillicores}, or else of one core
- * @param timetable as {@link Timetable} reads it; empty if there is none
+ * @param timetable as {@link ScaleSchedule} reads it; empty if there is none
  * @param shrinkAfterMillis how long fewer instances must have been enough before the count falls
  */
 public record ScaleRule(

@@ -1,7 +1,7 @@
 package io.lazuli.admin;
 
+import io.lazuli.admin.access.AdminRequestContext;
 import io.lazuli.admin.access.Recorder;
-import io.lazuli.admin.access.Visit;
 import io.lazuli.api.Answer;
 import io.lazuli.api.ApiException;
 import io.lazuli.api.ApiJson;
@@ -33,13 +33,13 @@ record Answers(RouteTable routes, Recorder recorder) {
     <R> void send(RoutingContext context, CompletionStage<Answer<R>> result, long timeoutMillis) {
         Future<Answer<R>> outcome = Future.fromCompletionStage(result, context.vertx().getOrCreateContext());
         Promise<Void> givenUp = Promise.promise();
-        Visit.of(context).worksUntil(Future.any(outcome.otherwiseEmpty(), givenUp.future()));
+        AdminRequestContext.of(context).worksUntil(Future.any(outcome.otherwiseEmpty(), givenUp.future()));
         if (timeoutMillis != NO_TIMEOUT && !outcome.isComplete()) {
             // The handler goes on after the time-out, so the log gets its outcome as a second entry.
             long timer = context.vertx().setTimer(timeoutMillis, late -> {
                 givenUp.complete();
                 fail(context, new TimeoutException());
-                Visit.of(context).note("it has ended after its answer");
+                AdminRequestContext.of(context).note("it has ended after its answer");
             });
             outcome.onComplete(done -> context.vertx().cancelTimer(timer));
         }

@@ -2,14 +2,14 @@ package io.lazuli.admin;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.admin.access.AdminAccess;
+import io.lazuli.admin.access.AdminRequestContext;
 import io.lazuli.admin.access.Authority;
 import io.lazuli.admin.access.Gate;
 import io.lazuli.admin.access.IssuerSignIn;
-import io.lazuli.admin.access.Places;
 import io.lazuli.admin.access.Query;
 import io.lazuli.admin.access.Recorder;
 import io.lazuli.admin.access.SessionRoutes;
-import io.lazuli.admin.access.Visit;
+import io.lazuli.admin.access.TenantLimiter;
 import io.lazuli.admin.live.LiveStreams;
 import io.lazuli.admin.proxy.StorageProxy;
 import io.lazuli.admin.proxy.StorageTarget;
@@ -84,7 +84,7 @@ final class ApiRouter implements Handler<HttpServerRequest> {
     private final Recorder recorder;
     private final Gate gate;
     private final Answers answers;
-    private final Places requests;
+    private final TenantLimiter requests;
     private final PackageUploads uploads;
     private final ConsoleSetup console;
     private final Router router;
@@ -98,7 +98,7 @@ final class ApiRouter implements Handler<HttpServerRequest> {
         this.recorder = new Recorder(authority, settings);
         this.gate = new Gate(access, authority, recorder);
         this.answers = new Answers(services, recorder);
-        this.requests = new Places(settings.maxRequests(),
+        this.requests = new TenantLimiter(settings.maxRequests(),
                 count -> "this node is already handling " + count + " management requests");
         this.uploads = new PackageUploads(vertx, settings);
         this.console = console;
@@ -137,9 +137,9 @@ final class ApiRouter implements Handler<HttpServerRequest> {
     /** The endpoint checks the configured tokens itself, because it knows a further one and has a port of its own too. */
     private void addMetrics(MetricsEndpoint metrics, RouteTable services) {
         endpoints.add(ServerApi.METRICS);
-        Places scrapes = new Places(MetricsEndpoint.MAX_SCRAPES, count -> "this node is already answering " + count + " scrapes");
+        TenantLimiter scrapes = new TenantLimiter(MetricsEndpoint.MAX_SCRAPES, count -> "this node is already answering " + count + " scrapes");
         router.route(ServerApi.METRICS.path()).putMetadata(PERMISSION, ServerApi.METRICS.permission()).handler(context -> {
-            Visit visit = Visit.of(context);
+            AdminRequestContext visit = AdminRequestContext.of(context);
             visit.aimsAt(ServerApi.METRICS);
             if (!metrics.isNamed(context.request())) {
                 metrics.handle(context.request(), refused -> recorder.record(context, refused.status(), refused.code()));
@@ -165,13 +165,13 @@ final class ApiRouter implements Handler<HttpServerRequest> {
             boolean reads = request.method().equals(HttpMethod.GET) || request.method().equals(HttpMethod.HEAD);
             Endpoint<?, ?> endpoint = reads ? ServerApi.READ_STORAGE : ServerApi.WRITE_STORAGE;
             Supplier<StorageTarget> parsed = () -> StorageTarget.parse(path, request.query());
-            Visit.of(context).aimsAt(endpoint);
+            AdminRequestContext.of(context).aimsAt(endpoint);
             Gate.Demand demand = new Gate.Demand(
                     endpoint.permission(), project -> Optional.of(Resource.account(parsed.get().account())), false);
             admit(context, demand, admitted -> {
                 StorageTarget target = parsed.get();
                 if (!reads) {
-                    Visit.of(context).recordAs(target.isOfWhole() ? AuditEntry.Kind.CHANGE : AuditEntry.Kind.DATA);
+                    AdminRequestContext.of(context).recordAs(target.isOfWhole() ? AuditEntry.Kind.CHANGE : AuditEntry.Kind.DATA);
                 }
                 storage.serve(context, target, recorder).onFailure(failure -> answers.fail(context, failure));
             });
@@ -213,7 +213,7 @@ final class ApiRouter implements Handler<HttpServerRequest> {
             // Strangers must not use up the places, and a load balancer must get its answer.
             route.handler(step(context -> {
                 requests.hold(context);
-                Recorder.kindOf(endpoint).ifPresent(Visit.of(context)::recordAs);
+                Recorder.kindOf(endpoint).ifPresent(AdminRequestContext.of(context)::recordAs);
                 context.next();
             }));
         }
@@ -264,7 +264,7 @@ final class ApiRouter implements Handler<HttpServerRequest> {
     private Route endpoint(Endpoint<?, ?> endpoint) {
         endpoints.add(endpoint);
         return route(endpoint.path(), endpoint.permission()).method(HttpMethod.valueOf(endpoint.method())).handler(context -> {
-            Visit.of(context).aimsAt(endpoint);
+            AdminRequestContext.of(context).aimsAt(endpoint);
             if (endpoint.permission() == Permission.NONE) {
                 context.next();
             } else {
@@ -307,7 +307,7 @@ final class ApiRouter implements Handler<HttpServerRequest> {
     }
 
     private HttpCall callOf(RoutingContext context, long timeoutMillis) {
-        return new HttpCall(context, Visit.of(context), timeoutMillis, uploads, console);
+        return new HttpCall(context, AdminRequestContext.of(context), timeoutMillis, uploads, console);
     }
 
     /** Made at its first use and on a worker thread, so that neither a node's start nor other requests wait for it. */

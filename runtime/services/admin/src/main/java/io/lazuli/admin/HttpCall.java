@@ -1,8 +1,8 @@
 package io.lazuli.admin;
 
+import io.lazuli.admin.access.AdminRequestContext;
 import io.lazuli.admin.access.ConsoleOrigin;
 import io.lazuli.admin.access.Query;
-import io.lazuli.admin.access.Visit;
 import io.lazuli.admin.settings.ConsoleSetup;
 import io.lazuli.admin.upload.PackageUploads;
 import io.lazuli.admin.upload.RequestStream;
@@ -24,7 +24,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** A request of Vert.x as a service's handler sees it. */
-record HttpCall(RoutingContext context, Visit visit, long timeoutMillis, PackageUploads uploads, ConsoleSetup setup)
+record HttpCall(RoutingContext context, AdminRequestContext visit, long timeoutMillis, PackageUploads uploads, ConsoleSetup setup)
         implements RawRequest, Call {
 
     @Override

@@ -21,7 +21,7 @@ class ArchiveItemsTest extends RepositoryFixture {
     private static final Set<String> OF_BOOKS = Set.of("ARCHIVE//books/1f", "ARCHIVE//books/2e");
     private static final Set<String> OF_GONE = Set.of("ARCHIVE//gone/3d");
 
-    private final Wish wish = new Wish();
+    private final RestoreOptions wish = new RestoreOptions();
 
     @BeforeEach
     void fill() {

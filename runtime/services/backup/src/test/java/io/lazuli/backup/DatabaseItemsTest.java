@@ -22,7 +22,7 @@ class DatabaseItemsTest extends RepositoryFixture {
 
     private static final ItemName BOOKS = new ItemName(ItemKind.DATABASE, "books");
 
-    private final Wish wish = new Wish();
+    private final RestoreOptions wish = new RestoreOptions();
 
     @BeforeEach
     void fill() {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** The project team has the account wiki, the deployment site and two secrets. */
 class ProjectRestoreTest extends RepositoryFixture {
 
-    private final Wish wish = new Wish();
+    private final RestoreOptions wish = new RestoreOptions();
 
     @BeforeEach
     void backUp() {

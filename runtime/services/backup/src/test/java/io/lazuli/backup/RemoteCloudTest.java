@@ -54,11 +54,11 @@ class RemoteCloudTest extends RepositoryFixture {
         MemoryCloud target = empty();
 
         backup(new RemoteCloud(List.of(new Node(cloud))), destination);
-        new Wish().into(new RemoteCloud(List.of(new Node(target))));
+        new RestoreOptions().into(new RemoteCloud(List.of(new Node(target))));
 
         assertEquals(cloud.data(), target.data());
         assertEquals(0, cloud.openCheckpoints.get());
-        assertRefused("queue shop/jobs", () -> new Wish().into(new RemoteCloud(List.of(new Node(target)))));
+        assertRefused("queue shop/jobs", () -> new RestoreOptions().into(new RemoteCloud(List.of(new Node(target)))));
     }
 
     @Test
@@ -89,7 +89,7 @@ class RemoteCloudTest extends RepositoryFixture {
             // The cloud in memory cannot take these two twice.
             first.servesFatalCall = operation != Operation.WRITE && operation != Operation.FINISH;
 
-            new Wish().into(new RemoteCloud(List.of(first, new Node(target))));
+            new RestoreOptions().into(new RemoteCloud(List.of(first, new Node(target))));
 
             assertTrue(first.isDead, operation.name());
             assertEquals(cloud.data(), target.data(), operation.name());

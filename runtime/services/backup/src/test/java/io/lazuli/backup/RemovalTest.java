@@ -101,7 +101,7 @@ class RemovalTest extends RepositoryFixture {
     @Test
     void aRunningRestoreKeepsItsGenerationAndItsPacks() {
         Map<String, String> old = cloud.data();
-        Wish wish = new Wish();
+        RestoreOptions wish = new RestoreOptions();
         wish.generation = twoGenerations();
         MemoryCloud target = empty();
         target.before = call -> {

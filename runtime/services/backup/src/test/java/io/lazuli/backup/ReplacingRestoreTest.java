@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** A restore over a cloud that has other data under all names, through the calls of the management API. */
 class ReplacingRestoreTest extends RepositoryFixture {
 
-    private final Wish wish = new Wish();
+    private final RestoreOptions wish = new RestoreOptions();
     private final MemoryCloud target = filled("later");
     private final Map<String, String> before = target.data();
     private final TransferServer server = new TransferServer(target, target, ticker::nanos);

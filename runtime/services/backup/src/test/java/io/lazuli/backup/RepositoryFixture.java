@@ -41,7 +41,7 @@ abstract class RepositoryFixture {
     final MemoryCloud cloud = filled("home");
 
     /** What a restore is asked for. */
-    final class Wish {
+    final class RestoreOptions {
 
         String generation;
         String cloudName;
@@ -142,7 +142,7 @@ abstract class RepositoryFixture {
     }
 
     Map<String, String> restored(Destination place, String generation) {
-        Wish wish = new Wish();
+        RestoreOptions wish = new RestoreOptions();
         wish.from = place;
         wish.generation = generation;
         return wish.data();

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class RestoreTest extends RepositoryFixture {
 
-    private final Wish wish = new Wish();
+    private final RestoreOptions wish = new RestoreOptions();
     private final MemoryCloud target = empty();
 
     @Test

@@ -69,7 +69,7 @@ class VerificationTest extends RepositoryFixture {
         damage(photos().getLast());
         MemoryCloud target = empty();
 
-        assertRefused("except container shop/photos", () -> new Wish().into(target));
+        assertRefused("except container shop/photos", () -> new RestoreOptions().into(target));
 
         Map<String, String> others = cloud.data();
         others.remove("CONTAINER/shop/photos");

@@ -17,7 +17,7 @@ import io.lazuli.storage.workflow.SignedHubName;
 import io.lazuli.storage.workflow.client.Hubs;
 import io.lazuli.storage.workflow.client.LegacyHubs;
 import io.lazuli.storage.workflow.directory.HubDirectory;
-import io.lazuli.storage.workflow.directory.HubPlace;
+import io.lazuli.storage.workflow.directory.HubLocation;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -66,7 +66,7 @@ record DeploymentHubs(
         return ofProjects.get().of(deployment).thenApply(account -> nameOf(account, deployment))
                 .thenCompose(hub -> hubs.directory().find(hub).thenCompose(found -> found.isEmpty()
                         ? CompletableFuture.completedStage(Optional.empty())
-                        : hubs.readHeader(HubPlace.of(hub.account(), found.get())).thenCompose(header -> leave(
+                        : hubs.readHeader(HubLocation.of(hub.account(), found.get())).thenCompose(header -> leave(
                                 hub, deployment, header.getCountsMap().values().stream().mapToLong(Long::longValue).sum(),
                                 running))));
     }

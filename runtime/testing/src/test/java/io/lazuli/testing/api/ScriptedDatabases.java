@@ -10,7 +10,7 @@ import io.lazuli.database.model.DatabaseException;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.Databases;
 import io.lazuli.database.model.Definition;
-import io.lazuli.database.model.Room;
+import io.lazuli.database.model.DiskPressure;
 import io.lazuli.database.routes.DatabaseOperations;
 import io.lazuli.database.routes.DatabaseRoutes;
 import io.lazuli.database.routes.OptionOperations;
@@ -23,7 +23,7 @@ import java.util.Optional;
 final class ScriptedDatabases {
 
     private static final DatabaseStatus STATUS = new DatabaseStatus("00000000000000ab", DatabaseStatus.Health.DEGRADED, 4, 3,
-            "node-2", 1, 3, Room.AMPLE, List.of(
+            "node-2", 1, 3, DiskPressure.AMPLE, List.of(
                     new DatabaseStatus.Copy("node-1", DatabaseStatus.Role.STANDBY, true, 64, 7_000, 1, 11, 9_500),
                     new DatabaseStatus.Copy("node-2", DatabaseStatus.Role.PRIMARY, true, 0, 8_000, 5, 12, 9_501),
                     new DatabaseStatus.Copy("node-3", DatabaseStatus.Role.AWAY, true, -1, 0, 0, 0, 0)),

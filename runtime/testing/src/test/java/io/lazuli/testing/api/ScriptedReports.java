@@ -6,7 +6,7 @@ import io.lazuli.database.model.Databases;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.query.Queries;
 import io.lazuli.database.report.ReportRoutes;
-import io.lazuli.database.report.Shelf;
+import io.lazuli.database.report.ReportStore;
 import io.lazuli.kernel.Clock;
 import io.lazuli.service.blobs.AccountBlobs;
 import io.lazuli.service.documents.Documents;
@@ -42,7 +42,7 @@ final class ScriptedReports {
         Queries queries = untold.fake(Queries.class, Map.of(
                 "run", (Script.Reply) given -> result((QueryApi.Query) given[1]),
                 "download", (Script.Reply) given -> file((String) given[3])));
-        return new ReportRoutes(new Shelf(documents, start -> List.of(), databases, () -> true), queries,
+        return new ReportRoutes(new ReportStore(documents, start -> List.of(), databases, () -> true), queries,
                 untold.fake(AccountBlobs.class, Map.of()), untold.fake(Projects.class, Map.of("of", Optional.of("shop"))), clock);
     }
 

@@ -23,7 +23,7 @@ import io.lazuli.sync.RemoteException.Reason;
 import io.lazuli.sync.remote.Access;
 import io.lazuli.sync.remote.Connection;
 import io.lazuli.sync.remote.HttpRemote;
-import io.lazuli.sync.remote.Place;
+import io.lazuli.sync.remote.RemoteLocation;
 import io.lazuli.testing.Cloud;
 import io.lazuli.testing.TestCloud;
 import io.lazuli.testsupport.Area;
@@ -350,7 +350,7 @@ class HttpRemoteTest {
 
     private Connection connect(String prefix, String... urls) {
         return new Connection(
-                new Place(Cloud.ACCOUNT, "files", prefix), new Access(List.of(urls), line, Trust.PUBLIC_ROOTS, ""),
+                new RemoteLocation(Cloud.ACCOUNT, "files", prefix), new Access(List.of(urls), line, Trust.PUBLIC_ROOTS, ""),
                         Optional::empty);
     }
 

@@ -55,7 +55,7 @@ public record CsvLoad(Target target, Console console, CsvOptions options) {
     /** Its name for SQL, which tells how the given one is read. */
     private String newTable(ImportFile file) throws SQLException {
         String stem = file.path().getFileName().toString().replaceFirst("(?i)(\\.[a-z]{1,4})?(\\.gz)?$", "");
-        String given = options.table.orElse(Names.quoted(Names.of(stem, "imported")));
+        String given = options.table.orElse(SqlIdentifiers.quoted(SqlIdentifiers.of(stem, "imported")));
         List<String> parts;
         try {
             parts = target.ask("select quote_ident(unnest(parse_ident(?)))", given);
@@ -66,9 +66,9 @@ public record CsvLoad(Target target, Console console, CsvOptions options) {
             parts = List.of();
         }
         if (parts.isEmpty() || parts.size() > 2
-                || parts.stream().anyMatch(part -> Names.bytes(part.replace("\"", "")) > Names.MAX_BYTES)) {
-            throw new CliException("--table takes a name of SQL with up to " + Names.MAX_BYTES + " bytes, such as "
-                    + Names.of(given, "orders"));
+                || parts.stream().anyMatch(part -> SqlIdentifiers.bytes(part.replace("\"", "")) > SqlIdentifiers.MAX_BYTES)) {
+            throw new CliException("--table takes a name of SQL with up to " + SqlIdentifiers.MAX_BYTES + " bytes, such as "
+                    + SqlIdentifiers.of(given, "orders"));
         }
         String name = String.join(".", parts);
         if (target.ask("select to_regclass(?)", name).getFirst() != null) {
@@ -91,11 +91,11 @@ public record CsvLoad(Target target, Console console, CsvOptions options) {
 
     /** A header that is not the name of its column becomes its comment. */
     private void create(String table, List<Imported.Column> columns, List<String> headers) throws SQLException {
-        StringBuilder sql = new StringBuilder(columns.stream().map(column -> Names.quoted(column.name()) + " " + column.type())
+        StringBuilder sql = new StringBuilder(columns.stream().map(column -> SqlIdentifiers.quoted(column.name()) + " " + column.type())
                 .collect(Collectors.joining(", ", "create table " + table + " (", ")")));
         for (int i = 0; i < columns.size(); i++) {
             if (!headers.get(i).isEmpty() && !headers.get(i).equals(columns.get(i).name())) {
-                sql.append("; comment on column ").append(table).append('.').append(Names.quoted(columns.get(i).name()))
+                sql.append("; comment on column ").append(table).append('.').append(SqlIdentifiers.quoted(columns.get(i).name()))
                         .append(" is E'").append(headers.get(i).replace("\\", "\\\\").replace("'", "''")).append('\'');
             }
         }

@@ -64,7 +64,7 @@ record CsvTable(List<String> headers, List<String> names, List<CsvColumn> column
         widen(columns, options.noHeader ? first.width() : named, options, delimiter);
         List<String> headers = IntStream.range(0, columns.size())
                 .mapToObj(i -> i < named ? Objects.requireNonNullElse(first.cell(i), "").strip() : "").toList();
-        CsvTable table = new CsvTable(headers, Names.ofColumns(headers), columns, lastLine, new ArrayList<>());
+        CsvTable table = new CsvTable(headers, SqlIdentifiers.ofColumns(headers), columns, lastLine, new ArrayList<>());
         if (shortRows > 0) {
             table.notes.add("Rows with too few cells are filled with NULL: " + shortRows + ", from line " + firstShortLine + ".");
         }

@@ -90,15 +90,15 @@ final class DumpRoles {
         List<String> notes = new ArrayList<>();
         if (!unknown.isEmpty()) {
             notes.add(LeftOut.listing("These roles do not exist here, so their grants and policies are left out",
-                    unknown.stream().map(Names::quoted).toList(), unknown.size())
+                    unknown.stream().map(SqlIdentifiers::quoted).toList(), unknown.size())
                     + "\nAn import with --role DUMPED=LOGIN gives them to a login.");
         }
         logins.forEach((role, login) -> {
             if (mappedOwners.contains(role)) {
-                notes.add(Names.quoted(role) + " owns objects in the dump. The login " + login.name() + " does not own them"
+                notes.add(SqlIdentifiers.quoted(role) + " owns objects in the dump. The login " + login.name() + " does not own them"
                         + (login.access().equals("granted") ? ", and may lack rights to them. Grant those." : "."));
             } else if (!mapped.contains(role)) {
-                notes.add("No grant or policy of the dump names " + Names.quoted(role) + ", so the login " + login.name()
+                notes.add("No grant or policy of the dump names " + SqlIdentifiers.quoted(role) + ", so the login " + login.name()
                         + " got nothing of it. --role takes the name in its letter case, without the quotes of SQL.");
             }
         });
@@ -109,10 +109,10 @@ final class DumpRoles {
     private Optional<String> here(String role) {
         if (logins.containsKey(role)) {
             mapped.add(role);
-            return Optional.of(Names.quoted(logins.get(role).role()));
+            return Optional.of(SqlIdentifiers.quoted(logins.get(role).role()));
         }
         if (present.contains(role) || role.equals("public")) {
-            return Optional.of(Names.quoted(role));
+            return Optional.of(SqlIdentifiers.quoted(role));
         }
         if (!isOwner(role)) {
             add(unknown, role);

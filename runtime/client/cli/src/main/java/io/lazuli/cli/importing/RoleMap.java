@@ -32,7 +32,7 @@ public record RoleMap(Map<String, LoginApi.ExtraLogin> logins) {
                     .orElseThrow(() -> new CliException(database + " has no login " + name + "; add it with "
                             + addCommand(database, name)));
             if (!logins.computeIfAbsent(role, first -> login).equals(login)) {
-                throw new CliException("--role gives " + Names.quoted(role) + " to two logins");
+                throw new CliException("--role gives " + SqlIdentifiers.quoted(role) + " to two logins");
             }
         }
         return new RoleMap(logins);

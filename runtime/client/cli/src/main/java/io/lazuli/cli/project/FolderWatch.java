@@ -1,6 +1,6 @@
 package io.lazuli.cli.project;
 
-import io.lazuli.packing.FolderStamps;
+import io.lazuli.packing.FolderFingerprints;
 import io.lazuli.packing.PackingException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -46,7 +46,7 @@ final class FolderWatch {
     Map<String, String> look() {
         long startNanos = System.nanoTime();
         try {
-            Map<String, String> stamps = FolderStamps.of(folder);
+            Map<String, String> stamps = FolderFingerprints.of(folder);
             stamps.keySet().removeIf(path -> Sources.OF_EDITORS.matcher(path.substring(path.lastIndexOf('/') + 1)).matches());
             return stamps;
         } catch (IOException | PackingException e) {

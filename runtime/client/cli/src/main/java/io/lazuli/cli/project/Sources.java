@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /** A Maven project's sources at one moment. Polled, because shared folders send no notifications. */
-public record Sources(Path project, Map<Path, Stamp> files) {
+public record Sources(Path project, Map<Path, Fingerprint> files) {
     private static final long POLL_MILLIS = 200;
     /** A file that never stops changing delays a build by so many polls. */
     private static final int MAX_SETTLING_POLLS = 10;
@@ -25,10 +25,10 @@ public record Sources(Path project, Map<Path, Stamp> files) {
     static final Pattern OF_EDITORS = Pattern.compile(".*~|\\..*\\.sw.|\\.?#.*|\\.DS_Store");
 
     /** What tells that a file has changed. */
-    public record Stamp(FileTime modified, long bytes) {}
+    public record Fingerprint(FileTime modified, long bytes) {}
 
     public static Sources of(Path project) {
-        Map<Path, Stamp> files = new HashMap<>();
+        Map<Path, Fingerprint> files = new HashMap<>();
         SimpleFileVisitor<Path> visitor = new SimpleFileVisitor<>() {
             @Override
             public FileVisitResult preVisitDirectory(Path directory, BasicFileAttributes attributes) {
@@ -38,7 +38,7 @@ public record Sources(Path project, Map<Path, Stamp> files) {
             @Override
             public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
                 if (!OF_EDITORS.matcher(file.getFileName().toString()).matches()) {
-                    files.put(file, new Stamp(attributes.lastModifiedTime(), attributes.size()));
+                    files.put(file, new Fingerprint(attributes.lastModifiedTime(), attributes.size()));
                 }
                 return FileVisitResult.CONTINUE;
             }
@@ -76,7 +76,7 @@ public record Sources(Path project, Map<Path, Stamp> files) {
     public boolean needsCleanAfter(Sources before) {
         Path pom = project.resolve("pom.xml");
         return !Objects.equals(files.get(pom), before.files.get(pom)) || before.files.entrySet().stream().anyMatch(old -> {
-            Stamp now = files.get(old.getKey());
+            Fingerprint now = files.get(old.getKey());
             return now == null || now.modified().compareTo(old.getValue().modified()) < 0;
         });
     }

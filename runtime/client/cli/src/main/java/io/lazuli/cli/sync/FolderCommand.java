@@ -93,14 +93,14 @@ abstract class FolderCommand extends CloudCommand {
     }
 
     /** Asks the cloud, unless the folder has a link. Only a failure that is UNREACHABLE may pass by itself. */
-    final Way wayOf(Folder folder) throws RemoteException {
+    final SyncConnection wayOf(Folder folder) throws RemoteException {
         Optional<Link> link = linkOf(folder.target());
         if (link.isPresent()) {
-            return new Way(link.get().place(), link.get().access(folder.via(), options().trust()), new Way.ByLink());
+            return new SyncConnection(link.get().place(), link.get().access(folder.via(), options().trust()), new SyncConnection.ByLink());
         }
         prepareClients();
         try {
-            return Way.toContainer(folder, admin, login);
+            return SyncConnection.toContainer(folder, admin, login);
         } catch (CliException e) {
             throw new RemoteException(RemoteException.Reason.UNREACHABLE, e.getMessage());
         } catch (AdminException e) {
@@ -119,11 +119,11 @@ abstract class FolderCommand extends CloudCommand {
     }
 
     /** It finds other nodes and credentials after a failure, but never another place. */
-    final Connection connect(Folder folder, Way way) {
+    final Connection connect(Folder folder, SyncConnection way) {
         Folder settled = folder.withTarget(folder.target(), way.place().account());
         return new Connection(way.place(), way.access(), () -> {
             try {
-                return Optional.of(wayOf(settled)).filter(now -> now.place().equals(way.place())).map(Way::access);
+                return Optional.of(wayOf(settled)).filter(now -> now.place().equals(way.place())).map(SyncConnection::access);
             } catch (RemoteException | CliException untold) {
                 // The request that follows takes the old way, and its failure is reported.
                 return Optional.empty();

@@ -27,16 +27,16 @@ final class FolderRun {
     enum Mode { DRY, ONCE, WATCH, SERVICE }
 
     private final FolderCommand command;
-    private final Wishes wishes;
+    private final SyncArguments wishes;
     private final Mode mode;
-    private final Teller teller;
+    private final SyncPrinter teller;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private Folder folder;
     private boolean remembered;
     private volatile FolderSync engine;
     private volatile Outcome outcome = Outcome.FAILED;
 
-    FolderRun(FolderCommand command, Folder folder, Wishes wishes, Mode mode, Teller teller) {
+    FolderRun(FolderCommand command, Folder folder, SyncArguments wishes, Mode mode, SyncPrinter teller) {
         this.command = command;
         this.folder = folder;
         this.wishes = wishes;
@@ -89,7 +89,7 @@ final class FolderRun {
     private Outcome runWhenReachable() throws RemoteException, IOException, InterruptedException {
         for (int tries = 1; ; tries++) {
             try {
-                Way way = command.wayOf(folder);
+                SyncConnection way = command.wayOf(folder);
                 try (Connection connection = command.connect(folder, way)) {
                     HttpRemote remote = new HttpRemote(connection);
                     remote.check(mode != Mode.DRY && wishes.uploads() && !wasSynced());

@@ -38,7 +38,7 @@ final class ShareCommand extends FolderCommand {
         }
         Path path = pathOf(given);
         Folder folder = inThisCloud(folders().around(path));
-        Way way = wayOf(folder);
+        SyncConnection way = wayOf(folder);
         Share share = new Share(
                 way.place(), folder.nameOf(path), Files.isDirectory(path), write, Instant.now().plus(Duration.ofHours(hours)));
         try (Connection connection = connect(folder, way)) {
@@ -46,13 +46,13 @@ final class ShareCommand extends FolderCommand {
                 throw new CliException(path + " is not in the cloud; sync it first");
             }
         }
-        if (way.signer() instanceof Way.ByUser && hours > MAX_HOURS_OF_USER) {
+        if (way.signer() instanceof SyncConnection.ByUser && hours > MAX_HOURS_OF_USER) {
             throw new CliException("the link of a signed-in user lasts at most " + MAX_HOURS_OF_USER + " hours");
         }
         return switch (way.signer()) {
-            case Way.ByLink link -> throw new CliException(folder + " is synced by a link, which cannot make another one");
-            case Way.ByUser user -> show(share.signedByUser(way.access()));
-            case Way.ByToken token -> token.route().key().map(key -> show(share.signedWithKey(way.access(), key)))
+            case SyncConnection.ByLink link -> throw new CliException(folder + " is synced by a link, which cannot make another one");
+            case SyncConnection.ByUser user -> show(share.signedByUser(way.access()));
+            case SyncConnection.ByToken token -> token.route().key().map(key -> show(share.signedWithKey(way.access(), key)))
                     .orElseGet(() -> byManagement(share));
         };
     }

@@ -23,7 +23,7 @@ public final class SyncCommand extends FolderCommand {
     private static final Duration STOP_TIME = Duration.ofSeconds(10);
 
     @Mixin
-    private Wishes wishes;
+    private SyncArguments wishes;
 
     @Option(names = "--once", description = "End when nothing is left to do.")
     private boolean once;
@@ -51,7 +51,7 @@ public final class SyncCommand extends FolderCommand {
                 : waits ? FolderRun.Mode.SERVICE : FolderRun.Mode.WATCH;
         CountDownLatch ended = new CountDownLatch(all.size());
         List<FolderRun> runs = all.stream().map(folder -> new FolderRun(
-                this, folder, wishes, mode, new Teller(this, folder.path(), all.size() > 1, json, dryRun))).toList();
+                this, folder, wishes, mode, new SyncPrinter(this, folder.path(), all.size() > 1, json, dryRun))).toList();
         Thread hook = new Thread(() -> stop(runs, ended), "stop-sync");
         Runtime.getRuntime().addShutdownHook(hook);
         runs.forEach(run -> Thread.ofPlatform().daemon().name("sync-folder").start(() -> {

@@ -41,7 +41,7 @@ final class SyncStatusCommand extends FolderCommand {
                 describe(present, path, lines);
             });
             if (state.equals("missing")) {
-                lines.add("  Mount it, or fetch its files again: " + Teller.answerCommand(path) + " merge");
+                lines.add("  Mount it, or fetch its files again: " + SyncPrinter.answerCommand(path) + " merge");
             }
         }
         if (json) {
@@ -71,13 +71,13 @@ final class SyncStatusCommand extends FolderCommand {
                 .put("unreachable", status.unreachable().orElse(null));
         ArrayNode problems = json.putArray("problems");
         status.problems().forEach(problem -> problems.addObject().put("path", problem.path()).put("reason", problem.reason()));
-        status.question().ifPresent(question -> Teller.describe(question, json.putObject("question")));
+        status.question().ifPresent(question -> SyncPrinter.describe(question, json.putObject("question")));
     }
 
     private static void describe(SyncStatus status, Path folder, List<String> lines) {
         String last = status.lastInSync()
                 .map(time -> "; last in sync " + Age.of(System.currentTimeMillis() - time.toEpochMilli()) + " ago").orElse("");
-        lines.add(oneLine("  " + status.address() + ": " + Teller.files(status)
+        lines.add(oneLine("  " + status.address() + ": " + SyncPrinter.files(status)
                 + (status.pending() == 0 ? "" : "; " + status.pending() + " waiting") + last));
         status.unreachable().ifPresent(why -> lines.add(oneLine("  " + why)));
         status.problems().forEach(problem -> lines.add(oneLine("  not synced: " + problem.path() + ": " + problem.reason())));
@@ -86,7 +86,7 @@ final class SyncStatusCommand extends FolderCommand {
         }
         status.question().ifPresent(question -> {
             lines.add(oneLine("  " + question.text()));
-            lines.add(Teller.choices(question, Teller.answerCommand(folder)));
+            lines.add(SyncPrinter.choices(question, SyncPrinter.answerCommand(folder)));
         });
     }
 }

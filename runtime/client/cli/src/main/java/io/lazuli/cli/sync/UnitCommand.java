@@ -22,7 +22,7 @@ final class UnitCommand extends FolderCommand {
     enum Manager { SYSTEMD, LAUNCHD }
 
     @Mixin
-    private Wishes wishes;
+    private SyncArguments wishes;
 
     @Option(names = "--for", paramLabel = "systemd|launchd", description = "The service manager (default: that of this system).")
     private Manager manager = System.getProperty("os.name").startsWith("Mac") ? Manager.LAUNCHD : Manager.SYSTEMD;

@@ -187,12 +187,12 @@ class CsvTextTest {
     @Test
     void anyHeadersGiveDifferentNamesThatFit() {
         assertEquals(List.of("unit_price", "id", "id_3", "id_2", "column_5", "xmin_2", "_2024", "größe"),
-                Names.ofColumns(List.of("Unit Price (€)", "id", "ID", "id_2", "", "xmin", "2024", "Größe")));
+                SqlIdentifiers.ofColumns(List.of("Unit Price (€)", "id", "ID", "id_2", "", "xmin", "2024", "Größe")));
         for (int round = 0; round < 300; round++) {
-            List<String> names = Names.ofColumns(Stream.generate(
+            List<String> names = SqlIdentifiers.ofColumns(Stream.generate(
                     () -> Samples.text(random, 3, "a", "_2", " ", "\"", "𝒜".repeat(15), "é".repeat(31))).limit(12).toList());
             assertEquals(names.size(), Set.copyOf(names).size());
-            assertFalse(names.stream().anyMatch(name -> name.isEmpty() || Names.bytes(name) > Names.MAX_BYTES), names::toString);
+            assertFalse(names.stream().anyMatch(name -> name.isEmpty() || SqlIdentifiers.bytes(name) > SqlIdentifiers.MAX_BYTES), names::toString);
         }
     }
 

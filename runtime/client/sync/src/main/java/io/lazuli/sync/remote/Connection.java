@@ -44,14 +44,14 @@ public final class Connection implements AutoCloseable {
     /** The cloud's time at an instant of this machine. */
     private record Reading(Instant cloudTime, long nanos) {}
 
-    private final Place place;
+    private final RemoteLocation place;
     private final Supplier<Optional<Access>> finder;
     private final AtomicBoolean doubted = new AtomicBoolean();
     private volatile Route route;
     private volatile Reading reading = new Reading(Instant.EPOCH, System.nanoTime());
 
     /** @param finder gives what would work now, or nothing if it cannot tell */
-    public Connection(Place place, Access access, Supplier<Optional<Access>> finder) {
+    public Connection(RemoteLocation place, Access access, Supplier<Optional<Access>> finder) {
         this.place = place;
         this.finder = finder;
         this.route = routeOf(access);
@@ -63,7 +63,7 @@ public final class Connection implements AutoCloseable {
         return new Route(access, client, client, System.nanoTime());
     }
 
-    public Place place() {
+    public RemoteLocation place() {
         return place;
     }
 

@@ -41,7 +41,7 @@ record Downloading(Connection cloud, String name, String etag, FileChannel targe
             return blob;
         }
         byte[] first = head.answer().body();
-        Cutter.write(target, 0, first, 0, first.length);
+        ContentChunker.write(target, 0, first, 0, first.length);
         if (first.length < blob.length()) {
             long noted = noted(blob.length());
             if (!(mayShare && noted == 0 && byBlocks(head, similar.get(), leftBytes))) {
@@ -54,7 +54,7 @@ record Downloading(Connection cloud, String name, String etag, FileChannel targe
 
     /** This is all of a small blob. An empty one has no range. */
     private Head beginning() throws RemoteException {
-        Room room = Room.take(Uploading.MAX_SMALL_BYTES);
+        TransferBudget room = TransferBudget.take(Uploading.MAX_SMALL_BYTES);
         try {
             StorageAnswer answer =
                     cloud.send(BlobCalls.range(cloud.path(name), 0, Uploading.MAX_SMALL_BYTES).with("If-Match", etag));
@@ -65,19 +65,19 @@ record Downloading(Connection cloud, String name, String etag, FileChannel targe
     }
 
     private void byRanges(long from, long lengthBytes) throws RemoteException, IOException {
-        try (Lanes lanes = new Lanes()) {
+        try (TransferPipeline lanes = new TransferPipeline()) {
             long notedAt = from;
             for (long next = from; next < lengthBytes; next += RANGE_BYTES) {
                 if (next - notedAt >= NOTED_BYTES) {
                     lanes.await();
                     target.force(false);
                     byte[] note = (etag + " " + next + "\n").getBytes(StandardCharsets.US_ASCII);
-                    Cutter.write(target, lengthBytes, note, 0, note.length);
+                    ContentChunker.write(target, lengthBytes, note, 0, note.length);
                     notedAt = next;
                 }
                 long offset = next;
                 int size = (int) Math.min(RANGE_BYTES, lengthBytes - offset);
-                lanes.add(size, () -> Cutter.write(target, offset, range(offset, size), 0, size));
+                lanes.add(size, () -> ContentChunker.write(target, offset, range(offset, size), 0, size));
             }
             lanes.await();
         }
@@ -89,7 +89,7 @@ record Downloading(Connection cloud, String name, String etag, FileChannel targe
      */
     private long noted(long lengthBytes) throws IOException {
         long size = target.size();
-        String note = new String(Cutter.read(target, lengthBytes, MAX_NOTE_BYTES), StandardCharsets.US_ASCII);
+        String note = new String(ContentChunker.read(target, lengthBytes, MAX_NOTE_BYTES), StandardCharsets.US_ASCII);
         if (size <= lengthBytes + MAX_NOTE_BYTES && note.startsWith(etag)
                 && note.substring(etag.length()).matches(" \\d{1,18}\n")) {
             return Math.min(lengthBytes, Long.parseLong(note.substring(etag.length()).strip()));
@@ -123,7 +123,7 @@ record Downloading(Connection cloud, String name, String etag, FileChannel targe
         for (Block block : blocks) {
             Placed placed = new Placed(offset, block);
             if (placed.end() > leftBytes
-                    || !Blocks.hash(Cutter.read(target, offset, (int) block.lengthBytes())).equals(block.hash())) {
+                    || !Blocks.hash(ContentChunker.read(target, offset, (int) block.lengthBytes())).equals(block.hash())) {
                 missing.computeIfAbsent(block.hash(), hash -> new ArrayList<>()).add(placed);
             }
             offset = placed.end();
@@ -133,8 +133,8 @@ record Downloading(Connection cloud, String name, String etag, FileChannel targe
 
     /** The bytes that are written are those that were hashed, so the file may change meanwhile. */
     private void takeOver(FileChannel similar, Map<String, List<Placed>> missing) throws RemoteException, IOException {
-        Cutter cutter = new Cutter(similar, similar.size());
-        try (Lanes lanes = new Lanes()) {
+        ContentChunker cutter = new ContentChunker(similar, similar.size());
+        try (TransferPipeline lanes = new TransferPipeline()) {
             for (byte[] next = cutter.next(); next.length > 0 && !missing.isEmpty(); next = cutter.next()) {
                 byte[] bytes = next;
                 lanes.add(bytes.length, () -> {
@@ -152,7 +152,7 @@ record Downloading(Connection cloud, String name, String etag, FileChannel targe
         TreeMap<Long, Placed> wanted = new TreeMap<>();
         missing.values().forEach(places -> wanted.put(places.getFirst().offset(), places.getFirst()));
         AtomicBoolean truthful = new AtomicBoolean(true);
-        try (Lanes lanes = new Lanes()) {
+        try (TransferPipeline lanes = new TransferPipeline()) {
             while (!wanted.isEmpty() && truthful.get()) {
                 List<Placed> run = new ArrayList<>(List.of(wanted.pollFirstEntry().getValue()));
                 long offset = run.getFirst().offset();
@@ -179,7 +179,7 @@ record Downloading(Connection cloud, String name, String etag, FileChannel targe
 
     private void write(List<Placed> places, byte[] bytes, int offset, int lengthBytes) throws IOException {
         for (Placed placed : places) {
-            Cutter.write(target, placed.offset(), bytes, offset, lengthBytes);
+            ContentChunker.write(target, placed.offset(), bytes, offset, lengthBytes);
         }
     }
 

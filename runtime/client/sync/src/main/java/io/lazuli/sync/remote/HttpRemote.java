@@ -137,7 +137,7 @@ public record HttpRemote(Connection cloud) implements Remote {
         if (upload.length() > Uploading.MAX_SMALL_BYTES) {
             return uploading.large();
         }
-        Room room = Room.take((int) upload.length());
+        TransferBudget room = TransferBudget.take((int) upload.length());
         try {
             return uploading.small();
         } finally {

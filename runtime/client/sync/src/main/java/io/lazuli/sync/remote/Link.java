@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param origin scheme, host and port
  * @param containerPath what follows the origin up to the container's name
  */
-public record Link(String origin, String containerPath, Place place, String query) {
+public record Link(String origin, String containerPath, RemoteLocation place, String query) {
 
     private static final Pattern FORM = Pattern.compile("(https?://([^/?#@\\s]+))/([^?#]+?)/*\\?([!-~&&[^#]]+)");
 
@@ -42,8 +42,8 @@ public record Link(String origin, String containerPath, Place place, String quer
         String[] names = path.split("/");
         int depth = query.first("sdd") instanceof String number && number.matches("\\d{1,3}") ? Integer.parseInt(number) : 0;
         boolean accountIsHost = names.length - depth < 2 || url.group(2).contains(".blob.");
-        Place place = accountIsHost ? Place.of(url.group(2).split("[.:]", 2)[0], path)
-                : Place.of(names[0], path.substring(names[0].length() + 1));
+        RemoteLocation place = accountIsHost ? RemoteLocation.of(url.group(2).split("[.:]", 2)[0], path)
+                : RemoteLocation.of(names[0], path.substring(names[0].length() + 1));
         String account = accountIsHost ? "" : "/" + PercentCoding.encode(names[0]);
         return new Link(url.group(1), account + "/" + place.container(), place, url.group(4));
     }

@@ -18,7 +18,7 @@ final class Refusals {
                 || answer.areKeysOff();
     }
 
-    static RemoteException of(StorageAnswer answer, Place place) {
+    static RemoteException of(StorageAnswer answer, RemoteLocation place) {
         if (isOfCredential(answer)) {
             return of(Reason.UNREACHABLE, "the cloud does not accept the sign-in or link; it may have ended", answer);
         }

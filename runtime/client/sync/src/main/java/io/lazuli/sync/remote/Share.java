@@ -21,7 +21,7 @@ import java.util.Optional;
  *
  * @param name below the place's prefix, without a slash at its end; empty for the synced folder itself
  */
-public record Share(Place place, String name, boolean folder, boolean writable, Instant until) {
+public record Share(RemoteLocation place, String name, boolean folder, boolean writable, Instant until) {
 
     public String signedWithKey(Access access, String key) {
         return url(access) + "?" + terms().token(place.account(), SigningKey.ofBase64(key));

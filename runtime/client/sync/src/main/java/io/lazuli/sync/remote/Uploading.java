@@ -31,18 +31,18 @@ record Uploading(Connection cloud, String name, Optional<String> expected, Remot
     /** Up to this size a file is one request. */
     static final int MAX_SMALL_BYTES = 1 << 20;
 
-    /** {@link Cutter} makes fewer than 50,000 blocks of so much, unless the content repeats. */
+    /** {@link ContentChunker} makes fewer than 50,000 blocks of so much, unless the content repeats. */
     private static final long MAX_FILE_BYTES = 200L << 30;
     private static final long MAX_WHOLE_BYTES = 5_000L << 20;
     /** Uncommitted blocks go when anybody else commits, and after a week. */
     private static final int MAX_ROUNDS = 3;
 
-    private interface Sameness {
+    private interface ContentMatcher {
         boolean of(Head stored) throws RemoteException;
     }
 
     Remote.Blob small() throws RemoteException, IOException {
-        byte[] bytes = Cutter.read(file.content(), 0, (int) file.length());
+        byte[] bytes = ContentChunker.read(file.content(), 0, (int) file.length());
         requireAll(bytes.length);
         file.beforeCommit().run();
         StorageRequest put = BlobCalls.put(path(), bytes, bytes.length);
@@ -114,9 +114,9 @@ record Uploading(Connection cloud, String name, Optional<String> expected, Remot
 
     private List<Block> cut(OfBlock handler) throws RemoteException, IOException {
         List<AtomicReference<Block>> blocks = new ArrayList<>();
-        Cutter cutter = new Cutter(file.content(), file.length());
+        ContentChunker cutter = new ContentChunker(file.content(), file.length());
         long readBytes = 0;
-        try (Lanes lanes = new Lanes()) {
+        try (TransferPipeline lanes = new TransferPipeline()) {
             for (byte[] next = cutter.next(); next.length > 0; next = cutter.next()) {
                 if (blocks.size() == Blocks.MAX_COUNT) {
                     throw tooLarge();
@@ -187,7 +187,7 @@ record Uploading(Connection cloud, String name, Optional<String> expected, Remot
             }
             try {
                 int wanted = (int) Math.min(maxBytes, file.length() - position);
-                int read = Cutter.read(file.content(), position, into, offset, wanted);
+                int read = ContentChunker.read(file.content(), position, into, offset, wanted);
                 position += read;
                 if (read < wanted || position == file.length()) {
                     requireAll(position);
@@ -202,7 +202,7 @@ record Uploading(Connection cloud, String name, Optional<String> expected, Remot
     }
 
     /** A write that was repeated fails at its own result. That is no conflict. */
-    private Remote.Blob written(StorageAnswer answer, String md5, Sameness same) throws RemoteException {
+    private Remote.Blob written(StorageAnswer answer, String md5, ContentMatcher same) throws RemoteException {
         if (answer.isOk()) {
             return new Remote.Blob(Remote.Kind.FILE, new Head(name, answer).etag(), file.length(), file.attributes(), md5);
         }

@@ -8,10 +8,10 @@ import io.lazuli.host.Tenancy;
  * @param instances that count towards the quota, as does {@code memoryMib}
  * @param runsInNode whether a role has {@code isolation = node}
  */
-public record Holding(String name, Tenancy tenancy, Standing standing, int instances, long memoryMib, boolean runsInNode) {
+public record Holding(String name, Tenancy tenancy, ClaimState standing, int instances, long memoryMib, boolean runsInNode) {
 
     /** How the project has the name. */
-    public enum Standing {
+    public enum ClaimState {
         /** A deploy or a move to the project is under way. */
         ARRIVING,
         DEPLOYED,

@@ -9,7 +9,7 @@ import java.util.List;
  * @param account that its roles get; empty for the cloud's own
  * @param scalings of the roles whose count follows a rule now
  */
-public record Work(String deployment, String account, List<Setback> setbacks, List<Receiver> receivers, List<Scaling> scalings)
+public record Work(String deployment, String account, List<Problem> setbacks, List<Receiver> receivers, List<Scaling> scalings)
         implements WireMessage {
 
     /** Older nodes send no scalings. */
@@ -17,7 +17,7 @@ public record Work(String deployment, String account, List<Setback> setbacks, Li
         scalings = scalings == null ? List.of() : List.copyOf(scalings);
     }
 
-    public Work(String deployment, String account, List<Setback> setbacks, List<Receiver> receivers) {
+    public Work(String deployment, String account, List<Problem> setbacks, List<Receiver> receivers) {
         this(deployment, account, setbacks, receivers, List.of());
     }
 
@@ -41,7 +41,7 @@ public record Work(String deployment, String account, List<Setback> setbacks, Li
      * @param count of the kept runs that have failed in a row; otherwise 1
      * @param error one line; empty if there is none
      */
-    public record Setback(Kind kind, String role, int number, int count, long sinceMillis, String error) implements WireMessage {}
+    public record Problem(Kind kind, String role, int number, int count, long sinceMillis, String error) implements WireMessage {}
 
     /**
      * A queue role, or an entity role with a queue.

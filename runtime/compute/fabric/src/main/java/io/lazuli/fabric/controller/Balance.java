@@ -1,8 +1,8 @@
 package io.lazuli.fabric.controller;
 
+import io.lazuli.fabric.controller.CapacityLedger.Need;
 import io.lazuli.fabric.controller.ComputeNode.Presence;
-import io.lazuli.fabric.controller.Room.Need;
-import io.lazuli.fabric.controller.Spread.Crowd;
+import io.lazuli.fabric.controller.Spread.Colocation;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.WebOptions;
@@ -24,7 +24,7 @@ import java.util.TreeMap;
 final class Balance {
 
     /** @param gain by how much less crowded the instance is afterwards */
-    record Move(InstanceSpec spec, NodeId from, NodeId to, Crowd gain, String reason) {}
+    record Move(InstanceSpec spec, NodeId from, NodeId to, Colocation gain, String reason) {}
 
     /** What serves a role's own spread comes first. Among the rest, kinds that notice a move less go before the others. */
     private static final Comparator<Move> BEST_FIRST = Comparator.<Move>comparingInt(move -> -move.gain().inFaultDomain())
@@ -34,9 +34,9 @@ final class Balance {
 
     private final Spread spread = new Spread();
     private final Map<NodeId, ComputeNode> nodes = new TreeMap<>();
-    private final Room room;
+    private final CapacityLedger room;
 
-    private Balance(Map<InstanceKey, NodeId> placement, Collection<ComputeNode> all, Room room) {
+    private Balance(Map<InstanceKey, NodeId> placement, Collection<ComputeNode> all, CapacityLedger room) {
         this.room = room;
         all.stream().filter(node -> node.presence() == Presence.AVAILABLE).forEach(node -> nodes.put(node.node(), node));
         placement.forEach((key, node) -> {
@@ -52,7 +52,7 @@ final class Balance {
      * @param instances one copy of each instance that is to be looked at
      */
     static List<Move> moves(
-            Collection<InstanceSpec> instances, Map<InstanceKey, NodeId> placement, Collection<ComputeNode> nodes, Room room) {
+            Collection<InstanceSpec> instances, Map<InstanceKey, NodeId> placement, Collection<ComputeNode> nodes, CapacityLedger room) {
         Balance balance = new Balance(placement, nodes, room);
         Map<String, Map<NodeId, List<InstanceSpec>>> byRole = new HashMap<>();
         instances.stream().filter(spec -> placement.containsKey(spec.key())).sorted(Comparator.comparing(InstanceSpec::key))
@@ -103,11 +103,11 @@ final class Balance {
     }
 
     private Optional<Move> move(InstanceSpec spec, ComputeNode from, ComputeNode to) {
-        Crowd here = spread.crowd(spec.key(), from);
-        Crowd there = spread.crowd(spec.key(), to);
-        Crowd itself = new Crowd(from.faultDomain().equals(to.faultDomain()) ? 0 : 1, 1, 1);
-        Crowd gain = here.minus(there).minus(itself);
-        if (gain.compareTo(Crowd.NONE) <= 0 || !spread.hasFreePlace(to)
+        Colocation here = spread.crowd(spec.key(), from);
+        Colocation there = spread.crowd(spec.key(), to);
+        Colocation itself = new Colocation(from.faultDomain().equals(to.faultDomain()) ? 0 : 1, 1, 1);
+        Colocation gain = here.minus(there).minus(itself);
+        if (gain.compareTo(Colocation.NONE) <= 0 || !spread.hasFreePlace(to)
                 || (spec.tenancy().sandbox() && !to.sandboxProblem().isEmpty())
                 || !room.fits(to.node(), List.of(Need.of(spec)))) {
             return Optional.empty();

@@ -13,8 +13,8 @@ import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
 import io.lazuli.fabric.deployment.Footprint;
-import io.lazuli.fabric.deployment.Owning;
-import io.lazuli.fabric.job.JobBooks;
+import io.lazuli.fabric.deployment.ProjectAssignment;
+import io.lazuli.fabric.job.JobCoordinators;
 import io.lazuli.fabric.job.JobReply;
 import io.lazuli.fabric.job.JobRequest;
 import io.lazuli.fabric.scaler.Scaler;
@@ -128,7 +128,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
         }
     }
 
-    private record JobsHeard(JobBooks.Notice notice) implements Command {}
+    private record JobsHeard(JobCoordinators.Notice notice) implements Command {}
 
     /** All compute nodes there are now. */
     public record MembersChanged(List<ComputeMember> members) implements Command {
@@ -182,7 +182,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     private final Names names;
     private final UpdateDriver updates;
     private final StoredState storedState;
-    private final JobBooks jobs;
+    private final JobCoordinators jobs;
     private final Rebalancer rebalancer;
     private final ScaledRoles scaledRoles;
     private final ActorRef<BlobFeeds.Wanted> feedKeeper;
@@ -220,7 +220,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
         this.settings = settings;
         this.clock = clock;
         this.reader = new DeploymentReader(context, timers, settings, deployments);
-        this.jobs = new JobBooks(context, settings, clock, context.messageAdapter(JobBooks.Notice.class, JobsHeard::new));
+        this.jobs = new JobCoordinators(context, settings, clock, context.messageAdapter(JobCoordinators.Notice.class, JobsHeard::new));
         this.updates = new UpdateDriver(
                 fleet, reader, clock, context.getSystem().settings().config(), FormatLevels.of(context.getSystem()));
         this.rebalancer = new Rebalancer(RebalanceSettings.of(context.getSystem().settings().config()));
@@ -260,10 +260,10 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
                     : jobs.work(names.all().stream().map(fleet::deployment).toList()).map(scaledRoles::added)
                             .<ControllerReply>map(ControllerReply.WorkListed::new).orElseGet(Controller::starting));
             case Locate locate -> locate.replyTo().tell(stage == Stage.LOADING ? starting() : locate(locate.instance()));
-            case AskJobs ask when Owning.isForeign(fleet.deployment(ask.deployment()), ask.admittedIn()) -> ask.replyTo()
-                    .tell(new JobReply.Refused(FabricErrorCode.OTHER_PROJECT, Owning.textOfForeign(ask.deployment())));
+            case AskJobs ask when ProjectAssignment.isForeign(fleet.deployment(ask.deployment()), ask.admittedIn()) -> ask.replyTo()
+                    .tell(new JobReply.Refused(FabricErrorCode.OTHER_PROJECT, ProjectAssignment.textOfForeign(ask.deployment())));
             case AskJobs ask -> jobs.ask(fleet.deployment(ask.deployment()), ask.request(), ask.replyTo());
-            case JobsHeard(JobBooks.Notice notice) -> {
+            case JobsHeard(JobCoordinators.Notice notice) -> {
                 notice.verdict().ifPresent(verdict -> updates.ask(notice.deployment(), verdict));
                 if (jobs.hear(notice)) {
                     fleet.claimed(notice.deployment(), notice.claims());

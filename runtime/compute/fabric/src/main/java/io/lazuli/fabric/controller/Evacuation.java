@@ -37,13 +37,13 @@ final class Evacuation {
     static Plan plan(
             List<InstanceSpec> desired, Map<InstanceKey, NodeId> placement, List<ComputeNode> nodes,
             Map<NodeId, NodeReport> reports) {
-        return plan(desired, placement, nodes, reports, Room.unlimited(), Map.of());
+        return plan(desired, placement, nodes, reports, CapacityLedger.unlimited(), Map.of());
     }
 
     /** @param room has what the instances with destinations need there; it is not changed */
     static Plan plan(
             List<InstanceSpec> desired, Map<InstanceKey, NodeId> placement, List<ComputeNode> nodes,
-            Map<NodeId, NodeReport> reports, Room room, Map<InstanceKey, NodeId> destinations) {
+            Map<NodeId, NodeReport> reports, CapacityLedger room, Map<InstanceKey, NodeId> destinations) {
         Plan plan = move(desired, placement, nodes, reports, room, destinations);
         if (plan.cramped().isEmpty()) {
             return plan;
@@ -59,11 +59,11 @@ final class Evacuation {
         others.keySet().removeAll(outgrown);
         Map<InstanceKey, NodeId> found = Reconciler.plan(desired, others, nodes, room).placement();
         Map<InstanceKey, NodeId> more = new HashMap<>(destinations);
-        Room reserved = room.copy();
+        CapacityLedger reserved = room.copy();
         for (InstanceSpec spec : desired) {
             if (outgrown.contains(spec.key()) && found.containsKey(spec.key())) {
                 more.put(spec.key(), found.get(spec.key()));
-                reserved.take(found.get(spec.key()), List.of(Room.Need.of(spec)));
+                reserved.take(found.get(spec.key()), List.of(CapacityLedger.Need.of(spec)));
             }
         }
         return more.equals(destinations) ? plan : move(desired, placement, nodes, reports, reserved, more);
@@ -71,7 +71,7 @@ final class Evacuation {
 
     private static Plan move(
             List<InstanceSpec> desired, Map<InstanceKey, NodeId> placement, List<ComputeNode> nodes,
-            Map<NodeId, NodeReport> reports, Room room, Map<InstanceKey, NodeId> destinations) {
+            Map<NodeId, NodeReport> reports, CapacityLedger room, Map<InstanceKey, NodeId> destinations) {
         // Only a report that knows of the drain surely lists all that the node was told to start before.
         Set<NodeId> emptying = nodes.stream().filter(node -> node.presence() == Presence.DRAINING).map(ComputeNode::node)
                 .filter(node -> reports.containsKey(node) && (reports.get(node).drained() || reports.get(node).leaving()))

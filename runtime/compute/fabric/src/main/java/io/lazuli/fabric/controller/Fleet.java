@@ -11,7 +11,7 @@ import io.lazuli.fabric.deployment.DeploymentState.Phase;
 import io.lazuli.fabric.deployment.DesiredCopy;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.WebRoles;
-import io.lazuli.fabric.job.JobBooks;
+import io.lazuli.fabric.job.JobCoordinators;
 import io.lazuli.host.CallableRole;
 import io.lazuli.host.CopyId;
 import io.lazuli.host.InstanceKey;
@@ -67,9 +67,9 @@ final class Fleet {
     private Set<NodeId> drained = Set.of();
     private final LastNodes lastNodes = new LastNodes();
     private Plan plan = Plan.empty();
-    private final Bookings bookings = new Bookings();
+    private final CapacityReservations bookings = new CapacityReservations();
     /** With all that the newest plan has given away. */
-    private Room room = Room.unlimited();
+    private CapacityLedger room = CapacityLedger.unlimited();
     private Optional<Course> course = Optional.empty();
 
     /** Takes note of a deployment's state unless a newer one is known; tells whether it was news. */
@@ -217,7 +217,7 @@ final class Fleet {
         room = bookings.room(desired, reports, deployments);
         // Both ends of a move keep their room, so that it can arrive and can turn back.
         course.map(Course::move).ifPresent(move -> Stream.of(move.from(), move.to())
-                .forEach(node -> room.take(node, List.of(Room.Need.of(move.spec())))));
+                .forEach(node -> room.take(node, List.of(CapacityLedger.Need.of(move.spec())))));
         // What is wanted again while it still stops stays on its node, whose agent keeps its id unique.
         Map<InstanceKey, NodeId> current = Healing.adopt(reports.values());
         current.putAll(plan.placement());
@@ -226,7 +226,7 @@ final class Fleet {
         heldBack.putAll(next.unplaced());
         plan = new Plan(withPredecessors(next), next.placement(), heldBack, next.cramped(), next.stuck());
         bookings.assigned(plan.assignments());
-        plan.assignments().forEach((node, copies) -> copies.forEach(spec -> room.take(node, List.of(Room.Need.of(spec)))));
+        plan.assignments().forEach((node, copies) -> copies.forEach(spec -> room.take(node, List.of(CapacityLedger.Need.of(spec)))));
         bookings.grant(room, now, deployments);
         return plan;
     }
@@ -264,7 +264,7 @@ final class Fleet {
     }
 
     /** Not to be changed. */
-    Room room() {
+    CapacityLedger room() {
         return room;
     }
 
@@ -289,7 +289,7 @@ final class Fleet {
     }
 
     /** Takes note of the runs of a deployment that need room. */
-    void claimed(String deployment, List<JobBooks.Claim> claims) {
+    void claimed(String deployment, List<JobCoordinators.Claim> claims) {
         bookings.claimed(deployment, claims);
     }
 
@@ -298,8 +298,8 @@ final class Fleet {
         return node.presence() == Presence.AVAILABLE && (leaving || drained.contains(node.node())) ? Presence.DRAINING : node.presence();
     }
 
-    JobBooks.Cloud forJobs(long epoch, Map<NodeId, ActorRef<NodeAgentProtocol.Command>> agents) {
-        return new JobBooks.Cloud(epoch, Set.copyOf(nodes.keySet()), Map.copyOf(agents),
+    JobCoordinators.Cloud forJobs(long epoch, Map<NodeId, ActorRef<NodeAgentProtocol.Command>> agents) {
+        return new JobCoordinators.Cloud(epoch, Set.copyOf(nodes.keySet()), Map.copyOf(agents),
                 nodes.values().stream().filter(node -> presence(node) == Presence.AVAILABLE).map(ComputeNode::node).toList(),
                 reports.values().stream().filter(report -> !report.sandboxProblem().isEmpty()).map(NodeReport::node)
                         .collect(Collectors.toSet()), bookings.grants());
@@ -418,17 +418,17 @@ final class Fleet {
     }
 
     /** What is known of a copy on the node where it is placed. */
-    Sighting sighting(InstanceSpec spec) {
+    CopyObservation sighting(InstanceSpec spec) {
         NodeId node = plan.placement().get(spec.key());
         if (node == null) {
-            return Sighting.nowhere(plan.unplaced().getOrDefault(spec.key(), "waiting for a node"));
+            return CopyObservation.nowhere(plan.unplaced().getOrDefault(spec.key(), "waiting for a node"));
         }
         if (plan.cramped().containsKey(spec.copy())) {
-            return Sighting.nowhere(plan.cramped().get(spec.copy()));
+            return CopyObservation.nowhere(plan.cramped().get(spec.copy()));
         }
         Optional<InstanceStatus> status = statuses.getOrDefault(node, Map.of()).getOrDefault(spec.key(), List.of()).stream()
                 .filter(reported -> reported.generation() == spec.generation()).findFirst();
-        return new Sighting(Optional.of(node), nodes.containsKey(node) && nodes.get(node).presence() != Presence.UNREACHABLE, status, "");
+        return new CopyObservation(Optional.of(node), nodes.containsKey(node) && nodes.get(node).presence() != Presence.UNREACHABLE, status, "");
     }
 
     List<DeploymentInfo> deploymentInfos() {

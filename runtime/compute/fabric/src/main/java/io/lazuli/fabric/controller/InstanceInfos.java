@@ -32,8 +32,8 @@ final class InstanceInfos {
 
     /** Desired copies and those that still stop, in the order of keys. Of one key the desired ones come first. */
     static List<InstanceInfo> of(
-            List<DesiredCopy> copies, Function<InstanceSpec, Sighting> sightings, Collection<NodeReport> reports) {
-        Map<CopyId, Sighting> seen = new HashMap<>();
+            List<DesiredCopy> copies, Function<InstanceSpec, CopyObservation> sightings, Collection<NodeReport> reports) {
+        Map<CopyId, CopyObservation> seen = new HashMap<>();
         copies.forEach(copy -> seen.put(copy.spec().copy(), sightings.apply(copy.spec())));
         Map<InstanceKey, List<Reported>> surplus = reports.stream()
                 .flatMap(report -> report.instances().stream().map(status -> new Reported(report.node(), status)))
@@ -64,7 +64,7 @@ final class InstanceInfos {
     }
 
     /** A copy that waits for its predecessor to stop is shown as that one, unless that has a line of its own. */
-    private static InstanceInfo info(DesiredCopy copy, Sighting sighting, List<Reported> others) {
+    private static InstanceInfo info(DesiredCopy copy, CopyObservation sighting, List<Reported> others) {
         InstanceKey key = copy.spec().key();
         if (copy.isBarred()) {
             return new InstanceInfo(key, Optional.empty(), Optional.empty(), InstancePhase.FAILED, 0,

@@ -42,7 +42,7 @@ final class Names {
     private final ActorRef<Directory.Command> directory;
     private final ObjLongConsumer<String> checkAbsence;
     private final RouteClaims routeClaims;
-    private final Shares shares;
+    private final ProjectAdmission shares;
     private final Set<String> checkingAbsence = new HashSet<>();
     private final Set<String> forgetting = new HashSet<>();
     /** The registrations of names that nobody deploys any more and that are only to be forgotten yet. */
@@ -60,7 +60,7 @@ final class Names {
         this.directory = directory;
         this.checkAbsence = checkAbsence;
         this.routeClaims = new RouteClaims(settings.cloudDomain(), settings.registrationLock());
-        this.shares = new Shares(settings.cloudDomain(), settings.registrationLock());
+        this.shares = new ProjectAdmission(settings.cloudDomain(), settings.registrationLock());
     }
 
     void start(DirectoryState state) {
@@ -118,7 +118,7 @@ final class Names {
 
     List<Holding> holdings(Optional<String> packageDigest) {
         return packageDigest.map(digest -> fleet.deployments().stream().filter(state -> state.packagesNeeded().contains(digest))
-                .map(Shares::holding).toList()).orElseGet(() -> shares.holdings(fleet.deployments(), clock.nanos()));
+                .map(ProjectAdmission::holding).toList()).orElseGet(() -> shares.holdings(fleet.deployments(), clock.nanos()));
     }
 
     ControllerReply claimRoutes(Controller.ClaimRoutes claim) {

@@ -1,8 +1,8 @@
 package io.lazuli.fabric.controller;
 
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
+import io.lazuli.fabric.controller.CapacityLedger.Need;
 import io.lazuli.fabric.controller.ComputeNode.Presence;
-import io.lazuli.fabric.controller.Room.Need;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.kernel.NodeId;
 import java.util.Collection;
@@ -22,7 +22,7 @@ import java.util.function.Function;
  * fewest instances of its role are: counted by fault domain first, then by node, then by all that the node runs; the
  * smaller node id decides what is left. The same input always gives the same answer, and a role placed on empty nodes
  * is spread evenly: no two fault domains, and no two nodes of one, differ by more than one while there is room.
- * Only nodes with {@link Room} for all copies of the instance take part.
+ * Only nodes with {@link CapacityLedger} for all copies of the instance take part.
  */
 public final class Placement {
 
@@ -43,13 +43,13 @@ public final class Placement {
     public static Result place(
             SortedSet<InstanceKey> desired, Set<InstanceKey> sandboxed, Map<InstanceKey, NodeId> kept,
             Collection<ComputeNode> nodes) {
-        return place(desired, sandboxed, kept, nodes, Room.unlimited(), key -> List.of());
+        return place(desired, sandboxed, kept, nodes, CapacityLedger.unlimited(), key -> List.of());
     }
 
     /** @param room has what is kept, and is given what is placed */
     static Result place(
             SortedSet<InstanceKey> desired, Set<InstanceKey> sandboxed, Map<InstanceKey, NodeId> kept,
-            Collection<ComputeNode> nodes, Room room, Function<InstanceKey, List<Need>> needs) {
+            Collection<ComputeNode> nodes, CapacityLedger room, Function<InstanceKey, List<Need>> needs) {
         BiPredicate<InstanceKey, ComputeNode> suits = (key, node) -> node.sandboxProblem().isEmpty() || !sandboxed.contains(key);
         Spread spread = new Spread();
         Map<InstanceKey, NodeId> placed = new TreeMap<>();

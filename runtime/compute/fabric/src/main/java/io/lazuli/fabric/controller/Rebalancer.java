@@ -204,7 +204,7 @@ final class Rebalancer {
                     state.update().isPresent() ? "its deployment is being updated" : "its deployment has a staged version"));
         }
         List<Optional<InstanceStatus>> unready = role.stream().map(fleet::sighting).filter(seen -> seen.node().isPresent())
-                .map(Sighting::status)
+                .map(CopyObservation::status)
                 .filter(status -> status.filter(one -> one.state() == InstanceState.READY).isEmpty()).toList();
         boolean ailing = unready.stream().flatMap(Optional::stream)
                 .anyMatch(status -> status.state() != InstanceState.STARTING || status.restartCount() > 0);

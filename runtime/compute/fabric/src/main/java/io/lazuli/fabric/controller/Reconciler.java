@@ -1,6 +1,6 @@
 package io.lazuli.fabric.controller;
 
-import io.lazuli.fabric.controller.Room.Need;
+import io.lazuli.fabric.controller.CapacityLedger.Need;
 import io.lazuli.host.CopyId;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
@@ -40,15 +40,15 @@ public final class Reconciler {
     }
 
     public static Plan plan(Collection<InstanceSpec> desired, Map<InstanceKey, NodeId> current, Collection<ComputeNode> nodes) {
-        return plan(desired, current, nodes, Room.unlimited());
+        return plan(desired, current, nodes, CapacityLedger.unlimited());
     }
 
     /** Instances that have a node get their room before the others. @param before is not changed */
     static Plan plan(
-            Collection<InstanceSpec> desired, Map<InstanceKey, NodeId> current, Collection<ComputeNode> nodes, Room before) {
+            Collection<InstanceSpec> desired, Map<InstanceKey, NodeId> current, Collection<ComputeNode> nodes, CapacityLedger before) {
         SortedMap<InstanceKey, List<InstanceSpec>> byKey = new TreeMap<>();
         desired.forEach(spec -> byKey.computeIfAbsent(spec.key(), key -> new ArrayList<>()).add(spec));
-        Room room = before.copy();
+        CapacityLedger room = before.copy();
         Map<InstanceKey, NodeId> kept = Healing.keep(current, nodes);
         Map<CopyId, String> cramped = new HashMap<>();
         byKey.forEach((key, copies) -> {

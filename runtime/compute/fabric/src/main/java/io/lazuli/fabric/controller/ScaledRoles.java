@@ -56,7 +56,7 @@ final class ScaledRoles {
         int failing = 0;
         long newestReadyMillis = 0;
         for (InstanceSpec spec : state.desiredInstances().stream().filter(one -> one.key().role().equals(role.name())).toList()) {
-            Sighting sighting = fleet.sighting(spec);
+            CopyObservation sighting = fleet.sighting(spec);
             Optional<InstanceStatus> status = sighting.status().filter(known -> sighting.reachable());
             if (status.filter(known -> known.state() == InstanceState.READY && !fails(known)).isPresent()) {
                 ready.add(spec.copy());
@@ -73,7 +73,7 @@ final class ScaledRoles {
         return switch (status.state()) {
             case CYCLING, FAILED, UNHEALTHY -> true;
             case STARTING -> status.failures() > 0;
-            case READY -> status.failures() > 0 && clock.epochMillis() - status.sinceMillis() < FirstStartJudge.MIN_READY_MILLIS;
+            case READY -> status.failures() > 0 && clock.epochMillis() - status.sinceMillis() < FirstStartEvaluator.MIN_READY_MILLIS;
             case STOPPING, STOPPED -> false;
         };
     }

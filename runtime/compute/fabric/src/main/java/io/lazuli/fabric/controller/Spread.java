@@ -10,19 +10,19 @@ import java.util.Map;
 final class Spread {
 
     /** What an instance meets on a node: others of its role in the fault domain and on the node, and all on the node. */
-    record Crowd(int inFaultDomain, int onNode, int ofAllRoles) implements Comparable<Crowd> {
+    record Colocation(int inFaultDomain, int onNode, int ofAllRoles) implements Comparable<Colocation> {
 
-        static final Crowd NONE = new Crowd(0, 0, 0);
+        static final Colocation NONE = new Colocation(0, 0, 0);
 
-        private static final Comparator<Crowd> ORDER =
-                Comparator.comparingInt(Crowd::inFaultDomain).thenComparingInt(Crowd::onNode).thenComparingInt(Crowd::ofAllRoles);
+        private static final Comparator<Colocation> ORDER =
+                Comparator.comparingInt(Colocation::inFaultDomain).thenComparingInt(Colocation::onNode).thenComparingInt(Colocation::ofAllRoles);
 
-        Crowd minus(Crowd other) {
-            return new Crowd(inFaultDomain - other.inFaultDomain, onNode - other.onNode, ofAllRoles - other.ofAllRoles);
+        Colocation minus(Colocation other) {
+            return new Colocation(inFaultDomain - other.inFaultDomain, onNode - other.onNode, ofAllRoles - other.ofAllRoles);
         }
 
         @Override
-        public int compareTo(Crowd other) {
+        public int compareTo(Colocation other) {
             return ORDER.compare(this, other);
         }
     }
@@ -39,8 +39,8 @@ final class Spread {
         total.merge(node.node(), 1, Integer::sum);
     }
 
-    Crowd crowd(InstanceKey key, ComputeNode node) {
-        return new Crowd(byFaultDomain.getOrDefault(new RoleAt(key.deployment(), key.role(), node.faultDomain()), 0),
+    Colocation crowd(InstanceKey key, ComputeNode node) {
+        return new Colocation(byFaultDomain.getOrDefault(new RoleAt(key.deployment(), key.role(), node.faultDomain()), 0),
                 byNode.getOrDefault(new RoleAt(key.deployment(), key.role(), node.node().value()), 0),
                 total.getOrDefault(node.node(), 0));
     }

@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Tells deployments what their {@link UpdateJudge}s decide, one request at a time for each. A part of the controller's actor. */
+/** Tells deployments what their {@link UpdateEvaluator}s decide, one request at a time for each. A part of the controller's actor. */
 final class UpdateDriver {
 
     static final Duration TICK = Duration.ofMillis(100);
@@ -25,7 +25,7 @@ final class UpdateDriver {
     private final Clock clock;
     private final FormatLevel level;
     private final long startTimeoutMillis;
-    private final Map<String, UpdateJudge> judges = new HashMap<>();
+    private final Map<String, UpdateEvaluator> judges = new HashMap<>();
     private final Set<String> asked = new HashSet<>();
 
     UpdateDriver(Fleet fleet, DeploymentReader reader, Clock clock, Config config, FormatLevel level) {
@@ -42,7 +42,7 @@ final class UpdateDriver {
         judges.keySet().retainAll(updating.stream().map(DeploymentState::name).collect(Collectors.toSet()));
         for (DeploymentState state : updating) {
             Optional<DeploymentRequest> request = judges
-                    .computeIfAbsent(state.name(), name -> new UpdateJudge(startTimeoutMillis))
+                    .computeIfAbsent(state.name(), name -> new UpdateEvaluator(startTimeoutMillis))
                     .judge(state, fleet::sighting, TimeUnit.NANOSECONDS.toMillis(clock.nanos()));
             request.ifPresent(decided -> ask(state.name(), decided));
         }
@@ -52,7 +52,7 @@ final class UpdateDriver {
     /** To be called when nodes have reported, and now and then. */
     void noteFirstStarts() {
         if (level.hasReached(FormatLevel.APPLICATIONS)) {
-            FirstStartJudge judge = new FirstStartJudge(startTimeoutMillis);
+            FirstStartEvaluator judge = new FirstStartEvaluator(startTimeoutMillis);
             fleet.deployments().forEach(state ->
                     judge.judge(state, fleet::sighting, clock.epochMillis()).ifPresent(note -> ask(state.name(), note)));
         }

@@ -37,15 +37,15 @@ public final class Deployment
 
     public sealed interface Command extends WireMessage {}
 
-    public record Ask(DeploymentRequest request, ActorRef<DeploymentReply> replyTo, Terms terms) implements Command {
+    public record Ask(DeploymentRequest request, ActorRef<DeploymentReply> replyTo, DeploymentPreconditions terms) implements Command {
 
         public Ask {
             // A node of an earlier version sends none.
-            terms = terms == null ? Terms.NONE : terms;
+            terms = terms == null ? DeploymentPreconditions.NONE : terms;
         }
 
         public Ask(DeploymentRequest request, ActorRef<DeploymentReply> replyTo) {
-            this(request, replyTo, Terms.NONE);
+            this(request, replyTo, DeploymentPreconditions.NONE);
         }
     }
 
@@ -80,7 +80,7 @@ public final class Deployment
     }
 
     private ReplyEffect<DeploymentEvent, DeploymentState> onAsk(DeploymentState state, Ask ask) {
-        Owning.Outcome decision = Owning.decide(state, ask.request(), ask.terms(), maxInstancesPerRole, clock.epochMillis());
+        ProjectAssignment.Outcome decision = ProjectAssignment.decide(state, ask.request(), ask.terms(), maxInstancesPerRole, clock.epochMillis());
         if (decision.refusal().isPresent()) {
             return Effect().reply(ask.replyTo(), decision.refusal().get());
         }

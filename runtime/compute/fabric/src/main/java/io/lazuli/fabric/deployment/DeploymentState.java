@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * <pre>
  *        Deployed, Restored      RemovalRequested            Removed
  *   ABSENT ──────────▶ ACTIVE ───────────────────▶ REMOVING ─────────▶ ABSENT
- *                       │  ▲ Scaled, InstanceRestarted, InstanceEndedNode, StoppedChanged, {@link Updating}, {@link AutoCounts}
+ *                       │  ▲ Scaled, InstanceRestarted, InstanceEndedNode, StoppedChanged, {@link UpdateTransitions}, {@link AutoCounts}
  *                       └──┘
  * </pre>
  *
@@ -53,7 +53,7 @@ import java.util.stream.Stream;
  * @param disposal of what its roles have stored, while it is being removed
  * @param stopped whether it wants no instances and no scheduled runs
  * @param missingSettings keys of {@link Overrides} that a restore has left out, and that were not set since; only while stopped
- * @param tenure outlives a removal, unless that purges ({@link Owning})
+ * @param tenure outlives a removal, unless that purges ({@link ProjectAssignment})
  */
 public record DeploymentState(
         Phase phase, long revision, String name, String requestId, String packageDigest, long createdAtMillis,
@@ -112,7 +112,7 @@ public record DeploymentState(
                             restore.createdAtMillis(), restore.history(), restore.missingSettings()))
                     : taken(restore.requestId());
             case DeploymentRequest.SetStopped wanted ->
-                    phase == Phase.ACTIVE ? Stopping.decide(this, wanted.stopped(), nowMillis) : notFound();
+                    phase == Phase.ACTIVE ? StopRules.decide(this, wanted.stopped(), nowMillis) : notFound();
             case DeploymentRequest.Scale scale -> scale(scale, maxInstancesPerRole, nowMillis);
             case DeploymentRequest.AutoScale wanted -> AutoCounts.decide(this, wanted, nowMillis);
             case DeploymentRequest.FollowRule wanted ->
@@ -121,7 +121,7 @@ public record DeploymentState(
                     ? Decision.nothing() : Decision.persist(new DeploymentEvent.HoldChanged(wanted.held(), nowMillis));
             case DeploymentRequest.RestartInstance restart -> restart(restart, nowMillis);
             case DeploymentRequest.NoteNodeEnded ended -> note(ended);
-            case DeploymentRequest.SetTenancy wanted -> Owning.decide(this, wanted, nowMillis);
+            case DeploymentRequest.SetTenancy wanted -> ProjectAssignment.decide(this, wanted, nowMillis);
             case DeploymentRequest.Remove remove when remove.disposal() == Disposal.PURGE && tenure.held() ->
                     disposal == Disposal.PURGE ? Decision.nothing()
                             : Decision.persist(new RemovalRequested(nowMillis, Disposal.PURGE));
@@ -132,7 +132,7 @@ public record DeploymentState(
             };
             case DeploymentRequest.ConfirmRemoved confirmed -> phase == Phase.REMOVING && confirmed.revision() == revision
                     ? Decision.persist(new Removed(nowMillis)) : Decision.nothing();
-            case DeploymentRequest.UpdateRequest update -> phase == Phase.ACTIVE ? new Updating(this).decide(update, nowMillis) : notFound();
+            case DeploymentRequest.UpdateRequest update -> phase == Phase.ACTIVE ? new UpdateTransitions(this).decide(update, nowMillis) : notFound();
             case DeploymentRequest.Get get -> Decision.nothing();
         };
     }
@@ -140,7 +140,7 @@ public record DeploymentState(
     private Decision deploy(DeploymentRequest.Deploy deploy, long nowMillis) {
         return switch (phase) {
             case ABSENT -> deploy.roles().stream().anyMatch(role -> role.options().beforeUpdate() > 0)
-                    ? new Updating(this).create(deploy, nowMillis)
+                    ? new UpdateTransitions(this).create(deploy, nowMillis)
                     : Decision.persist(new Deployed(deploy.requestId(), deploy.packageDigest(), deploy.roles(), nowMillis, deploy.overrides()));
             case ACTIVE, REMOVING -> taken(deploy.requestId());
         };
@@ -240,7 +240,7 @@ public record DeploymentState(
                     Phase.ACTIVE, revision, name, e.requestId(), e.update().target().packageDigest(), e.atMillis(), next, List.of(),
                     Map.of(), Map.of(), Versions.NONE, disposal, false, List.of(), tenure.heldBy(tenancy()),
                     Autoscaling.NONE).apply(e);
-            case DeploymentEvent.UpdateEvent e -> new Updating(this).apply(e);
+            case DeploymentEvent.UpdateEvent e -> new UpdateTransitions(this).apply(e);
             case RemovalRequested e -> new DeploymentState(
                     Phase.REMOVING, next, name, requestId, packageDigest, createdAtMillis, deployedRevision, roles, restarts, endedNodes,
                     versions, e.disposal(), stopped, missingSettings, tenure, autoscaling);
@@ -254,7 +254,7 @@ public record DeploymentState(
         if (phase == Phase.ABSENT) {
             return absent(name, revision + 1, tenure.heldBy(other));
         }
-        DeploymentState restarted = changeVersions(version -> Owning.restarted(version, current(), revision + 1));
+        DeploymentState restarted = changeVersions(version -> ProjectAssignment.restarted(version, current(), revision + 1));
         return new DeploymentState(
                 phase, revision + 2, name, requestId, packageDigest, createdAtMillis, deployedRevision, roles, restarted.restarts,
                 restarted.endedNodes, restarted.versions, disposal, stopped, missingSettings, tenure.heldBy(other), autoscaling);
@@ -285,7 +285,7 @@ public record DeploymentState(
         return new DeploymentState(
                 phase, revision + 1, name, requestId, current.packageDigest(), createdAtMillis, deployedRevision, current.roles(),
                 current.generations(), current.endedNodes(), others.withCurrent(current), disposal, stopped,
-                Stopping.stillMissing(missingSettings, current), tenure, autoscaling);
+                StopRules.stillMissing(missingSettings, current), tenure, autoscaling);
     }
 
     /** At the same revision. */

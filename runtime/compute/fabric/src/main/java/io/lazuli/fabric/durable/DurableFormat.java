@@ -25,7 +25,7 @@ import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.EndedNode;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.Version;
-import io.lazuli.fabric.job.JobBookState;
+import io.lazuli.fabric.job.JobCoordinatorState;
 import io.lazuli.fabric.job.JobEvent;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.RoleKind;
@@ -74,7 +74,7 @@ final class DurableFormat {
             case AccountEvent e -> AccountFormat.manifest(e);
             case AccountBookState s -> "accounts/1";
             case JobEvent e -> JobFormat.manifest(e);
-            case JobBookState s -> JobFormat.SNAPSHOT;
+            case JobCoordinatorState s -> JobFormat.SNAPSHOT;
             default -> throw new IllegalArgumentException("no stored form for " + record.getClass());
         };
     }
@@ -118,7 +118,7 @@ final class DurableFormat {
             case AccountEvent e -> AccountFormat.write(json, e);
             case AccountBookState s -> AccountFormat.write(json, s);
             case JobEvent e -> JobFormat.write(json, e);
-            case JobBookState s -> JobFormat.write(json, s);
+            case JobCoordinatorState s -> JobFormat.write(json, s);
             default -> throw new IllegalArgumentException("no stored form for " + record.getClass());
         }
         return json;

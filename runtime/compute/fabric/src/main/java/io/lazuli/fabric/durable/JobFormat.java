@@ -10,7 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.fabric.api.DurableRecord;
 import io.lazuli.fabric.api.JobService.RunCause;
 import io.lazuli.fabric.api.JobService.Trigger;
-import io.lazuli.fabric.job.JobBookState;
+import io.lazuli.fabric.job.JobCoordinatorState;
 import io.lazuli.fabric.job.JobEvent;
 import io.lazuli.fabric.job.JobRun;
 import io.lazuli.fabric.job.ScheduleCursor;
@@ -53,7 +53,7 @@ final class JobFormat {
         }
     }
 
-    static void write(ObjectNode json, JobBookState state) {
+    static void write(ObjectNode json, JobCoordinatorState state) {
         json.put("revision", state.revision()).put("epoch", state.epoch()).put("lastNumber", state.lastNumber());
         ArrayNode runs = json.putArray("runs");
         state.runs().forEach(run -> writeRun(runs.addObject(), run));
@@ -67,7 +67,7 @@ final class JobFormat {
             case "job-run-forgotten/1" -> new JobEvent.RunForgotten((int) number(json, "number"));
             case "job-cursors-moved/1" -> new JobEvent.CursorsMoved(cursors(json));
             case "jobs-cleared/1" -> new JobEvent.Cleared();
-            case SNAPSHOT -> new JobBookState(
+            case SNAPSHOT -> new JobCoordinatorState(
                     number(json, "revision"), number(json, "epoch"), (int) number(json, "lastNumber"),
                     list(field(json, "runs"), JobFormat::run), cursors(json));
             default -> throw DurableFormat.unknown(manifest);

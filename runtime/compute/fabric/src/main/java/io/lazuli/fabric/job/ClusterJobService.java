@@ -21,7 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.IntSupplier;
 
-/** Jobs as one node offers them: asks the deployment's {@link JobBook}, and a run's node for its log. Keeps no state. */
+/** Jobs as one node offers them: asks the deployment's {@link JobCoordinator}, and a run's node for its log. Keeps no state. */
 public final class ClusterJobService implements JobService {
 
     private static final int PAGE_BYTES = 256 << 10;

@@ -3,7 +3,7 @@ package io.lazuli.fabric.job;
 import io.lazuli.fabric.api.DurableRecord;
 import java.util.Map;
 
-/** A change of a {@link JobBookState}. The events of one decision are stored atomically. */
+/** A change of a {@link JobCoordinatorState}. The events of one decision are stored atomically. */
 public sealed interface JobEvent extends DurableRecord {
 
     /** A controller of this epoch writes from now on. */

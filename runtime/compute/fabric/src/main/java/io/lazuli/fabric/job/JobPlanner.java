@@ -38,9 +38,9 @@ final class JobPlanner {
     private final JobView view;
     private final long nowMillis;
     private final List<JobEvent> events = new ArrayList<>();
-    private JobBookState state;
+    private JobCoordinatorState state;
 
-    JobPlanner(JobBookState state, JobView view, long nowMillis) {
+    JobPlanner(JobCoordinatorState state, JobView view, long nowMillis) {
         this.state = state;
         this.view = view;
         this.nowMillis = nowMillis;
@@ -50,7 +50,7 @@ final class JobPlanner {
         return events;
     }
 
-    JobBookState state() {
+    JobCoordinatorState state() {
         return state;
     }
 

@@ -5,7 +5,7 @@ import io.lazuli.kernel.wire.WireMessage;
 import java.util.List;
 import java.util.Map;
 
-/** What a deployment's {@link JobBook} can be asked. Repeating any of them is harmless. */
+/** What a deployment's {@link JobCoordinator} can be asked. Repeating any of them is harmless. */
 public sealed interface JobRequest extends WireMessage {
 
     /** Adds a run, unless one has this request id. It gets these secrets beside those of its role. */

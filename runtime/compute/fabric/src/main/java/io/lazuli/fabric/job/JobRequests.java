@@ -7,7 +7,7 @@ import io.lazuli.fabric.api.JobService.RunCause;
 import io.lazuli.fabric.api.JobService.RunInfo;
 import io.lazuli.fabric.api.JobService.Trigger;
 import io.lazuli.fabric.deployment.RoleSpec;
-import io.lazuli.fabric.deployment.Stopping;
+import io.lazuli.fabric.deployment.StopRules;
 import io.lazuli.fabric.deployment.Version;
 import io.lazuli.fabric.job.JobReply.Refused;
 import java.util.List;
@@ -59,7 +59,7 @@ record JobRequests(JobPlanner planner, JobView view, long nowMillis) {
 
     private Optional<String> objection(RoleSpec role) {
         if (!view.deployment().missingSettings().isEmpty()) {
-            return Optional.of(Stopping.textOfMissing(view.deployment()));
+            return Optional.of(StopRules.textOfMissing(view.deployment()));
         }
         if (planner.isFull()) {
             return Optional.of(view.name() + " has " + JobPlanner.MAX_ACTIVE_RUNS + " runs that have not ended; wait for one");

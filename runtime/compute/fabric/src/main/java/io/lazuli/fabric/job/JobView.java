@@ -8,7 +8,7 @@ import io.lazuli.kernel.NodeId;
 import java.util.List;
 
 /** What the controller knows, as far as it concerns the jobs of one deployment. */
-record JobView(DeploymentState deployment, JobBooks.Cloud cloud) {
+record JobView(DeploymentState deployment, JobCoordinators.Cloud cloud) {
 
     String name() {
         return deployment.name();

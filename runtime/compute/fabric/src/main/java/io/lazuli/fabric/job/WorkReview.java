@@ -4,7 +4,7 @@ import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.JobService.Trigger;
 import io.lazuli.fabric.api.Work;
 import io.lazuli.fabric.api.Work.Kind;
-import io.lazuli.fabric.api.Work.Setback;
+import io.lazuli.fabric.api.Work.Problem;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.Update;
@@ -26,11 +26,11 @@ final class WorkReview {
     private WorkReview() {}
 
     /** Empty if nothing has gone wrong and no role has a queue. */
-    static Optional<Work> of(DeploymentState deployment, JobBookState book, long nowMillis) {
+    static Optional<Work> of(DeploymentState deployment, JobCoordinatorState book, long nowMillis) {
         if (deployment.phase() != DeploymentState.Phase.ACTIVE) {
             return Optional.empty();
         }
-        List<Setback> setbacks = new ArrayList<>();
+        List<Problem> setbacks = new ArrayList<>();
         List<Work.Receiver> receivers = new ArrayList<>();
         if (!deployment.stopped()) {
             failedUpdate(deployment, nowMillis).ifPresent(setbacks::add);
@@ -49,7 +49,7 @@ final class WorkReview {
                 : Optional.of(new Work(deployment.name(), deployment.tenancy().account(), setbacks, receivers));
     }
 
-    private static Optional<Setback> failedUpdate(DeploymentState deployment, long nowMillis) {
+    private static Optional<Problem> failedUpdate(DeploymentState deployment, long nowMillis) {
         List<HistoryEntry> history = deployment.versions().history();
         if (history.isEmpty()) {
             return Optional.empty();
@@ -68,27 +68,27 @@ final class WorkReview {
         } else {
             return Optional.empty();
         }
-        return Optional.of(new Setback(kind, "", last.version(), 1, last.atMillis(), cut(last.error())));
+        return Optional.of(new Problem(kind, "", last.version(), 1, last.atMillis(), cut(last.error())));
     }
 
     /** A run by hand that succeeds shows that the job is mended, unless its arguments have made it do something else. */
-    private static Optional<Setback> failedRuns(String role, JobBookState book) {
+    private static Optional<Problem> failedRuns(String role, JobCoordinatorState book) {
         List<JobRun> failed = book.runs().reversed().stream().filter(run -> run.isOf(role))
                 .takeWhile(run -> !(run.is(State.SUCCEEDED) && run.cause().arguments().isEmpty()))
                 .filter(run -> run.cause().trigger() == Trigger.SCHEDULE && (run.is(State.FAILED) || run.is(State.LOST)))
                 .filter(run -> run.attempt() > run.role().options().job().retries()).toList();
-        return failed.stream().findFirst().map(last -> new Setback(
+        return failed.stream().findFirst().map(last -> new Problem(
                 Kind.JOB_FAILS, role, last.number(), failed.size(), failed.getLast().changedAtMillis(),
                 cut(last.result().error())));
     }
 
-    private static Optional<Setback> lateRun(String role, JobBookState book, long nowMillis) {
+    private static Optional<Problem> lateRun(String role, JobCoordinatorState book, long nowMillis) {
         Optional<JobRun> active = book.active().filter(run -> run.isOf(role)).findFirst();
         Optional<JobRun> unplaced = active.filter(run -> run.is(State.PENDING));
         return unplaced.map(JobRun::changedAtMillis)
                 .or(() -> Optional.ofNullable(book.cursors().get(role)).map(ScheduleCursor::nextMillis))
                 .filter(dueMillis -> dueMillis <= nowMillis - LATE_MILLIS)
-                .map(dueMillis -> new Setback(Kind.JOB_LATE, role, active.map(JobRun::number).orElse(0), 1, dueMillis,
+                .map(dueMillis -> new Problem(Kind.JOB_LATE, role, active.map(JobRun::number).orElse(0), 1, dueMillis,
                         unplaced.isPresent() ? "no node takes its run"
                                 : active.map(run -> "its run " + run.number() + " has not ended")
                                         .orElse("it waits for other runs of the deployment")));

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  * @param services is asked at each call, because most of them start later
  */
 public record StoredProjects(Documents documents, FormatLevel level, Clock clock, Supplier<List<ProjectData>> services)
-        implements ProjectBook {
+        implements ProjectRegistry {
 
     /** The name of the document that notes who has sent which package. */
     public static final String UPLOADS = "package-uploads";

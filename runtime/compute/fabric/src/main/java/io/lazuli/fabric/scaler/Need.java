@@ -1,7 +1,7 @@
 package io.lazuli.fabric.scaler;
 
 import io.lazuli.host.ScaleRule;
-import io.lazuli.host.Timetable;
+import io.lazuli.host.ScaleSchedule;
 import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
@@ -92,7 +92,7 @@ record Need(int instances, String reason, String missing) {
     }
 
     private static Need ofTimetable(ScaleRule rule, long nowMillis) {
-        return Timetable.parse(rule.timetable())
+        return ScaleSchedule.parse(rule.timetable())
                 .at(LocalDateTime.ofInstant(Instant.ofEpochMilli(nowMillis), ZoneId.of(rule.timeZone())))
                 .map(entry -> new Need(entry.instances(), "the timetable has " + entry.text() + " (" + rule.timeZone() + ")", ""))
                 .orElse(new Need(0, "the timetable has no entry for this time", ""));

@@ -148,9 +148,9 @@ public final class NodeFabric implements Service {
 
     private static void followDatabases(ServiceContext node, DatabaseDeployments deployments) {
         node.provide(DatabaseUsers.class, deployments);
-        PasswordUpkeep upkeep = new PasswordUpkeep(deployments);
+        PasswordRollout upkeep = new PasswordRollout(deployments);
         node.repeat(new Periodic.OnLeader(
-                "follow-passwords", PasswordUpkeep.INTERVAL, FormatLevel.DATABASES, upkeep, upkeep::resign));
+                "follow-passwords", PasswordRollout.INTERVAL, FormatLevel.DATABASES, upkeep, upkeep::resign));
         node.metrics("passwords", upkeep::sample);
     }
 

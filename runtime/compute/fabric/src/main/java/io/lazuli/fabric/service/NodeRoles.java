@@ -5,10 +5,10 @@ import io.lazuli.fabric.api.FabricService;
 import io.lazuli.host.HostSettings;
 import io.lazuli.host.InstanceStatus;
 import io.lazuli.host.NodeAgentProtocol;
+import io.lazuli.host.ProjectResources;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.RunListener;
 import io.lazuli.host.StorageAccess;
-import io.lazuli.host.Supplies;
 import io.lazuli.host.WorkflowAccess;
 import io.lazuli.host.agent.NodeAgent;
 import io.lazuli.host.disk.DiskNeeds;
@@ -39,7 +39,7 @@ import io.lazuli.service.Steps;
 import io.lazuli.service.StopStage;
 import io.lazuli.service.usage.Meter;
 import io.lazuli.storage.store.StoreSettings;
-import io.lazuli.storage.store.disk.StoreRoom;
+import io.lazuli.storage.store.disk.DiskCapacity;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -84,7 +84,7 @@ public final class NodeRoles implements Service {
                 relay.isPresent() ? LoopbackPort.HOST : place.bindHost(), gateway,
                 (spec, storage) -> hubs.of(spec, storage.orElse(ownAccount),
                         spec.options().identity().managed() ? identities.root("workflow", endpoints.workflows()) : workflowUrl));
-        Supplies supplies = new CloudSupplies(node, identities,
+        ProjectResources supplies = new CloudProjectResources(node, identities,
                 (account, key) -> endpoints.storageAccess(new ConfiguredAccounts.Credential(account, key), urls));
         PurgedNames.watch(node);
         ActorRef<NodeAgentProtocol.Command> agent = node.spawn(NodeAgent.create(
@@ -130,7 +130,7 @@ public final class NodeRoles implements Service {
     private static DiskNeeds disk(ServiceContext node, FabricService fabric) {
         Path directory = hostDirectory(node);
         try {
-            long reserveBytes = StoreRoom.of(directory, StoreSettings.of(node.config())).reserveBytes();
+            long reserveBytes = DiskCapacity.of(directory, StoreSettings.of(node.config())).reserveBytes();
             return new DiskNeeds(DataDisk.of(directory), reserveBytes, node.warnings(), fabric::noteFilledDisk);
         } catch (IOException e) {
             throw new NodeStartException("cannot use " + directory + ": " + e.getMessage());

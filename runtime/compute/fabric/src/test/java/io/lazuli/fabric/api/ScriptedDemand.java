@@ -1,7 +1,7 @@
 package io.lazuli.fabric.api;
 
-import io.lazuli.fabric.project.ProjectBook;
 import io.lazuli.fabric.project.ProjectEntry;
+import io.lazuli.fabric.project.ProjectRegistry;
 import io.lazuli.fabric.project.ProjectTable;
 import io.lazuli.host.Tenancy;
 import java.util.Map;
@@ -10,7 +10,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** The length of all queues and the quotas of the default project, as a test sets them. */
-final class ScriptedDemand implements Backlogs, ProjectBook {
+final class ScriptedDemand implements Backlogs, ProjectRegistry {
     volatile long messages;
     volatile Quotas quotas = Quotas.NONE;
 
@@ -32,16 +32,16 @@ final class ScriptedDemand implements Backlogs, ProjectBook {
 
     @Override
     public CompletionStage<?> arrived(String deployment, boolean moved) {
-        return ProjectBook.NONE.arrived(deployment, moved);
+        return ProjectRegistry.NONE.arrived(deployment, moved);
     }
 
     @Override
     public CompletionStage<?> noteUpload(String principal, String digest) {
-        return ProjectBook.NONE.noteUpload(principal, digest);
+        return ProjectRegistry.NONE.noteUpload(principal, digest);
     }
 
     @Override
     public CompletionStage<Boolean> hasUploaded(String principal, String digest) {
-        return ProjectBook.NONE.hasUploaded(principal, digest);
+        return ProjectRegistry.NONE.hasUploaded(principal, digest);
     }
 }

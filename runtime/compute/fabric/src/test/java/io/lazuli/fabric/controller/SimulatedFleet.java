@@ -74,7 +74,7 @@ final class SimulatedFleet {
     private final Set<Integer> silent = new HashSet<>();
     private DeploymentState state = DeploymentState.absent(NAME);
     private Fleet fleet;
-    private UpdateJudge judge;
+    private UpdateEvaluator judge;
     private long nowMillis;
     private int requests;
     private Runnable invariant = () -> {};
@@ -173,7 +173,7 @@ final class SimulatedFleet {
     private Reconciler.Plan plan() {
         if (fleet == null) {
             fleet = new Fleet();
-            judge = new UpdateJudge(300_000);
+            judge = new UpdateEvaluator(300_000);
         }
         fleet.update(state);
         fleet.nodes(nodes.keySet().stream().map(node -> new ComputeNode(Samples.node(node), "domain-" + node,

@@ -100,7 +100,7 @@ final class SizedCloud {
     Runnable invariant = () -> {};
 
     private final boolean automatic;
-    private final Map<String, UpdateJudge> judges = new HashMap<>();
+    private final Map<String, UpdateEvaluator> judges = new HashMap<>();
     private Rebalancer rebalancer;
     private long nowMillis;
 
@@ -188,7 +188,7 @@ final class SizedCloud {
                 }
             });
             check();
-            fleet.deploymentsBeingUpdated().forEach(state -> judges.computeIfAbsent(state.name(), any -> new UpdateJudge(300_000))
+            fleet.deploymentsBeingUpdated().forEach(state -> judges.computeIfAbsent(state.name(), any -> new UpdateEvaluator(300_000))
                     .judge(state, fleet::sighting, nowMillis).ifPresent(request -> ask(state.name(), request)));
         }
     }

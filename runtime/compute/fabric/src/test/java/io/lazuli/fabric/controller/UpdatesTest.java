@@ -108,15 +108,15 @@ class UpdatesTest {
         noteFirstStart(InstanceState.FAILED, 5, 86_400_000);
         assertEquals("", cloud.lastEntry().error());
         noteFirstStart(InstanceState.FAILED, 5, 0);
-        noteFirstStart(InstanceState.READY, 5, FirstStartJudge.MIN_READY_MILLIS - 1);
+        noteFirstStart(InstanceState.READY, 5, FirstStartEvaluator.MIN_READY_MILLIS - 1);
         assertEquals("web/0 has failed: no module", cloud.lastEntry().error());
-        noteFirstStart(InstanceState.READY, 5, FirstStartJudge.MIN_READY_MILLIS);
+        noteFirstStart(InstanceState.READY, 5, FirstStartEvaluator.MIN_READY_MILLIS);
         assertEquals("", cloud.lastEntry().error());
 
         noteFirstStart(InstanceState.FAILED, 5, 0);
         cloud.start(Cause.DEPLOY, "v2");
         assertRuns("v2");
-        noteFirstStart(InstanceState.READY, 0, FirstStartJudge.MIN_READY_MILLIS);
+        noteFirstStart(InstanceState.READY, 0, FirstStartEvaluator.MIN_READY_MILLIS);
         assertEquals("web/0 has failed: no module", cloud.state().versions().history().getFirst().error());
     }
 
@@ -132,7 +132,7 @@ class UpdatesTest {
     }
 
     private void noteFirstStart(InstanceState state, int failures, long nowMillis) {
-        new FirstStartJudge(300_000).judge(cloud.state(), spec -> new Sighting(Optional.of(Samples.node(1)), true, Optional.of(
+        new FirstStartEvaluator(300_000).judge(cloud.state(), spec -> new CopyObservation(Optional.of(Samples.node(1)), true, Optional.of(
                 new InstanceStatus(spec.key(), spec.generation(), state, failures, 0, "no module", 0, 0, failures)), ""),
                 nowMillis).ifPresent(cloud::ask);
     }

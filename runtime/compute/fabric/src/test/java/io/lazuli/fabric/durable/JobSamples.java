@@ -2,7 +2,7 @@ package io.lazuli.fabric.durable;
 
 import io.lazuli.fabric.api.JobService;
 import io.lazuli.fabric.deployment.RoleSpec;
-import io.lazuli.fabric.job.JobBookState;
+import io.lazuli.fabric.job.JobCoordinatorState;
 import io.lazuli.fabric.job.JobEvent;
 import io.lazuli.fabric.job.JobRun;
 import io.lazuli.fabric.job.ScheduleCursor;
@@ -38,6 +38,6 @@ final class JobSamples {
                 Arguments.of("job-run-forgotten/1", new JobEvent.RunForgotten(7)),
                 Arguments.of("job-cursors-moved/1", new JobEvent.CursorsMoved(cursors)),
                 Arguments.of("jobs-cleared/1", new JobEvent.Cleared()),
-                Arguments.of("jobs/1", new JobBookState(12, 4, 8, List.of(run), cursors)));
+                Arguments.of("jobs/1", new JobCoordinatorState(12, 4, 8, List.of(run), cursors)));
     }
 }

@@ -32,7 +32,7 @@ class JobPlannerTest {
     private static final NodeId NODE = Samples.node(1);
     private static final RunReport OFFER = new RunReport(NODE, "runner", true, List.of());
 
-    private JobBookState state = JobBookState.EMPTY;
+    private JobCoordinatorState state = JobCoordinatorState.EMPTY;
     private JobView view;
     private long nowMillis = 1_000;
 
@@ -166,12 +166,12 @@ class JobPlannerTest {
         deploy("", 0, false);
         DeploymentState sandboxed = view.deployment().apply(new DeploymentEvent.TenancyChanged(new Tenancy("a", "a", true), 0));
         List<NodeId> both = List.of(NODE, Samples.node(2));
-        view = new JobView(sandboxed, new JobBooks.Cloud(1, Set.copyOf(both), Map.of(), both, Set.of(NODE)));
+        view = new JobView(sandboxed, new JobCoordinators.Cloud(1, Set.copyOf(both), Map.of(), both, Set.of(NODE)));
         start("job", "first");
         after(0);
         assertStates(State.PENDING);
 
-        view = new JobView(sandboxed, new JobBooks.Cloud(1, Set.copyOf(both), Map.of(), both, Set.copyOf(both)));
+        view = new JobView(sandboxed, new JobCoordinators.Cloud(1, Set.copyOf(both), Map.of(), both, Set.copyOf(both)));
         after(0);
         assertTrue(state.runs().getFirst().order(view).spec().tenancy().sandbox());
     }
@@ -200,7 +200,7 @@ class JobPlannerTest {
         assertEquals(List.of(), setbacks());
         after(JobRun.MIN_BACKOFF_MILLIS);
         report(State.FAILED);
-        assertEquals(List.of(new Work.Setback(Work.Kind.JOB_FAILS, "job", 2, 1, nowMillis, "")), setbacks());
+        assertEquals(List.of(new Work.Problem(Work.Kind.JOB_FAILS, "job", 2, 1, nowMillis, "")), setbacks());
 
         ask(new JobRequest.StartRun("job", "help", List.of("--help")));
         after(0);
@@ -233,13 +233,13 @@ class JobPlannerTest {
         assertEquals(List.of(), setbacks());
 
         after(WorkReview.LATE_MILLIS);
-        assertEquals(List.of(new Work.Setback(Work.Kind.JOB_LATE, "job", 1, 1, 2 * HOUR_MILLIS, "its run 1 has not ended")),
+        assertEquals(List.of(new Work.Problem(Work.Kind.JOB_LATE, "job", 1, 1, 2 * HOUR_MILLIS, "its run 1 has not ended")),
                 setbacks());
         report(State.SUCCEEDED);
         assertEquals(List.of(), setbacks());
     }
 
-    private List<Work.Setback> setbacks() {
+    private List<Work.Problem> setbacks() {
         return WorkReview.of(view.deployment(), state, nowMillis).map(Work::setbacks).orElse(List.of());
     }
 
@@ -247,7 +247,7 @@ class JobPlannerTest {
         RoleSpec job = new RoleSpec("job", RoleKind.JOB, "sample.Job", Isolation.SERVICE, 16, 0, Map.of(), 0, new RoleOptions(
                 List.of(), "", 0, 0, List.of(), true, 0, 0, new JobOptions(schedule, "UTC", retries, overlap, 0)));
         view = new JobView(Samples.deployed("shop", job, Samples.webRole("web", 1), Samples.role("worker", 1)),
-                new JobBooks.Cloud(1, Set.of(NODE), Map.of(), List.of(NODE)));
+                new JobCoordinators.Cloud(1, Set.of(NODE), Map.of(), List.of(NODE)));
     }
 
     private void setStopped(boolean stopped) {

@@ -104,7 +104,7 @@ public final class RouteTable {
     private void handUpstreamsTo(RouteTable next, List<WebInstance> instances, long nowNanos) {
         Map<Upstream.Id, WebInstance> listed = instances.stream().filter(instance -> instance.port() > 0)
                 .collect(Collectors.toMap(Upstream.Id::of, instance -> instance,
-                        BinaryOperator.minBy(Comparator.comparing(instance -> Upstream.Standing.of(instance.state())))));
+                        BinaryOperator.minBy(Comparator.comparing(instance -> Upstream.Availability.of(instance.state())))));
         listed.forEach((id, instance) -> {
             Upstream upstream = upstreams.containsKey(id) ? upstreams.get(id) : new Upstream(instance, nowNanos);
             upstream.list(instance, nowNanos);
@@ -112,7 +112,7 @@ public final class RouteTable {
         });
         upstreams.forEach((id, upstream) -> {
             if (!listed.containsKey(id)) {
-                upstream.stand(Upstream.Standing.LOST, nowNanos);
+                upstream.stand(Upstream.Availability.LOST, nowNanos);
                 if (upstream.requests() > 0) {
                     next.upstreams.put(id, upstream);
                 }

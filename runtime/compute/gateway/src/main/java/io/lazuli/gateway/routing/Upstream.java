@@ -22,14 +22,14 @@ public final class Upstream {
     }
 
     /** Ordered from best to worst. */
-    public enum Standing {
+    public enum Availability {
         READY,
         /** Finishes its requests and gets no new ones. */
         DRAINING,
         /** Dead or silent: no answer is expected from it. */
         LOST;
 
-        static Standing of(InstanceState state) {
+        static Availability of(InstanceState state) {
             return switch (state) {
                 case READY -> READY;
                 case STARTING, STOPPING, STOPPED, CYCLING, FAILED -> DRAINING;
@@ -43,7 +43,7 @@ public final class Upstream {
     private final String tag;
     private final AtomicInteger requests = new AtomicInteger();
     private volatile WebInstance listed;
-    private volatile Standing standing = Standing.DRAINING;
+    private volatile Availability standing = Availability.DRAINING;
     private volatile long withdrawnAtNanos;
     private volatile long avoidedUntilNanos;
     private CompletableFuture<Void> idle;
@@ -75,12 +75,12 @@ public final class Upstream {
         return listed;
     }
 
-    public Standing standing() {
+    public Availability standing() {
         return standing;
     }
 
     public boolean ready() {
-        return standing == Standing.READY;
+        return standing == Availability.READY;
     }
 
     public boolean withdrawnFor(long nanos, long nowNanos) {
@@ -89,10 +89,10 @@ public final class Upstream {
 
     void list(WebInstance instance, long nowNanos) {
         listed = instance;
-        stand(Standing.of(instance.state()), nowNanos);
+        stand(Availability.of(instance.state()), nowNanos);
     }
 
-    void stand(Standing next, long nowNanos) {
+    void stand(Availability next, long nowNanos) {
         if (ready()) {
             withdrawnAtNanos = nowNanos;
         }

@@ -1,7 +1,7 @@
 package io.lazuli.gateway.service;
 
 import io.lazuli.gateway.Gateway;
-import io.lazuli.gateway.GatewayPlace;
+import io.lazuli.gateway.GatewayLocation;
 import io.lazuli.gateway.GatewaySettings;
 import io.lazuli.gateway.RequestObserver;
 import io.lazuli.gateway.TrafficListener;
@@ -61,7 +61,7 @@ public final class NodeGateway implements Service {
         int sharedPort = node.config().getInt("lazuli.ports.shared-gateway");
         // By this `lazuli up` tells its own nodes from others on the shared port.
         String process = Long.toString(sharedPort == 0 ? 0 : ProcessHandle.current().pid());
-        GatewayPlace place = new GatewayPlace(own.id().value(), process, own.host(), own.bindHost(), PORT.number(node.config()),
+        GatewayLocation place = new GatewayLocation(own.id().value(), process, own.host(), own.bindHost(), PORT.number(node.config()),
                 sharedPort, node.require(CloudDomain.class).name(), DevelopmentMode.isOpen(node.config()));
         EdgeState state = new EdgeState(own.id());
         PortSecurity security = node.require(ClientPorts.class).of(PORT.name());
@@ -91,7 +91,7 @@ public final class NodeGateway implements Service {
         node.routes(routes -> new GatewayRoutes(view).addTo(routes));
     }
 
-    private record View(ActorSystem<?> system, GatewayPlace place, TlsMode tls, EdgeState state) implements GatewayView {
+    private record View(ActorSystem<?> system, GatewayLocation place, TlsMode tls, EdgeState state) implements GatewayView {
 
         @Override
         public Optional<String> obstacle() {

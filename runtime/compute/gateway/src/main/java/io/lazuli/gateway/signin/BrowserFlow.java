@@ -3,8 +3,8 @@ package io.lazuli.gateway.signin;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.lazuli.gateway.http.Page;
-import io.lazuli.gateway.signin.Senders.Known;
-import io.lazuli.gateway.signin.Visit.Cookie;
+import io.lazuli.gateway.signin.CallerResolver.Authenticated;
+import io.lazuli.gateway.signin.GuardedRequest.Cookie;
 import io.lazuli.security.identity.BrowserSignIn;
 import io.lazuli.security.identity.Principal;
 import io.netty.handler.codec.http.HttpMethod;
@@ -37,7 +37,7 @@ final class BrowserFlow {
     }
 
     /** @param path what follows {@code /.auth} */
-    CompletableFuture<Page> answer(Visit visit, Rules rules, String path) {
+    CompletableFuture<Page> answer(GuardedRequest visit, Rules rules, String path) {
         Matcher login = LOGIN.matcher(path);
         boolean logout = path.equals(SignInPages.LOGOUT);
         if (!login.matches() && !logout && !path.equals(SIGNED_OUT_PATH)) {
@@ -66,7 +66,7 @@ final class BrowserFlow {
     }
 
     private static CompletableFuture<Page> returning(
-            Visit visit, String parameter, String fallback, Function<String, CompletableFuture<Page>> step) {
+            GuardedRequest visit, String parameter, String fallback, Function<String, CompletableFuture<Page>> step) {
         return visit.origin().pathOf(visit.parameter(parameter).orElse(fallback)).map(step)
                 .orElseGet(() -> completedFuture(Page.error(HttpResponseStatus.BAD_REQUEST, parameter
                         + " must be a path or an address of this host, of " + BrowserSignIn.MAX_RETURN_LENGTH
@@ -74,7 +74,7 @@ final class BrowserFlow {
     }
 
     /** A browser keeps its binding, so that several of its tabs can sign in at once. */
-    CompletableFuture<Page> begin(Visit visit, Rules rules, String returnTo, String provider, boolean askAgain) {
+    CompletableFuture<Page> begin(GuardedRequest visit, Rules rules, String returnTo, String provider, boolean askAgain) {
         String binding = binding(visit)
                 .orElseGet(() -> HexFormat.of().toHexDigits(random.nextLong()) + HexFormat.of().toHexDigits(random.nextLong()));
         String callback = visit.own("/login/" + (provider.isEmpty() ? ANY_PROVIDER : provider) + "/callback");
@@ -84,15 +84,15 @@ final class BrowserFlow {
                 url -> redirect(HttpResponseStatus.FOUND, url).with("Set-Cookie", visit.setCookie(Cookie.FLOW, binding))));
     }
 
-    private static Optional<String> binding(Visit visit) {
+    private static Optional<String> binding(GuardedRequest visit) {
         return visit.cookie(Cookie.FLOW).filter(BINDING.asMatchPredicate());
     }
 
-    private static boolean asksAgain(Visit visit) {
+    private static boolean asksAgain(GuardedRequest visit) {
         return visit.cookie(Cookie.SITE).filter(ASK_AGAIN::equals).isPresent();
     }
 
-    private CompletableFuture<Page> finish(Visit visit, Rules rules) {
+    private CompletableFuture<Page> finish(GuardedRequest visit, Rules rules) {
         Optional<String> binding = binding(visit);
         Optional<String> code = visit.parameter("code");
         if (binding.isEmpty() || code.isEmpty()) {
@@ -104,17 +104,17 @@ final class BrowserFlow {
     }
 
     /** An optional sign-in would take a refused person for a stranger, and never say why. A required one says it on each page. */
-    private static Page arrived(Visit visit, Rules rules, Principal principal, String returnTo) {
+    private static Page arrived(GuardedRequest visit, Rules rules, Principal principal, String returnTo) {
         return rules.required() || rules.admit(principal, visit.deployment()) ? toPath(visit, returnTo)
                 : SignInPages.notAllowed(visit, principal, returnTo);
     }
 
-    private CompletableFuture<Page> signOut(Visit visit, Rules rules, String next) {
+    private CompletableFuture<Page> signOut(GuardedRequest visit, Rules rules, String next) {
         if (visit.reads() ? visit.request().isHead() || !visit.isDeliberate() : visit.mayBeForged()) {
             return completedFuture(SignInPages.confirmSignOut(visit, next));
         }
-        return new Senders(identities).ofCookie(visit, rules)
-                .thenCompose(sender -> sender instanceof Known known
+        return new CallerResolver(identities).ofCookie(visit, rules)
+                .thenCompose(sender -> sender instanceof Authenticated known
                         ? identities.browsers().signOut(known.login()).thenApply(ended -> "") : completedFuture(ASK_AGAIN))
                 .thenApply(cookie -> toPath(visit, next).with("Set-Cookie", visit.setCookie(Cookie.SITE, cookie)));
     }
@@ -123,13 +123,13 @@ final class BrowserFlow {
         return identities.tokens().url() + "/" + identities.tokens().tenantId() + "/oauth2/v2.0/logout";
     }
 
-    private static CompletableFuture<Page> failedIfRefused(Visit visit, CompletableFuture<Page> step) {
-        return step.exceptionallyCompose(failure -> Senders.refusal(failure)
+    private static CompletableFuture<Page> failedIfRefused(GuardedRequest visit, CompletableFuture<Page> step) {
+        return step.exceptionallyCompose(failure -> CallerResolver.refusal(failure)
                 .map(reason -> completedFuture(SignInPages.failed(visit, reason)))
                 .orElseGet(() -> CompletableFuture.failedFuture(failure)));
     }
 
-    private static Page toPath(Visit visit, String path) {
+    private static Page toPath(GuardedRequest visit, String path) {
         return redirect(HttpResponseStatus.SEE_OTHER, visit.origin().text() + path);
     }
 

@@ -20,14 +20,14 @@ public final class CrossOrigin {
 
     private CrossOrigin() {}
 
-    static boolean isPreflight(Visit visit) {
+    static boolean isPreflight(GuardedRequest visit) {
         HttpHeaders headers = visit.request().headers();
         return visit.request().method().equals(HttpMethod.OPTIONS) && headers.contains(HttpHeaderNames.ORIGIN)
                 && headers.contains(HttpHeaderNames.ACCESS_CONTROL_REQUEST_METHOD);
     }
 
     /** The answer to the preflight of a named origin; empty for any other request. */
-    static Optional<Page> preflight(Visit visit, List<SignInRule> rules) {
+    static Optional<Page> preflight(GuardedRequest visit, List<SignInRule> rules) {
         HttpHeaders asked = visit.request().headers();
         return !isPreflight(visit) ? Optional.empty() : named(visit, rules).map(origin -> new Page(HttpResponseStatus.OK, "")
                 .with("Access-Control-Allow-Methods", asked.get(HttpHeaderNames.ACCESS_CONTROL_REQUEST_METHOD))
@@ -41,20 +41,20 @@ public final class CrossOrigin {
     }
 
     /** Lets the page of a named origin read an answer of the gateway. */
-    public static Page allow(Visit visit, List<SignInRule> rules, Page page) {
+    public static Page allow(GuardedRequest visit, List<SignInRule> rules, Page page) {
         return named(visit, rules).map(origin -> page.with(ALLOW_ORIGIN, origin)
                 .with("Access-Control-Expose-Headers", "WWW-Authenticate")).orElse(page);
     }
 
     /** The same for an answer of the role, unless that speaks CORS itself. */
-    public static void allow(Visit visit, List<SignInRule> rules, HttpHeaders answer) {
+    public static void allow(GuardedRequest visit, List<SignInRule> rules, HttpHeaders answer) {
         if (!rules.getFirst().origins().isEmpty() && !answer.contains(ALLOW_ORIGIN)) {
             answer.add(HttpHeaderNames.VARY, "Origin");
             named(visit, rules).ifPresent(origin -> answer.set(ALLOW_ORIGIN, origin));
         }
     }
 
-    private static Optional<String> named(Visit visit, List<SignInRule> rules) {
+    private static Optional<String> named(GuardedRequest visit, List<SignInRule> rules) {
         return Optional.ofNullable(visit.request().headers().get(HttpHeaderNames.ORIGIN))
                 .filter(origin -> rules.stream().allMatch(rule -> rule.origins().contains(origin)));
     }

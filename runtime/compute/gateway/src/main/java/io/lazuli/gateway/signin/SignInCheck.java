@@ -3,9 +3,9 @@ package io.lazuli.gateway.signin;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.lazuli.gateway.http.Page;
-import io.lazuli.gateway.signin.Senders.Known;
-import io.lazuli.gateway.signin.Senders.Sender;
-import io.lazuli.gateway.signin.Senders.Stranger;
+import io.lazuli.gateway.signin.CallerResolver.Authenticated;
+import io.lazuli.gateway.signin.CallerResolver.Resolution;
+import io.lazuli.gateway.signin.CallerResolver.Unauthenticated;
 import io.lazuli.host.SignInRule;
 import io.lazuli.kernel.Failures;
 import io.lazuli.security.identity.IdentityException;
@@ -24,18 +24,18 @@ public final class SignInCheck {
     private static final Verdict ANONYMOUS = new Verdict.Anonymous();
 
     private final Identities identities;
-    private final Senders senders;
+    private final CallerResolver senders;
     private final BrowserFlow flow;
 
     /** @param random a secure one for any thread */
     public SignInCheck(Identities identities, RandomGenerator random) {
         this.identities = identities;
-        senders = new Senders(identities);
+        senders = new CallerResolver(identities);
         flow = new BrowserFlow(identities, random);
     }
 
     /** @param roleRules at least one, and none that is off */
-    public CompletableFuture<Verdict> decide(Visit visit, List<SignInRule> roleRules) {
+    public CompletableFuture<Verdict> decide(GuardedRequest visit, List<SignInRule> roleRules) {
         Optional<Page> preflight = CrossOrigin.preflight(visit, roleRules);
         if (preflight.isPresent()) {
             return completedFuture(new Verdict.Answered(preflight.get()));
@@ -48,26 +48,26 @@ public final class SignInCheck {
     }
 
     /** For a request that has passed as this login, and lasts. Tells what ends it, if anything does. */
-    public CompletableFuture<Optional<Page>> recheck(Visit visit, List<SignInRule> roleRules, Login login) {
+    public CompletableFuture<Optional<Page>> recheck(GuardedRequest visit, List<SignInRule> roleRules, Login login) {
         Rules rules = Rules.at(visit.path(), roleRules);
         return login.current().thenApply(principal -> rules.admit(principal, visit.deployment()) ? Optional.<Page>empty()
                 : Optional.of(SignInPages.notAllowed(visit, principal, visit.here())))
-                .exceptionally(failure -> Optional.of(Senders.refusal(failure)
+                .exceptionally(failure -> Optional.of(CallerResolver.refusal(failure)
                         .map(reason -> SignInPages.unauthorized(visit, reason)).orElseGet(() -> unavailable(visit, failure))));
     }
 
-    private CompletableFuture<Page> ofOwnPath(Visit visit, Rules rules, String path) {
+    private CompletableFuture<Page> ofOwnPath(GuardedRequest visit, Rules rules, String path) {
         if (!path.equals("/me")) {
             return flow.answer(visit, rules, path);
         }
         return judged(visit, rules).thenApply(sender -> switch (sender) {
-            case Stranger stranger -> SignInPages.unauthorized(visit, stranger.reason());
-            case Known known -> rules.admit(known.principal(), visit.deployment()) ? Claims.page(known.principal())
+            case Unauthenticated stranger -> SignInPages.unauthorized(visit, stranger.reason());
+            case Authenticated known -> rules.admit(known.principal(), visit.deployment()) ? Claims.page(known.principal())
                     : SignInPages.notAllowed(visit, known.principal(), visit.here());
         });
     }
 
-    private CompletableFuture<Verdict> ofApplication(Visit visit, Rules rules) {
+    private CompletableFuture<Verdict> ofApplication(GuardedRequest visit, Rules rules) {
         if (rules.isEmpty()) {
             return completedFuture(ANONYMOUS);
         }
@@ -76,14 +76,14 @@ public final class SignInCheck {
             return ofSender(visit, rules);
         }
         return identities.deployments().isRoleSecret(visit.deployment(), rules.deploymentCreatedAtMillis(), secret)
-                .exceptionallyCompose(failure -> Senders.refusal(failure).isPresent() ? completedFuture(false)
+                .exceptionallyCompose(failure -> CallerResolver.refusal(failure).isPresent() ? completedFuture(false)
                         : CompletableFuture.failedFuture(failure))
                 .thenCompose(genuine -> genuine ? completedFuture(ANONYMOUS) : ofSender(visit, rules));
     }
 
-    private CompletableFuture<Verdict> ofSender(Visit visit, Rules rules) {
+    private CompletableFuture<Verdict> ofSender(GuardedRequest visit, Rules rules) {
         return judged(visit, rules).thenCompose(sender -> {
-            if (sender instanceof Known known && rules.admit(known.principal(), visit.deployment())
+            if (sender instanceof Authenticated known && rules.admit(known.principal(), visit.deployment())
                     && !(known.byCookie() && visit.mayBeForged())) {
                 return identities.browsers().assertion(known.login(), known.principal(), visit.audience())
                         .thenApply(assertion -> new Verdict.SignedIn(known.login(), known.principal(), assertion));
@@ -93,27 +93,27 @@ public final class SignInCheck {
     }
 
     /** Somebody who was put into a group a moment ago is not refused. */
-    private CompletableFuture<Sender> judged(Visit visit, Rules rules) {
+    private CompletableFuture<Resolution> judged(GuardedRequest visit, Rules rules) {
         return senders.of(visit, rules).thenCompose(sender ->
-                sender instanceof Known known && rules.required() && !rules.admit(known.principal(), visit.deployment())
-                        ? Senders.newest(known) : completedFuture(sender));
+                sender instanceof Authenticated known && rules.required() && !rules.admit(known.principal(), visit.deployment())
+                        ? CallerResolver.newest(known) : completedFuture(sender));
     }
 
-    private CompletableFuture<Page> refusal(Visit visit, Rules rules, Sender sender) {
+    private CompletableFuture<Page> refusal(GuardedRequest visit, Rules rules, Resolution sender) {
         return switch (sender) {
-            case Stranger stranger when CrossOrigin.isPreflight(visit) -> completedFuture(CrossOrigin.unknownOrigin());
-            case Stranger stranger ->
+            case Unauthenticated stranger when CrossOrigin.isPreflight(visit) -> completedFuture(CrossOrigin.unknownOrigin());
+            case Unauthenticated stranger ->
                     visit.reads() && visit.showsPage() && visit.origin().takesBrowsers() && visit.bearerToken().isEmpty()
                             ? flow.begin(visit, rules, visit.here(), "", false)
                             : completedFuture(SignInPages.unauthorized(visit, stranger.reason()));
-            case Known known -> completedFuture(rules.admit(known.principal(), visit.deployment()) ? SignInPages.forged(visit)
+            case Authenticated known -> completedFuture(rules.admit(known.principal(), visit.deployment()) ? SignInPages.forged(visit)
                     : SignInPages.notAllowed(visit, known.principal(), visit.here()));
         };
     }
 
-    private static Page unavailable(Visit visit, Throwable failure) {
+    private static Page unavailable(GuardedRequest visit, Throwable failure) {
         if (Failures.cause(failure) instanceof IdentityException known) {
-            return SignInPages.unavailable(visit, Senders.sentence(known));
+            return SignInPages.unavailable(visit, CallerResolver.sentence(known));
         }
         LOG.warn("Could not check the sign-in for {}", visit.deployment(), failure);
         return SignInPages.unavailable(visit, "The node's log names the cause.");

@@ -35,7 +35,7 @@ final class SignInPages {
     private SignInPages() {}
 
     /** @param reason why a credential does not count; empty if there is none */
-    static Page unauthorized(Visit visit, String reason) {
+    static Page unauthorized(GuardedRequest visit, String reason) {
         boolean browsers = visit.origin().takesBrowsers();
         String advice = !visit.showsPage() ? "Send a bearer token for " + visit.audience() + "."
                 : browsers ? "Only people who are signed in can use this application." : visit.origin().refusal();
@@ -45,7 +45,7 @@ final class SignInPages {
                         + "/.default\"" + (visit.bearerToken().isPresent() ? ", error=\"invalid_token\"" : ""));
     }
 
-    static Page notAllowed(Visit visit, Principal principal, String returnTo) {
+    static Page notAllowed(GuardedRequest visit, Principal principal, String returnTo) {
         return page(visit, HttpResponseStatus.FORBIDDEN, "You have no access",
                 "You are signed in as " + principal.userName() + ", who may not use this application. "
                         + "Ask its owner to put you into one of its groups.",
@@ -53,26 +53,26 @@ final class SignInPages {
                         + link(visit.own(LOGOUT), "Sign out"));
     }
 
-    static Page forged(Visit visit) {
+    static Page forged(GuardedRequest visit) {
         return page(visit, HttpResponseStatus.FORBIDDEN, "This request was stopped",
                 "A page of another address has sent it in your name. Nothing was changed.", home(visit));
     }
 
-    static Page wrongAddress(Visit visit) {
+    static Page wrongAddress(GuardedRequest visit) {
         return page(visit, HttpResponseStatus.BAD_REQUEST, "You cannot sign in here", visit.origin().refusal(), "");
     }
 
-    static Page failed(Visit visit, String reason) {
+    static Page failed(GuardedRequest visit, String reason) {
         return page(visit, HttpResponseStatus.BAD_REQUEST, "The sign-in did not work", reason, signIn(visit, "Try again"));
     }
 
-    static Page unavailable(Visit visit, String reason) {
+    static Page unavailable(GuardedRequest visit, String reason) {
         return page(visit, HttpResponseStatus.SERVICE_UNAVAILABLE, "Please try again in a moment",
                 "The sign-in cannot be checked now. " + reason, visit.reads() ? link(visit.here(), "Try again") : "");
     }
 
     /** Always a page, since a browser that hides where it comes from may also hide that it is one. */
-    static Page confirmSignOut(Visit visit, String next) {
+    static Page confirmSignOut(GuardedRequest visit, String next) {
         String action = visit.own(LOGOUT + "?post_logout_redirect_uri=" + asParameter(next));
         return html(visit, HttpResponseStatus.OK, "Sign out?", "This signs this browser out of all applications of this cloud.",
                 "<form method=\"post\" action=\"" + asHtml(action) + "\"><button type=\"submit\">Sign out</button></form>"
@@ -80,18 +80,18 @@ final class SignInPages {
     }
 
     /** @param issuerLogout present if the browser had no session here, so that one at the issuer could not be ended */
-    static Page signedOut(Visit visit, Optional<String> issuerLogout) {
+    static Page signedOut(GuardedRequest visit, Optional<String> issuerLogout) {
         return page(visit, HttpResponseStatus.OK, "You are signed out",
                 issuerLogout.isPresent() ? "You may still be signed in to other applications of this cloud."
                         : "This holds for all applications of this cloud in this browser.",
                 signIn(visit, "Sign in again") + issuerLogout.map(url -> link(url, "Sign out of all applications")).orElse(""));
     }
 
-    private static String signIn(Visit visit, String label) {
+    private static String signIn(GuardedRequest visit, String label) {
         return link(visit.own("/login"), label);
     }
 
-    private static String home(Visit visit) {
+    private static String home(GuardedRequest visit) {
         return link(visit.base() + "/", "Go to the application");
     }
 
@@ -99,11 +99,11 @@ final class SignInPages {
         return "<a href=\"" + asHtml(address) + "\">" + label + "</a>";
     }
 
-    private static Page page(Visit visit, HttpResponseStatus status, String title, String text, String actions) {
+    private static Page page(GuardedRequest visit, HttpResponseStatus status, String title, String text, String actions) {
         return visit.showsPage() ? html(visit, status, title, text, actions) : Page.error(status, title + ". " + text);
     }
 
-    private static Page html(Visit visit, HttpResponseStatus status, String title, String text, String actions) {
+    private static Page html(GuardedRequest visit, HttpResponseStatus status, String title, String text, String actions) {
         return new Page(status, HEAD + "<title>" + title + "</title>\n<main><small>" + asHtml(visit.deployment()) + "</small><h1>"
                 + title + "</h1>\n<p>" + asHtml(text) + "</p>\n" + actions + "</main>\n")
                 .with("Content-Type", "text/html; charset=utf-8").with("Referrer-Policy", "same-origin")

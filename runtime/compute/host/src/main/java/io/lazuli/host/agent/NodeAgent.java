@@ -17,11 +17,11 @@ import io.lazuli.host.NodeReport;
 import io.lazuli.host.NodeUse;
 import io.lazuli.host.PackageFetcher;
 import io.lazuli.host.ProgramSearch;
+import io.lazuli.host.ProjectResources;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.RunListener;
 import io.lazuli.host.StorageAccess;
-import io.lazuli.host.Supplies;
 import io.lazuli.host.WebCatalog;
 import io.lazuli.host.code.CodeRunner;
 import io.lazuli.host.code.Errors;
@@ -40,14 +40,14 @@ import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.packages.PackageCache;
 import io.lazuli.host.packages.RoleClassLoader;
 import io.lazuli.host.place.NameFiles;
-import io.lazuli.host.place.Places;
+import io.lazuli.host.place.RunAllocator;
 import io.lazuli.host.process.RoleHost;
 import io.lazuli.host.program.ProgramFiles;
 import io.lazuli.host.program.ProgramFinder;
 import io.lazuli.host.publish.WebPublisher;
 import io.lazuli.host.queue.QueueClient;
-import io.lazuli.host.room.NodeRoom;
-import io.lazuli.host.room.RoomWatch;
+import io.lazuli.host.room.NodeResources;
+import io.lazuli.host.room.ResourceSampler;
 import io.lazuli.host.sandbox.Sandboxes;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
@@ -94,7 +94,7 @@ import org.slf4j.LoggerFactory;
  *  │   └─ RoleActorSupervisor (actor roles with isolation node) ─ the role's actor
  *  ├─ WebPublisher: tells gateways of web instances, and drains those that are to stop
  *  ├─ JobRunner: the runs of jobs
- *  ├─ RoomWatch: measures programs and role hosts, and ends those that overrun their memory
+ *  ├─ ResourceSampler: measures programs and role hosts, and ends those that overrun their memory
  *  ├─ DiskWatch: finds the roles whose files fill the disk
  *  └─ RoleHost, one per generation of a role with isolation service: owns the role-host process
  * </pre>
@@ -162,7 +162,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private final TokenEndpoint tokens;
     private final NodeJobs jobs;
     private final DiskHolds diskHolds;
-    private final NodeRoom room;
+    private final NodeResources room;
     private final ActorRef<RoleInstance.Event> instanceEvents;
     private final Map<CopyId, Running> running = new TreeMap<>();
     private final Set<ActorRef<NodeReport>> subscribers = new LinkedHashSet<>();
@@ -175,10 +175,10 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private NodeAgent(
             ActorContext<Command> context, TimerScheduler<Command> timers, HostSettings settings, NodeId node, String faultDomain,
             Path dataDirectory, PackageFetcher source, StorageAccess storage, RoleNetwork network, NodeServices services,
-            RunListener runs, DiskNeeds disk, Supplies supplies, NodeRoom room) {
+            RunListener runs, DiskNeeds disk, ProjectResources supplies, NodeResources room) {
         super(context);
         this.room = room;
-        context.watch(context.spawn(RoomWatch.create(room), "room", DispatcherSelector.blocking()));
+        context.watch(context.spawn(ResourceSampler.create(room), "room", DispatcherSelector.blocking()));
         this.timers = timers;
         this.settings = settings;
         this.node = node;
@@ -196,7 +196,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         this.services = services;
         this.links = new LinkServer(services.except(TokenRequest.class, new LinkedTokens(supplies)));
         this.tokens = new TokenEndpoint(supplies);
-        Places places = new Places(settings.ports(), network, FormatLevels.of(context.getSystem()), links,
+        RunAllocator places = new RunAllocator(settings.ports(), network, FormatLevels.of(context.getSystem()), links,
                 dataDirectory.resolve("host/instances"), blocking);
         ActorRef<Command> self = context.getSelf();
         this.files = new NameFiles(dataDirectory);
@@ -225,14 +225,14 @@ public final class NodeAgent extends AbstractBehavior<Command> {
             HostSettings settings, NodeId node, String faultDomain, Path dataDirectory, PackageFetcher source,
             StorageAccess storage, RoleNetwork network, NodeServices services) {
         return create(settings, node, faultDomain, dataDirectory, source, storage, network, services, spec -> () -> { },
-                DiskNeeds.unlimited(), Supplies.NONE);
+                DiskNeeds.unlimited(), ProjectResources.NONE);
     }
 
     public static Behavior<Command> create(
             HostSettings settings, NodeId node, String faultDomain, Path dataDirectory, PackageFetcher source,
             StorageAccess storage, RoleNetwork network, NodeServices services, RunListener runs, DiskNeeds disk,
-            Supplies supplies) {
-        NodeRoom room = new NodeRoom(settings.room(), dataDirectory);
+            ProjectResources supplies) {
+        NodeResources room = new NodeResources(settings.room(), dataDirectory);
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> new NodeAgent(
                 context, timers, settings, node, faultDomain, dataDirectory.toAbsolutePath(), source, storage, network,
                 services, runs, disk, supplies, room)));

@@ -1,7 +1,7 @@
 package io.lazuli.host.identity;
 
 import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.Supplies;
+import io.lazuli.host.ProjectResources;
 import io.lazuli.host.link.Link;
 import io.lazuli.host.link.NodeServices;
 import io.lazuli.security.identity.Audiences;
@@ -17,7 +17,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Both ends of a {@link TokenRequest}, by which Lazuli's own client of queues gets the deployment's token. */
-public record LinkedTokens(Supplies supplies) implements NodeServices {
+public record LinkedTokens(ProjectResources supplies) implements NodeServices {
 
     private static final long TIMEOUT_SECONDS = 15;
 

@@ -6,7 +6,7 @@ import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigValueFactory;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.JdkServers;
-import io.lazuli.host.Supplies;
+import io.lazuli.host.ProjectResources;
 import io.lazuli.kernel.Failures;
 import io.lazuli.net.listen.LoopbackPort;
 import io.lazuli.security.QueryString;
@@ -54,14 +54,14 @@ public final class TokenEndpoint implements AutoCloseable {
         }
     }
 
-    private final Supplies supplies;
+    private final ProjectResources supplies;
     private final Map<String, Admitted> bySecret = new ConcurrentHashMap<>();
     /** Null until the first admission, as the next. Guarded by this object. */
     private HttpServer server;
     private ExecutorService threads;
     private boolean closed;
 
-    public TokenEndpoint(Supplies supplies) {
+    public TokenEndpoint(ProjectResources supplies) {
         this.supplies = supplies;
     }
 

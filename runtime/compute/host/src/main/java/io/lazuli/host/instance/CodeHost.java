@@ -7,7 +7,7 @@ import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.process.RoleHost;
 import io.lazuli.host.program.ProgramFiles;
-import io.lazuli.host.room.NodeRoom;
+import io.lazuli.host.room.NodeResources;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.ActorRef;
 
@@ -19,7 +19,7 @@ public interface CodeHost {
 
     /** For a program. The events come from other threads. */
     static CodeHost ofProgram(
-            InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files, NodeRoom room,
+            InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files, NodeResources room,
             Consumer<CodeEvent> events) {
         return new ProgramCodeHost(logs, storage, environment, files, room, events);
     }

@@ -3,9 +3,9 @@ package io.lazuli.host.instance;
 import io.lazuli.host.DatabaseAccess;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.Isolation;
+import io.lazuli.host.ProjectResources;
 import io.lazuli.host.StartFailure;
 import io.lazuli.host.StorageAccess;
-import io.lazuli.host.Supplies;
 import io.lazuli.host.Tenancy;
 import io.lazuli.host.code.Grant;
 import io.lazuli.host.identity.Pass;
@@ -27,7 +27,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /** Does what must precede each start of code on a node. Methods return at once; stages fail with a {@link StartFailure}. */
-public record Grants(Supplies supplies, Sandboxes sandboxes, NameFiles files, TokenEndpoint tokens, Executor blocking) {
+public record Grants(ProjectResources supplies, Sandboxes sandboxes, NameFiles files, TokenEndpoint tokens, Executor blocking) {
 
     private static final long TIMEOUT_SECONDS = 30;
 

@@ -7,7 +7,7 @@ import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.program.ProgramFiles;
 import io.lazuli.host.program.ProgramRun;
-import io.lazuli.host.room.NodeRoom;
+import io.lazuli.host.room.NodeResources;
 import java.util.function.Consumer;
 
 /** Isolation {@code process}: the code is a program in a process group of its own. */
@@ -17,13 +17,13 @@ final class ProgramCodeHost implements CodeHost {
     private final StorageAccess storage;
     private final RoleEnvironment environment;
     private final ProgramFiles files;
-    private final NodeRoom room;
+    private final NodeResources room;
     private final Consumer<CodeEvent> events;
     private ProgramRun running;
 
     /** @param events is called from other threads */
     ProgramCodeHost(
-            InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files, NodeRoom room,
+            InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files, NodeResources room,
             Consumer<CodeEvent> events) {
         this.logs = logs;
         this.storage = storage;

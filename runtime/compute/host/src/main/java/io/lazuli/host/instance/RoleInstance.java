@@ -21,10 +21,10 @@ import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.log.Mask;
 import io.lazuli.host.packages.PackageCache;
 import io.lazuli.host.packages.RoleJars;
-import io.lazuli.host.place.Places;
+import io.lazuli.host.place.RunAllocator;
 import io.lazuli.host.process.RoleHost;
 import io.lazuli.host.program.ProgramFiles;
-import io.lazuli.host.room.NodeRoom;
+import io.lazuli.host.room.NodeResources;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
 import java.time.Duration;
@@ -96,9 +96,9 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
 
     /** What the instances of a node have in common. */
     public record Surroundings(
-            HostSettings settings, PackageCache packages, CodeRunner runner, InstanceLogs logs, Clock clock, Places places,
+            HostSettings settings, PackageCache packages, CodeRunner runner, InstanceLogs logs, Clock clock, RunAllocator places,
             StorageAccess storage, RunListener runs, Grants grants, RoleHostNames hostNames, ProgramFiles programFiles,
-            NodeRoom room) {}
+            NodeResources room) {}
 
     private static final DispatcherSelector ROLE_DISPATCHER = DispatcherSelector.fromConfig("lazuli.host.role-dispatcher");
     private static final long NO_PID = 0;

@@ -4,8 +4,8 @@ import io.lazuli.host.Resources;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.ScaleRule;
+import io.lazuli.host.ScaleSchedule;
 import io.lazuli.host.Sizing;
-import io.lazuli.host.Timetable;
 import io.lazuli.kernel.SettingsReader;
 import io.lazuli.kernel.config.AmbiguousTextException;
 import io.lazuli.kernel.config.Numbers;
@@ -117,9 +117,9 @@ final class SizingConf {
 
     private static String timetable(SettingsReader scale, int max) {
         String text = String.join(";", scale.stringOrStrings(TIMETABLE));
-        List<Timetable.Entry> entries;
+        List<ScaleSchedule.Entry> entries;
         try {
-            entries = Timetable.parse(text).entries();
+            entries = ScaleSchedule.parse(text).entries();
         } catch (IllegalArgumentException e) {
             throw scale.wrong(TIMETABLE, e.getMessage());
         }
@@ -129,7 +129,7 @@ final class SizingConf {
         entries.stream().filter(entry -> entry.instances() > max).findFirst().ifPresent(entry -> {
             throw scale.wrong(TIMETABLE, "has '" + entry.text() + "', which is more than max = " + max);
         });
-        return entries.stream().map(Timetable.Entry::text).collect(Collectors.joining("; "));
+        return entries.stream().map(ScaleSchedule.Entry::text).collect(Collectors.joining("; "));
     }
 
     private static Resources resources(SettingsReader role) {

@@ -11,7 +11,7 @@ import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.code.Errors;
 import io.lazuli.host.log.InstanceLog;
 import io.lazuli.host.log.InstanceLogs;
-import io.lazuli.host.room.NodeRoom;
+import io.lazuli.host.room.NodeResources;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
@@ -75,7 +75,7 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
 
     /** What this node's role hosts have in common. @param workDirectory holds one working directory per deployment */
     public record Surroundings(
-            HostSettings settings, StorageAccess access, InstanceLogs logs, Path logDirectory, Path workDirectory, NodeRoom room) {}
+            HostSettings settings, StorageAccess access, InstanceLogs logs, Path logDirectory, Path workDirectory, NodeResources room) {}
 
     private record Hosted(long run, ActorRef<CodeEvent> replyTo, boolean stopping) {}
 

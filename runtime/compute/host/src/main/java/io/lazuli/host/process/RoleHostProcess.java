@@ -10,7 +10,7 @@ import io.lazuli.host.identity.RunIdentity;
 import io.lazuli.host.log.InstanceLog;
 import io.lazuli.host.log.Mask;
 import io.lazuli.host.packages.IdentityVariables;
-import io.lazuli.host.room.Occupant;
+import io.lazuli.host.room.ResourceConsumer;
 import io.lazuli.host.sandbox.Sandbox;
 import java.io.IOException;
 import java.io.InputStream;
@@ -53,7 +53,7 @@ final class RoleHostProcess {
     }
 
     private final RoleHostLaunch launch;
-    private final Occupant occupant;
+    private final ResourceConsumer occupant;
     /** Of the instances whose records it sends, by index. It can write to no other log. */
     private final Map<Integer, InstanceLog> relayed = new ConcurrentHashMap<>();
     private final InstanceLog log;
@@ -71,7 +71,7 @@ final class RoleHostProcess {
     private volatile boolean hung;
 
     private RoleHostProcess(
-            RoleHostLaunch launch, Occupant occupant, InstanceLog log, InstanceLog output, RoleHostExit exit, Listener listener) {
+            RoleHostLaunch launch, ResourceConsumer occupant, InstanceLog log, InstanceLog output, RoleHostExit exit, Listener listener) {
         this.launch = launch;
         this.occupant = occupant;
         this.log = log;
@@ -82,7 +82,7 @@ final class RoleHostProcess {
 
     /** @param log closed when the process has ended */
     static RoleHostProcess start(
-            RoleHostLaunch launch, Occupant occupant, InstanceLog log, InstanceLog output, RoleHostExit exit, Listener listener) {
+            RoleHostLaunch launch, ResourceConsumer occupant, InstanceLog log, InstanceLog output, RoleHostExit exit, Listener listener) {
         RoleHostProcess host = new RoleHostProcess(launch, occupant, log, output, exit, listener);
         thread("role-host", host::live);
         return host;

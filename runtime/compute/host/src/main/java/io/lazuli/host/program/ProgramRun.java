@@ -16,8 +16,8 @@ import io.lazuli.host.packages.JavaOptions;
 import io.lazuli.host.packages.ProgramCommand;
 import io.lazuli.host.packages.ServletContainer;
 import io.lazuli.host.program.ProgramPort.Owner;
-import io.lazuli.host.room.NodeRoom;
-import io.lazuli.host.room.Occupant;
+import io.lazuli.host.room.NodeResources;
+import io.lazuli.host.room.ResourceConsumer;
 import io.lazuli.host.sandbox.Sandbox;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -46,7 +46,7 @@ public final class ProgramRun {
 
     private final CodeSpec code;
     private final ProgramFiles programFiles;
-    private final NodeRoom room;
+    private final NodeResources room;
     private final Machine machine;
     private final InstanceLog log;
     private final Consumer<CodeEvent> events;
@@ -57,7 +57,7 @@ public final class ProgramRun {
     private int exitCode = Exits.NO_CODE;
 
     private ProgramRun(
-            CodeSpec code, ProgramFiles files, NodeRoom room, Machine machine, InstanceLog log, Consumer<CodeEvent> events) {
+            CodeSpec code, ProgramFiles files, NodeResources room, Machine machine, InstanceLog log, Consumer<CodeEvent> events) {
         this.code = code;
         this.programFiles = files;
         this.room = room;
@@ -70,13 +70,13 @@ public final class ProgramRun {
     /** Returns at once, as all methods do. */
     public static ProgramRun start(
             CodeSpec code, InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files,
-            NodeRoom room, Consumer<CodeEvent> events) {
+            NodeResources room, Consumer<CodeEvent> events) {
         return start(code, logs, storage, environment, files, room, events, Machine.THIS);
     }
 
     static ProgramRun start(
             CodeSpec code, InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files,
-            NodeRoom room, Consumer<CodeEvent> events, Machine machine) {
+            NodeResources room, Consumer<CodeEvent> events, Machine machine) {
         ProgramRun run = new ProgramRun(code, files, room, machine, logs.of(code.key()).masking(code.mask()), events);
         // Not virtual: a thread that waits for a pipe keeps its carrier.
         Thread.ofPlatform().daemon().name("program " + code.key())
@@ -159,7 +159,7 @@ public final class ProgramRun {
 
     /** @return why it has ended, unless it was asked to */
     private String execute(String script, RunFiles files, Optional<Sandbox> sandbox) throws IOException, InterruptedException {
-        try (Occupant occupant = room.admit(code.key(), code.options().sizing().resources());
+        try (ResourceConsumer occupant = room.admit(code.key(), code.options().sizing().resources());
                 ProcessGroup group = new ProcessGroup(machine, files.directory(), sandbox, files.overlay())) {
             try {
                 group.run(script, occupant::enter);
@@ -190,7 +190,7 @@ public final class ProgramRun {
                 return "";
             }
             Optional<String> overrun = occupant.overrun();
-            exitCode = overrun.isPresent() ? Occupant.KILLED_CODE : leader.exitValue();
+            exitCode = overrun.isPresent() ? ResourceConsumer.KILLED_CODE : leader.exitValue();
             return overrun.orElseGet(
                     () -> ProgramExit.describe(exitCode, code.errorMask().apply(output.tail()), code.memoryMib()));
         }

@@ -2,7 +2,7 @@ package io.lazuli.host.room;
 
 import com.sun.management.OperatingSystemMXBean;
 import io.lazuli.host.NodeCapacity;
-import io.lazuli.host.RoomSettings;
+import io.lazuli.host.ResourceSettings;
 import java.lang.management.ManagementFactory;
 import java.util.Map;
 
@@ -32,7 +32,7 @@ record MachineSize(long memoryBytes, int cpuMillicores) {
     }
 
     /** What is left for roles. Half as much as the heap is kept for the node's direct buffers. */
-    NodeCapacity offer(RoomSettings settings, long heapBytes) {
+    NodeCapacity offer(ResourceSettings settings, long heapBytes) {
         long keptBytes = heapBytes + heapBytes / 2 + JVM_OVERHEAD_BYTES + settings.storageCacheBytes();
         int keptMillicores = NODE_MILLICORES + (settings.storageCacheBytes() > 0 ? STORAGE_MILLICORES : 0);
         return new NodeCapacity(

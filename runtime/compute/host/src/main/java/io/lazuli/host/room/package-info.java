@@ -1,5 +1,5 @@
 /**
- * What a node has, what its programs and role hosts use, and how they are kept within their {@code resources}. {@code NodeRoom}
+ * What a node has, what its programs and role hosts use, and how they are kept within their {@code resources}. {@code NodeResources}
  * is the entry. The groups of a node lie below the cgroup in which it was started:
  *
  * <pre>

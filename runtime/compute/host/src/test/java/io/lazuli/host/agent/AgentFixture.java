@@ -15,9 +15,9 @@ import io.lazuli.host.NodeAgentProtocol.ReadLog;
 import io.lazuli.host.NodeAgentProtocol.Report;
 import io.lazuli.host.NodeReport;
 import io.lazuli.host.PackageFetcher;
+import io.lazuli.host.ProjectResources;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.StorageAccess;
-import io.lazuli.host.Supplies;
 import io.lazuli.host.disk.DiskNeeds;
 import io.lazuli.host.link.NodeServices;
 import io.lazuli.kernel.NodeId;
@@ -84,8 +84,8 @@ abstract class AgentFixture {
         return NodeServices.NONE;
     }
 
-    Supplies supplies() {
-        return Supplies.NONE;
+    ProjectResources supplies() {
+        return ProjectResources.NONE;
     }
 
     static String digestOf(Path jar) throws Exception {

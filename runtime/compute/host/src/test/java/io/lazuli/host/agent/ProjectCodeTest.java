@@ -11,11 +11,11 @@ import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.NodeAgentProtocol;
+import io.lazuli.host.ProjectResources;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.SecretRef;
 import io.lazuli.host.StorageAccess;
-import io.lazuli.host.Supplies;
 import io.lazuli.host.Tenancy;
 import io.lazuli.host.packages.RoleJarBuilder;
 import io.lazuli.testsupport.Needs;
@@ -88,8 +88,8 @@ class ProjectCodeTest extends AgentFixture {
     }
 
     @Override
-    Supplies supplies() {
-        return new Supplies() {
+    ProjectResources supplies() {
+        return new ProjectResources() {
             @Override
             public CompletionStage<StorageAccess> storage(Tenancy tenancy) {
                 return CompletableFuture.completedStage(new StorageAccess("AccountName=" + tenancy.account(),

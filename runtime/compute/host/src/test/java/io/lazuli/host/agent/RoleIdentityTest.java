@@ -12,12 +12,12 @@ import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.Isolation;
+import io.lazuli.host.ProjectResources;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.SecretRef;
 import io.lazuli.host.SignInRule;
 import io.lazuli.host.StorageAccess;
-import io.lazuli.host.Supplies;
 import io.lazuli.host.Tenancy;
 import io.lazuli.host.code.Grant;
 import io.lazuli.host.identity.Pass;
@@ -62,7 +62,7 @@ class RoleIdentityTest extends AgentFixture {
     private static String digest;
 
     /** Its tokens tell whom and what they are for. */
-    private static final class Issuer implements Identities, Supplies {
+    private static final class Issuer implements Identities, ProjectResources {
 
         @Override
         public Identities identities() {
@@ -76,12 +76,12 @@ class RoleIdentityTest extends AgentFixture {
 
         @Override
         public CompletionStage<StorageAccess> storage(Tenancy tenancy) {
-            return Supplies.NONE.storage(tenancy);
+            return ProjectResources.NONE.storage(tenancy);
         }
 
         @Override
         public CompletionStage<Optional<String>> secret(String project, SecretRef secret) {
-            return Supplies.NONE.secret(project, secret);
+            return ProjectResources.NONE.secret(project, secret);
         }
 
         @Override
@@ -141,7 +141,7 @@ class RoleIdentityTest extends AgentFixture {
     }
 
     @Override
-    Supplies supplies() {
+    ProjectResources supplies() {
         return new Issuer();
     }
 

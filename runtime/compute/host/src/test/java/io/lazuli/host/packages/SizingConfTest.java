@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.host.Resources;
 import io.lazuli.host.ScaleRule;
+import io.lazuli.host.ScaleSchedule;
 import io.lazuli.host.Sizing;
-import io.lazuli.host.Timetable;
 import io.lazuli.testsupport.TestSeed;
 import java.time.DayOfWeek;
 import java.time.LocalDateTime;
@@ -95,7 +95,7 @@ class SizingConfTest {
             boolean twelveHours = random.nextBoolean();
             String text = day(firstDay, random) + dash + day(firstDay + days - 1, random) + " " + time(from, twelveHours) + dash
                     + time((from + length) % (24 * 60), twelveHours) + (random.nextBoolean() ? "=3" : "\u00a0= 3;");
-            Timetable table = Timetable.parse(text);
+            ScaleSchedule table = ScaleSchedule.parse(text);
             for (int minute = random.nextInt(7); minute < MINUTES_PER_WEEK; minute += 7) {
                 int since = Math.floorMod(minute - firstDay * 24 * 60 - from, MINUTES_PER_WEEK);
                 assertEquals(since / (24 * 60) < days && since % (24 * 60) < length,
@@ -124,7 +124,7 @@ class SizingConfTest {
             StringBuilder text = new StringBuilder();
             random.ints(random.nextInt(10), 0, parts.size()).forEach(index -> text.append(parts.get(index)));
             try {
-                Timetable.parse(text + "=1").entries().forEach(entry -> assertTrue(!entry.days().isEmpty(), text.toString()));
+                ScaleSchedule.parse(text + "=1").entries().forEach(entry -> assertTrue(!entry.days().isEmpty(), text.toString()));
             } catch (IllegalArgumentException e) {
                 assertTrue(e.getMessage().startsWith("has '"), e.toString());
             }

@@ -4,10 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.typesafe.config.ConfigFactory;
-import io.lazuli.host.RoomSettings;
+import io.lazuli.host.ResourceSettings;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.packages.RoleJarBuilder;
-import io.lazuli.host.room.NodeRoom;
+import io.lazuli.host.room.NodeResources;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -26,8 +26,8 @@ final class Programs {
 
     private Programs() {}
 
-    static NodeRoom room(Path directory) {
-        return new NodeRoom(RoomSettings.of(ConfigFactory.load()), directory);
+    static NodeResources room(Path directory) {
+        return new NodeResources(ResourceSettings.of(ConfigFactory.load()), directory);
     }
 
     /** An executable jar that answers {@code /NAME} with that variable, unless the variable {@code MODE} says otherwise. */

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.host.NodeCapacity;
-import io.lazuli.host.RoomSettings;
+import io.lazuli.host.ResourceSettings;
 import io.lazuli.testsupport.TestSeed;
 import java.nio.file.Path;
 import java.util.List;
@@ -94,7 +94,7 @@ class MachineSizeTest {
         return MACHINE.within(kernel, Cgroups.findOwn(kernel, "lazuli-a"));
     }
 
-    private static RoomSettings settings(OptionalInt told, long storageCacheBytes) {
-        return new RoomSettings(told, told, true, 1_000, storageCacheBytes);
+    private static ResourceSettings settings(OptionalInt told, long storageCacheBytes) {
+        return new ResourceSettings(told, told, true, 1_000, storageCacheBytes);
     }
 }

@@ -1,9 +1,9 @@
 package io.lazuli.cluster.voters;
 
 import io.lazuli.kernel.NodeWarnings;
+import io.lazuli.storage.store.disk.DiskCapacity;
 import io.lazuli.storage.store.disk.DiskHealth;
 import io.lazuli.storage.store.disk.DiskTrouble;
-import io.lazuli.storage.store.disk.StoreRoom;
 import io.lazuli.storage.store.local.SetAsideReplicas;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -18,7 +18,7 @@ public final class DiskWarnings {
     private DiskWarnings() {}
 
     /** From now on, as long as the node lives. */
-    public static void follow(StoreRoom room, String node, NodeWarnings warnings) {
+    public static void follow(DiskCapacity room, String node, NodeWarnings warnings) {
         room.onChange(() -> tell(room, node, warnings));
         tell(room, node, warnings);
     }
@@ -57,8 +57,8 @@ public final class DiskWarnings {
                 + " or replace the node";
     }
 
-    private static void tell(StoreRoom room, String node, NodeWarnings warnings) {
-        if (room.level() == StoreRoom.Level.AMPLE) {
+    private static void tell(DiskCapacity room, String node, NodeWarnings warnings) {
+        if (room.level() == DiskCapacity.Level.AMPLE) {
             warnings.clear(CAUSE);
         } else {
             warnings.raise(CAUSE, text(room.level(), room.reserveBytes() >> 20, node));
@@ -66,7 +66,7 @@ public final class DiskWarnings {
     }
 
     /** @param reserveMib what is left free for deletions and cleaning */
-    static String text(StoreRoom.Level level, long reserveMib, String node) {
+    static String text(DiskCapacity.Level level, long reserveMib, String node) {
         return switch (level) {
             case AMPLE -> throw new IllegalArgumentException("nothing to warn of");
             case LOW -> "the disk of " + node + " fills up: less than " + 2 * reserveMib + " MiB are free, and below "

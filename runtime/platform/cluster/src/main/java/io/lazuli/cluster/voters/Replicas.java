@@ -12,7 +12,7 @@ import io.lazuli.net.tls.NodeTls;
 import io.lazuli.service.NodePlace;
 import io.lazuli.service.NodeStartException;
 import io.lazuli.storage.store.StoreSettings;
-import io.lazuli.storage.store.disk.StoreRoom;
+import io.lazuli.storage.store.disk.DiskCapacity;
 import io.lazuli.storage.store.local.StoreDirectory;
 import io.lazuli.storage.store.local.StoreNode;
 import io.lazuli.storage.store.raft.RaftHost;
@@ -47,7 +47,7 @@ public record Replicas(StoreNode store, RaftHost raft, VoterWatch voters) {
         try {
             RaftSettings raftSettings = RaftSettings.of(needs.config(), place.cloudName(), place.host(), place.bindHost(), port);
             StoreSettings settings = StoreSettings.of(needs.config());
-            StoreRoom room = StoreRoom.of(directory.store(), settings);
+            DiskCapacity room = DiskCapacity.of(directory.store(), settings);
             Starts starts = new StoreDirectory(directory.store()).countStart(room, needs.level(), needs.alone());
             RaftHost raft = RaftHost.start(raftSettings, room::hasRoomFor, starts, needs.tls());
             owner.accept(raft);

@@ -16,7 +16,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
 /**
  * Tells why the replicas of this node find no leader: on the terminal, in the log and in the status. It also keeps the node's
- * {@link VoterName} up to date. {@link Standing} decides both.
+ * {@link VoterName} up to date. {@link VoterStatus} decides both.
  */
 public final class VoterWatch {
 
@@ -28,7 +28,7 @@ public final class VoterWatch {
     private static final int LOOKS_BETWEEN_WRITES = 60;
 
     /** Time to look. */
-    enum Look { NOW }
+    enum Tick { NOW }
 
     private final NodeDirectory directory;
     private final VoterName own;
@@ -54,8 +54,8 @@ public final class VoterWatch {
     }
 
     /** Blocks. */
-    public Standing standing() {
-        return new Standing(
+    public VoterStatus standing() {
+        return new VoterStatus(
                 directory.id().value(), own, kept, moved, GroupVoters.of(replicas),
                 voter -> raft.reaches(new RaftPeer(voter)), starts::hasMet);
     }
@@ -66,11 +66,11 @@ public final class VoterWatch {
     }
 
     /** For the blocking dispatcher. */
-    public Behavior<Look> behavior(NodeWarnings warnings) {
+    public Behavior<Tick> behavior(NodeWarnings warnings) {
         return Behaviors.withTimers(timers -> {
-            timers.startTimerWithFixedDelay(Look.NOW, Duration.ZERO, LOOK_INTERVAL);
+            timers.startTimerWithFixedDelay(Tick.NOW, Duration.ZERO, LOOK_INTERVAL);
             return Behaviors.receiveMessage(look -> {
-                Standing standing = standing();
+                VoterStatus standing = standing();
                 keepName(standing);
                 warn(standing.warning(), warnings);
                 return Behaviors.same();
@@ -78,7 +78,7 @@ public final class VoterWatch {
         });
     }
 
-    private void keepName(Standing standing) {
+    private void keepName(VoterStatus standing) {
         if (looksUntilWrite > 0) {
             looksUntilWrite--;
         } else if (standing.isConfirmed() && !kept.equals(Optional.of(own))) {

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.gateway.Gateway;
-import io.lazuli.gateway.GatewayPlace;
+import io.lazuli.gateway.GatewayLocation;
 import io.lazuli.gateway.GatewaySettings;
 import io.lazuli.kernel.ManualClock;
 import io.lazuli.kernel.files.SystemErrors;
@@ -109,7 +109,7 @@ class ForeignProcessTest {
             try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName(LOOPBACK))) {
                 GatewaySettings settings = GatewaySettings.of(ConfigFactory.parseString("lazuli.gateway.event-loops = 1")
                         .withFallback(ConfigFactory.defaultReference()));
-                GatewayPlace place = new GatewayPlace("node-1", "cloud", LOOPBACK, taken.getLocalPort(), 0, "", true);
+                GatewayLocation place = new GatewayLocation("node-1", "cloud", LOOPBACK, taken.getLocalPort(), 0, "", true);
                 try (Gateway gateway =
                         Gateway.start(settings, place, new ManualClock(0), () -> true).toCompletableFuture().get()) {
                     String said =

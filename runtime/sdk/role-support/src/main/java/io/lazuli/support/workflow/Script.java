@@ -28,10 +28,10 @@ final class Script {
     private final Steps steps;
     private final boolean showsSentSignals;
     /** The episodes behind the present one. */
-    private final Deque<Scene> ahead;
+    private final Deque<EpisodeEvents> ahead;
     private final NavigableSet<Integer> recordedSteps = new TreeSet<>();
     private final List<Action> actions = new ArrayList<>();
-    private Scene present = new Scene();
+    private EpisodeEvents present = new EpisodeEvents();
     private int sentSignals;
     private int nextStep;
     private long nowMillis;
@@ -39,7 +39,7 @@ final class Script {
     Script(Episode episode, Steps steps) {
         this.steps = steps;
         this.showsSentSignals = episode.showsSentSignals();
-        this.ahead = Scene.of(episode, 0);
+        this.ahead = EpisodeEvents.of(episode, 0);
         ahead.forEach(scene -> recordedSteps.addAll(scene.recorded.keySet()));
     }
 
@@ -78,7 +78,7 @@ final class Script {
     /** The hub has recorded the fresh episode with its actions, and this one follows. */
     void append(Episode following) {
         int recorded = (int) actions.stream().filter(action -> !(action instanceof Action.SendSignal)).count();
-        ahead.addAll(Scene.of(following, present.events + recorded));
+        ahead.addAll(EpisodeEvents.of(following, present.events + recorded));
         actions.clear();
         recordedSteps.clear();
     }
@@ -101,9 +101,9 @@ final class Script {
     /** Gives the action its id, and returns that. */
     int take(IntFunction<Action> maker) throws Mismatch {
         Action action = maker.apply(nextStep);
-        Scene scene = present;
-        for (Iterator<Scene> later = ahead.iterator(); !scene.recorded.containsKey(nextStep) && later.hasNext();) {
-            Scene following = later.next();
+        EpisodeEvents scene = present;
+        for (Iterator<EpisodeEvents> later = ahead.iterator(); !scene.recorded.containsKey(nextStep) && later.hasNext();) {
+            EpisodeEvents following = later.next();
             if (!following.followsRewind) {
                 break;
             }
@@ -137,7 +137,7 @@ final class Script {
         });
     }
 
-    private Mismatch mismatch(Scene scene, String deed) {
+    private Mismatch mismatch(EpisodeEvents scene, String deed) {
         HistoryEvent.Taken event = scene.recorded.values().stream().findFirst().orElse(null);
         String had = event == null ? "a wait" : event.step() == nextStep ? describe(event)
                 : "a sent signal and then " + describe(event);

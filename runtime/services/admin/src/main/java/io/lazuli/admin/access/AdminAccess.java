@@ -140,7 +140,7 @@ public final class AdminAccess {
     }
 
     /** Tells the visit too. Fails with 401, or with 503 if this node cannot tell. */
-    Future<Caller> callerOf(Credential credential, Visit visit) {
+    Future<Caller> callerOf(Credential credential, AdminRequestContext visit) {
         Future<Caller> caller = switch (credential) {
             case Credential.Owner owner -> Future.succeededFuture(Caller.ADMIN);
             case Credential.NamedToken(String hash) -> holder(copy -> copy.withHash(hash), visit);
@@ -156,7 +156,7 @@ public final class AdminAccess {
     }
 
     /** Completes when {@link #callerOf} knows all grants that were acknowledged, or if the store does not answer. */
-    Future<?> catchUp(Visit visit) {
+    Future<?> catchUp(AdminRequestContext visit) {
         return visit.login().<Future<?>>map(login -> OnLoop.of(login.newest())
                         .onFailure(failure -> LOG.debug("no newer grants of {}", visit.principal(), failure)).otherwiseEmpty())
                 .orElseGet(() -> OnLoop.of(authority.tokens().catchUp()));
@@ -172,7 +172,7 @@ public final class AdminAccess {
                         : OnLoop.of(authority.tokens().newest()).map(copy -> sessions.signed(cookies, copy)));
     }
 
-    private Future<Caller> holder(Function<AccessCopy, Optional<TokenCaller>> find, Visit visit) {
+    private Future<Caller> holder(Function<AccessCopy, Optional<TokenCaller>> find, AdminRequestContext visit) {
         return OnLoop.of(authority.tokens().leased())
                 .compose(copy -> find.apply(copy).isPresent() ? Future.succeededFuture(copy)
                         : OnLoop.of(authority.tokens().newest()))
@@ -188,7 +188,7 @@ public final class AdminAccess {
                 }).compose(logins::whileMakerIsActive);
     }
 
-    private Future<Caller> callerIn(Credential.Session session, Visit visit) {
+    private Future<Caller> callerIn(Credential.Session session, AdminRequestContext visit) {
         if (!session.tokenId().equals(AccessTable.ADMIN)) {
             return holder(copy -> unended(session, copy, visit).withId(session.tokenId()), visit);
         }
@@ -201,7 +201,7 @@ public final class AdminAccess {
                 .map(copy -> unended(session, copy, visit)).map(Caller.ADMIN);
     }
 
-    private AccessCopy unended(Credential.Session session, AccessCopy copy, Visit visit) {
+    private AccessCopy unended(Credential.Session session, AccessCopy copy, AdminRequestContext visit) {
         if (!sessions.isCurrent(session.endMillis())
                 || authority.signOuts().hasEnded(copy, session.tokenId(), session.endMillis(), sessions.latestEndMillis())) {
             copy.withId(session.tokenId()).ifPresent(holder -> visit.isFrom(holder.principal()));

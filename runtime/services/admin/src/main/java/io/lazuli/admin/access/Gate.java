@@ -64,8 +64,8 @@ public final class Gate {
     private final AdminAccess access;
     private final Authority authority;
     private final Recorder recorder;
-    private final Places identifying = new Places(MAX_WAITING, count -> count + " requests wait for the check of their tokens");
-    private final Places lookingUp = new Places(MAX_WAITING, count -> count + " requests wait for the check of their projects");
+    private final TenantLimiter identifying = new TenantLimiter(MAX_WAITING, count -> count + " requests wait for the check of their tokens");
+    private final TenantLimiter lookingUp = new TenantLimiter(MAX_WAITING, count -> count + " requests wait for the check of their projects");
 
     public Gate(AdminAccess access, Authority authority, Recorder recorder) {
         this.access = access;
@@ -79,7 +79,7 @@ public final class Gate {
      * @param cut answers a request whose caller has lost the right to it before its answer has begun
      */
     public Future<Void> admit(RoutingContext context, Demand demand, Handler<Throwable> cut) {
-        Visit visit = Visit.of(context);
+        AdminRequestContext visit = AdminRequestContext.of(context);
         Future<Void> decided = Future.succeededFuture().map(now -> access.credentialOf(context.request()))
                 .compose(credential -> identify(credential, visit)
                         .compose(caller -> decide(context, demand, caller)
@@ -107,7 +107,7 @@ public final class Gate {
         });
     }
 
-    private Future<Caller> identify(Credential credential, Visit visit) {
+    private Future<Caller> identify(Credential credential, AdminRequestContext visit) {
         if (credential instanceof Credential.Owner) {
             return access.callerOf(credential, visit);
         }
@@ -121,7 +121,7 @@ public final class Gate {
         if (!(failure instanceof ApiException refused) || refused.status() != 403) {
             return Future.failedFuture(failure);
         }
-        Visit visit = Visit.of(context);
+        AdminRequestContext visit = AdminRequestContext.of(context);
         Caller before = visit.caller();
         Runnable release = lookingUp.take(visit.tenant());
         return access.catchUp(visit).andThen(done -> release.run())
@@ -131,7 +131,7 @@ public final class Gate {
 
     /** Completes with the condition by which the caller was admitted. */
     private Future<Predicate<Caller>> decide(RoutingContext context, Demand demand, Caller caller) {
-        Visit visit = Visit.of(context);
+        AdminRequestContext visit = AdminRequestContext.of(context);
         Permission needed = demand.permission();
         Optional<String> project = namedProject(context).or(visit::onlyProject);
         visit.inProject(project);
@@ -174,7 +174,7 @@ public final class Gate {
         return resource.kind() != Resource.Kind.CLOUD && resource.kind() != Resource.Kind.PROJECT;
     }
 
-    private static Future<Predicate<Caller>> admitIn(Visit visit, Permission needed, Resource resource, String project) {
+    private static Future<Predicate<Caller>> admitIn(AdminRequestContext visit, Permission needed, Resource resource, String project) {
         return require(visit.caller(), any -> any.may(needed, resource, project), needed, Optional.of(resource))
                 .andThen(decided -> visit.admitIn(Optional.of(project).filter(admitted -> decided.succeeded())));
     }
@@ -184,7 +184,7 @@ public final class Gate {
         return allowed.test(caller) ? Future.succeededFuture(allowed) : Future.failedFuture(Role.lacking(needed, resource));
     }
 
-    private Future<Optional<String>> ownerOf(Resource resource, Visit visit) {
+    private Future<Optional<String>> ownerOf(Resource resource, AdminRequestContext visit) {
         Runnable release = lookingUp.take(visit.tenant());
         return OnLoop.of(lookUp(resource)).andThen(done -> release.run()).recover(failure -> {
             LOG.debug("the project of {} is not known", resource, failure);
@@ -194,11 +194,11 @@ public final class Gate {
     }
 
     /** The audit log would look too late for the project of what is deleted or moved. The request does not wait for this. */
-    private void noteOwner(Visit visit, Resource resource) {
+    private void noteOwner(AdminRequestContext visit, Resource resource) {
         lookUp(resource).whenComplete((owner, failure) -> {
             if (failure != null) {
                 LOG.debug("the project of {} is not known", resource, failure);
-            } else if (visit.subject().equals(Optional.of(new Visit.Subject(resource, "")))) {
+            } else if (visit.subject().equals(Optional.of(new AdminRequestContext.Subject(resource, "")))) {
                 owner.ifPresent(project -> visit.actsOn(resource, project));
             }
         });
@@ -228,7 +228,7 @@ public final class Gate {
         private final Predicate<Caller> allowed;
         private final Handler<Throwable> cut;
         /** The deployment or account, if a grant in its project has admitted the request. */
-        private final Optional<Visit.Subject> owned;
+        private final Optional<AdminRequestContext.Subject> owned;
         private long timer;
         private boolean over;
 
@@ -237,7 +237,7 @@ public final class Gate {
             this.credential = credential;
             this.allowed = allowed;
             this.cut = cut;
-            Visit visit = Visit.of(context);
+            AdminRequestContext visit = AdminRequestContext.of(context);
             this.owned = visit.subject().filter(subject -> visit.admittedIn().isPresent() && isOwned(subject.resource()));
         }
 
@@ -255,7 +255,7 @@ public final class Gate {
 
         private void check() {
             owned.ifPresent(this::checkOwner);
-            access.callerOf(credential, Visit.of(context)).onComplete(now -> {
+            access.callerOf(credential, AdminRequestContext.of(context)).onComplete(now -> {
                 if (over || isPastStopping()) {
                     return;
                 }
@@ -270,7 +270,7 @@ public final class Gate {
         }
 
         /** Otherwise a body that is held back would act on whoever has the name next. */
-        private void checkOwner(Visit.Subject admitted) {
+        private void checkOwner(AdminRequestContext.Subject admitted) {
             OnLoop.of(lookUp(admitted.resource())).onComplete(owner -> {
                 if (owner.failed()) {
                     LOG.debug("the project of {} is not known", admitted.resource(), owner.cause());
@@ -283,7 +283,7 @@ public final class Gate {
         /** A change that has arrived whole goes on in any case, so its caller gets the true outcome. */
         private boolean isPastStopping() {
             HttpServerRequest request = context.request();
-            boolean passedOn = Visit.of(context).endpoint().map(Endpoint::transport).orElse(null) == Endpoint.Transport.OPAQUE;
+            boolean passedOn = AdminRequestContext.of(context).endpoint().map(Endpoint::transport).orElse(null) == Endpoint.Transport.OPAQUE;
             return !passedOn && request.isEnded() && !request.method().equals(HttpMethod.GET);
         }
 
@@ -297,7 +297,7 @@ public final class Gate {
             if (why instanceof ApiException refused) {
                 recorder.record(context, refused.status(), refused.code());
             }
-            Visit.of(context).orderlyEnd().ifPresentOrElse(Runnable::run, response::reset);
+            AdminRequestContext.of(context).orderlyEnd().ifPresentOrElse(Runnable::run, response::reset);
         }
     }
 }

@@ -17,7 +17,7 @@ record Logins(Identities identities) {
     private static final Set<String> AUDIENCES = Set.of(Audiences.MANAGEMENT);
 
     /** An upload may outlast its token, but a live stream has no end of its own. The principal is asked each time. */
-    Future<Caller> callerOf(Credential.OfIssuer credential, Visit visit, long nowMillis) {
+    Future<Caller> callerOf(Credential.OfIssuer credential, AdminRequestContext visit, long nowMillis) {
         if (visit.endpoint().filter(endpoint -> endpoint.transport() == Endpoint.Transport.EVENTS).isPresent()
                 && visit.login().filter(login -> login.expiresAtMillis() <= nowMillis).isPresent()) {
             return Future.failedFuture(new ApiException(401, "Unauthorized", "this sign-in has expired"));

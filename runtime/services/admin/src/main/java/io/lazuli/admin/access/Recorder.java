@@ -60,7 +60,7 @@ public final class Recorder {
      * @param code of the error, or empty
      */
     public Future<Void> record(RoutingContext context, int status, String code) {
-        Visit visit = Visit.of(context);
+        AdminRequestContext visit = AdminRequestContext.of(context);
         boolean refused = status == 401 || status == 403 || status == 429 && visit.principal().isEmpty();
         if (refused) {
             authority.refusals().count(status);
@@ -73,8 +73,8 @@ public final class Recorder {
                 refused ? AuditEntry.Kind.REFUSAL : visit.recordedAs().orElseThrow(), visit.principal(),
                 settings.port().clientOf(request), masked(action),
                 masked(ESCAPED_QUERY.matcher(Objects.requireNonNullElse(request.path(), "")).replaceFirst("")),
-                masked(visit.subject().map(Visit.Subject::resource).orElse(Resource.CLOUD).toString()),
-                masked(visit.subject().map(Visit.Subject::project).orElse("")), masked(visit.detail()), status, code)));
+                masked(visit.subject().map(AdminRequestContext.Subject::resource).orElse(Resource.CLOUD).toString()),
+                masked(visit.subject().map(AdminRequestContext.Subject::project).orElse("")), masked(visit.detail()), status, code)));
     }
 
     /** People paste a token where a name belongs. */

@@ -33,7 +33,7 @@ public final class SessionRoutes {
     private final Clock clock;
     private final ShortLivedCodes<Credential> links;
     private final SignInAttempts attempts = new SignInAttempts();
-    private final Places signingOut = new Places(MAX_SIGN_OUTS, count -> "this node is already ending " + count + " sessions");
+    private final TenantLimiter signingOut = new TenantLimiter(MAX_SIGN_OUTS, count -> "this node is already ending " + count + " sessions");
 
     public SessionRoutes(AdminAccess access, SignOuts signOuts, Recorder recorder, Clock clock) {
         this.access = access;
@@ -73,7 +73,7 @@ public final class SessionRoutes {
                     "too many sign-ins have failed; try again in " + SignInAttempts.INTERVAL_SECONDS + " seconds");
         }
         return Future.succeededFuture().map(now -> links.take(token).orElseGet(() -> access.credentialOf(token)))
-                .compose(credential -> access.callerOf(credential, Visit.of(context))
+                .compose(credential -> access.callerOf(credential, AdminRequestContext.of(context))
                         .map(caller -> begin(context, credential, caller)))
                 .onFailure(failure -> {
                     if (isUnauthorized(failure)) {
@@ -103,7 +103,7 @@ public final class SessionRoutes {
         if (!access.hasAdminTokenIn(request)) {
             return Future.succeededFuture(new ServerApi.Address(url + "/"));
         }
-        return access.callerOf(Credential.Owner.TOKEN, Visit.of(context)).map(owner -> {
+        return access.callerOf(Credential.Owner.TOKEN, AdminRequestContext.of(context)).map(owner -> {
             record(context);
             return new ServerApi.Address(url + "/#link=" + links.add(Credential.Owner.TOKEN));
         });
@@ -115,7 +115,7 @@ public final class SessionRoutes {
         String path = IssuerSignIn.text(context, "path");
         Credential session = access.sessionOf(request).orElseThrow(() -> ApiException.invalid("a ticket needs a session"));
         ConsoleOrigin.require(request);
-        return access.callerOf(session, Visit.of(context))
+        return access.callerOf(session, AdminRequestContext.of(context))
                 .map(caller -> new ServerApi.Ticket(access.secrets().ticketFor(request, path)));
     }
 
@@ -140,7 +140,7 @@ public final class SessionRoutes {
                 return Future.<Void>succeededFuture();
             }
             record(context);
-            return access.logins().signOut(Visit.of(context).login().orElseThrow());
+            return access.logins().signOut(AdminRequestContext.of(context).login().orElseThrow());
         }).recover(failure -> Future.failedFuture(new ApiException(503, "SignOutNotStored",
                 "the issuer could not end your session, so it may sign this browser in again: " + failure.getMessage())));
     }
@@ -158,7 +158,7 @@ public final class SessionRoutes {
     }
 
     private Future<Boolean> isValid(Supplier<Credential> presented, RoutingContext context) {
-        return Future.succeededFuture().compose(now -> access.callerOf(presented.get(), Visit.of(context))).map(true)
+        return Future.succeededFuture().compose(now -> access.callerOf(presented.get(), AdminRequestContext.of(context))).map(true)
                 .recover(failure -> isUnauthorized(failure) ? Future.succeededFuture(false) : Future.failedFuture(failure));
     }
 
@@ -167,7 +167,7 @@ public final class SessionRoutes {
     }
 
     static void record(RoutingContext context) {
-        Visit visit = Visit.of(context);
+        AdminRequestContext visit = AdminRequestContext.of(context);
         visit.recordAs(AuditEntry.Kind.CHANGE);
         visit.onlyProject().ifPresent(own -> visit.actsOn(Resource.project(own), own));
     }

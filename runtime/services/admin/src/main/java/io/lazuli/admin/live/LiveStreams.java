@@ -1,8 +1,8 @@
 package io.lazuli.admin.live;
 
+import io.lazuli.admin.access.AdminRequestContext;
 import io.lazuli.admin.access.OnLoop;
-import io.lazuli.admin.access.Places;
-import io.lazuli.admin.access.Visit;
+import io.lazuli.admin.access.TenantLimiter;
 import io.lazuli.admin.settings.AdminSettings;
 import io.lazuli.api.ApiException;
 import io.lazuli.api.ApiJson;
@@ -39,7 +39,7 @@ public final class LiveStreams {
     private static final long RETRY_MILLIS = 500;
 
     /** @param timer ends the stream */
-    private record Listener(Visit visit, long timer) {
+    private record Listener(AdminRequestContext visit, long timer) {
 
         Audience audience() {
             return new Audience(visit.caller(), visit.project());
@@ -50,7 +50,7 @@ public final class LiveStreams {
     private record Audience(Caller caller, Optional<String> project) {}
 
     private final RouteTable routes;
-    private final Places places;
+    private final TenantLimiter places;
     private final long lifetimeMillis;
     private final List<Topic> topics;
     private final Map<HttpServerResponse, Listener> streams = new HashMap<>();
@@ -60,7 +60,7 @@ public final class LiveStreams {
 
     public LiveStreams(AdminSettings settings, RouteTable routes) {
         this.routes = routes;
-        this.places = new Places(settings.maxLiveStreams(),
+        this.places = new TenantLimiter(settings.maxLiveStreams(),
                 count -> "this node already serves " + count + " live streams (lazuli.admin.max-live-streams)");
         this.lifetimeMillis = settings.liveStreamLifetimeMillis();
         this.topics = routes.sources().stream().map(Topic::new).toList();
@@ -75,7 +75,7 @@ public final class LiveStreams {
         places.hold(request);
         HttpServerResponse stream = request.response().setChunked(true)
                 .putHeader(HttpHeaders.CONTENT_TYPE, "text/event-stream").putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-        Listener listener = new Listener(Visit.of(request), loop.owner().setTimer(lifetimeMillis, timer -> end(stream)));
+        Listener listener = new Listener(AdminRequestContext.of(request), loop.owner().setTimer(lifetimeMillis, timer -> end(stream)));
         streams.put(stream, listener);
         listener.visit().endBy(() -> end(stream));
         request.addEndHandler(closed -> forget(stream));

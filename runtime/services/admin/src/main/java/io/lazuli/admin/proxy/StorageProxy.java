@@ -1,7 +1,7 @@
 package io.lazuli.admin.proxy;
 
-import io.lazuli.admin.access.Places;
 import io.lazuli.admin.access.Recorder;
+import io.lazuli.admin.access.TenantLimiter;
 import io.lazuli.admin.settings.ConsoleSetup;
 import io.lazuli.api.ApiException;
 import io.lazuli.net.client.HttpClients;
@@ -52,10 +52,10 @@ public final class StorageProxy {
     private final Vertx vertx;
     private final ConsoleSetup setup;
     private final String host;
-    private final Places transfers =
-            new Places(MAX_TRANSFERS, count -> "this node is already passing on " + count + " requests to storage");
-    private final Places watchers =
-            new Places(MAX_WATCHERS, count -> count + " requests are already waiting for changes at this node");
+    private final TenantLimiter transfers =
+            new TenantLimiter(MAX_TRANSFERS, count -> "this node is already passing on " + count + " requests to storage");
+    private final TenantLimiter watchers =
+            new TenantLimiter(MAX_WATCHERS, count -> count + " requests are already waiting for changes at this node");
     private HttpClient client;
 
     public StorageProxy(Vertx vertx, ConsoleSetup setup, String bindHost) {

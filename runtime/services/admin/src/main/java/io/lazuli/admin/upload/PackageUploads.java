@@ -1,6 +1,6 @@
 package io.lazuli.admin.upload;
 
-import io.lazuli.admin.access.Places;
+import io.lazuli.admin.access.TenantLimiter;
 import io.lazuli.admin.settings.AdminSettings;
 import io.lazuli.api.ApiException;
 import io.vertx.core.Future;
@@ -23,12 +23,12 @@ public final class PackageUploads {
 
     private final Vertx vertx;
     private final AdminSettings settings;
-    private final Places places;
+    private final TenantLimiter places;
 
     public PackageUploads(Vertx vertx, AdminSettings settings) {
         this.vertx = vertx;
         this.settings = settings;
-        this.places = new Places(settings.maxUploads(), count -> count + " packages are being uploaded to this node");
+        this.places = new TenantLimiter(settings.maxUploads(), count -> count + " packages are being uploaded to this node");
     }
 
     /** @param use gets the body as a file, which is removed when its stage completes */

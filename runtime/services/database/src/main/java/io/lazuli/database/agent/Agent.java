@@ -1,7 +1,7 @@
 package io.lazuli.database.agent;
 
+import io.lazuli.database.board.AgentReport;
 import io.lazuli.database.board.AgentRequest;
-import io.lazuli.database.board.Bulletin;
 import io.lazuli.database.engine.Engines;
 import io.lazuli.database.model.EngineOffer;
 import io.lazuli.database.plan.Planner;
@@ -48,7 +48,7 @@ public final class Agent {
 
     private record Changed(String id) implements Command {}
 
-    private record Boards(Set<ActorRef<Bulletin>> all) implements Command {}
+    private record Subscribers(Set<ActorRef<AgentReport>> all) implements Command {}
 
     private record Searched(EngineOffer offer, ActorRef<AgentRequest.EngineFound> replyTo) implements Command {}
 
@@ -60,9 +60,9 @@ public final class Agent {
     private final Copies copies;
     private final ActorRef<AgentRequest> requests;
     private final BroadcastPace pace = new BroadcastPace();
-    private Set<ActorRef<Bulletin>> boards = Set.of();
+    private Set<ActorRef<AgentReport>> boards = Set.of();
     private Optional<EngineOffer> offer = Optional.empty();
-    private Optional<Bulletin> told = Optional.empty();
+    private Optional<AgentReport> told = Optional.empty();
     private CompletableFuture<EngineOffer> search = CompletableFuture.completedFuture(null);
     private CompletableFuture<Void> diskLook = CompletableFuture.completedFuture(null);
     private boolean nameWasTaken;
@@ -78,10 +78,10 @@ public final class Agent {
         context.getSystem().receptionist().tell(Receptionist.register(AgentRequest.KEY, requests));
         // All adapters of an actor are one reference, and the receptionist fails if a registered one subscribes.
         ActorRef<Receptionist.Listing> subscriber = context.spawn(Behaviors.receiveMessage(listing -> {
-            self.tell(new Boards(Set.copyOf(listing.getServiceInstances(Bulletin.KEY))));
+            self.tell(new Subscribers(Set.copyOf(listing.getServiceInstances(AgentReport.KEY))));
             return Behaviors.same();
         }), "subscriber");
-        context.getSystem().receptionist().tell(Receptionist.subscribe(Bulletin.KEY, subscriber));
+        context.getSystem().receptionist().tell(Receptionist.subscribe(AgentReport.KEY, subscriber));
     }
 
     public static Behavior<?> create(Dependencies dependencies) {
@@ -96,7 +96,7 @@ public final class Agent {
                 announce(false);
                 Optional.ofNullable(copies.workers().get(changed.id())).ifPresent(worker -> report(changed.id(), worker));
             }
-            case Boards listed -> {
+            case Subscribers listed -> {
                 boards = listed.all();
                 announce(true);
             }
@@ -118,7 +118,7 @@ public final class Agent {
 
     private void onRequest(AgentRequest request) {
         switch (request) {
-            case AgentRequest.Obey obey -> copies.obey(obey.order());
+            case AgentRequest.ApplyOrder obey -> copies.obey(obey.order());
             case AgentRequest.FindEngine find -> {
                 if (search.isDone()) {
                     search = CompletableFuture.supplyAsync(dependencies.engines()::offer, MAY_BLOCK);
@@ -169,11 +169,11 @@ public final class Agent {
             }
             timers.startTimerWithFixedDelay(Tick.TICK, Duration.ofMillis(Planner.REPORT_INTERVAL_MILLIS));
         }
-        List<Bulletin.Listing> listings = workers.stream().flatMap(worker -> worker.published().stream())
-                .map(last -> Bulletin.Listing.of(last.definition(), last.report())).toList();
-        Bulletin bulletin = new Bulletin(new StorageNodes.Site(copies.host(), dependencies.faultDomain(),
+        List<AgentReport.Listing> listings = workers.stream().flatMap(worker -> worker.published().stream())
+                .map(last -> AgentReport.Listing.of(last.definition(), last.report())).toList();
+        AgentReport bulletin = new AgentReport(new StorageNodes.Site(copies.host(), dependencies.faultDomain(),
                 offer.map(EngineOffer::majorVersions).orElse(List.of()), workers.size(),
-                (int) listings.stream().filter(Bulletin.Listing::writes).count(),
+                (int) listings.stream().filter(AgentReport.Listing::writes).count(),
                 offer.map(EngineOffer::extensions).orElse(Map.of())), requests, listings);
         if ((mayRepeat || !told.equals(Optional.of(bulletin))) && ownsItsName()
                 && pace.isDue(bulletin, boards, dependencies.clock().nanos())) {

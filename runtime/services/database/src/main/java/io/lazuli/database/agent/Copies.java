@@ -4,9 +4,9 @@ import io.lazuli.database.copy.CopyRecord;
 import io.lazuli.database.engine.Engines;
 import io.lazuli.database.engine.Seed;
 import io.lazuli.database.model.DatabaseStatus;
+import io.lazuli.database.model.DiskPressure;
 import io.lazuli.database.model.LocalCopies;
 import io.lazuli.database.model.LocalLogs;
-import io.lazuli.database.model.Room;
 import io.lazuli.database.plan.DatabaseState;
 import io.lazuli.database.plan.Order;
 import io.lazuli.database.plan.Report;
@@ -61,7 +61,7 @@ public final class Copies implements LocalCopies, LocalLogs, AutoCloseable {
         this.reserveBytes = reserveBytes;
         this.directory = place.directory().resolve(CopyRecord.DIRECTORY);
         this.cloudStopsUntilNanos = clock.nanos();
-        DiskRoom disk = new DiskRoom(DataDisk.of(Files.isDirectory(directory) ? directory : place.directory()), reserveBytes);
+        DiskPressureMonitor disk = new DiskPressureMonitor(DataDisk.of(Files.isDirectory(directory) ? directory : place.directory()), reserveBytes);
         this.dependencies = new CopyWorker.Dependencies(
                 place.facts().raftAddress().orElseThrow(), engines, disk, this::host, clock, id -> listener.accept(id));
     }
@@ -160,7 +160,7 @@ public final class Copies implements LocalCopies, LocalLogs, AutoCloseable {
     /** It may block. */
     void lookAtDisk() {
         dependencies.disk().look();
-        if (dependencies.disk().room() == Room.FULL) {
+        if (dependencies.disk().room() == DiskPressure.FULL) {
             workers.values().forEach(CopyWorker::stopCopying);
         }
     }

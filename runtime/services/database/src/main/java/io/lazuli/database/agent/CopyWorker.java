@@ -1,16 +1,16 @@
 package io.lazuli.database.agent;
 
 import io.lazuli.database.board.AgentRequest;
-import io.lazuli.database.copy.CopyKeeper;
+import io.lazuli.database.copy.CopyEnvironment;
+import io.lazuli.database.copy.CopyReconciler;
 import io.lazuli.database.copy.CopyRecord;
-import io.lazuli.database.copy.CopySite;
 import io.lazuli.database.engine.Engines;
 import io.lazuli.database.engine.Seed;
-import io.lazuli.database.model.Checkup;
 import io.lazuli.database.model.DatabaseStatus.Role;
 import io.lazuli.database.model.Definition;
-import io.lazuli.database.model.Room;
+import io.lazuli.database.model.DiskPressure;
 import io.lazuli.database.model.Server;
+import io.lazuli.database.model.ServerHealth;
 import io.lazuli.database.plan.Order;
 import io.lazuli.database.plan.Report;
 import io.lazuli.kernel.Clock;
@@ -35,7 +35,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The thread of one copy. It takes its keeper's steps, which block, and ends when the copy is erased or the node stops. */
-final class CopyWorker implements CopySite {
+final class CopyWorker implements CopyEnvironment {
 
     private static final Logger LOG = LoggerFactory.getLogger(CopyWorker.class);
     private static final long STEP_MILLIS = 500;
@@ -54,7 +54,7 @@ final class CopyWorker implements CopySite {
      * @param changed is told the id after each new report, and at the thread's end
      */
     record Dependencies(String voterName,
-            Engines engines, DiskRoom disk, Supplier<Report.Host> host, Clock clock, Consumer<String> changed) {}
+            Engines engines, DiskPressureMonitor disk, Supplier<Report.Host> host, Clock clock, Consumer<String> changed) {}
 
     record Published(Definition definition, Report report) {}
 
@@ -74,7 +74,7 @@ final class CopyWorker implements CopySite {
     private volatile long changedAtMillis;
     /** The order of the step under way, guarded by this. The thread is interrupted only during a step. */
     private Optional<Order> stepping = Optional.empty();
-    private Optional<CopyKeeper> keeper = Optional.empty();
+    private Optional<CopyReconciler> keeper = Optional.empty();
     /** The keeper's, for the calls that any thread may make. */
     private volatile Optional<Server> server = Optional.empty();
 
@@ -94,7 +94,7 @@ final class CopyWorker implements CopySite {
     }
 
     Optional<Report> report() {
-        return published.map(last -> last.report().on(host(), server.map(Server::checkup).orElse(Checkup.NONE)));
+        return published.map(last -> last.report().on(host(), server.map(Server::checkup).orElse(ServerHealth.NONE)));
     }
 
     Optional<Order> order() {
@@ -195,11 +195,11 @@ final class CopyWorker implements CopySite {
         if (failures > 0) {
             return hasRole(Role.PRIMARY) ? STEP_MILLIS : AFTER_FAILURE.delayMillis(failures);
         }
-        boolean changing = keeper.filter(CopyKeeper::isSettled).isEmpty() && nowMillis() - changedAtMillis < QUICK_PERIOD_MILLIS;
+        boolean changing = keeper.filter(CopyReconciler::isSettled).isEmpty() && nowMillis() - changedAtMillis < QUICK_PERIOD_MILLIS;
         if (changing || !waits.isEmpty()) {
             return QUICK_STEP_MILLIS;
         }
-        return order.filter(last -> last.room() == Room.FULL).isPresent() ? FULL_DISK_STEP_MILLIS : STEP_MILLIS;
+        return order.filter(last -> last.room() == DiskPressure.FULL).isPresent() ? FULL_DISK_STEP_MILLIS : STEP_MILLIS;
     }
 
     /** Returns whether it has succeeded. */
@@ -207,7 +207,7 @@ final class CopyWorker implements CopySite {
         try {
             Optional<Order> newest = order;
             if (keeper.isEmpty()) {
-                keeper = CopyKeeper.open(this, newest, this::openServer);
+                keeper = CopyReconciler.open(this, newest, this::openServer);
             }
             if (keeper.isPresent() && newest.filter(keeper.get()::isDismissedBy).isPresent()) {
                 erase(keeper.get());
@@ -230,7 +230,7 @@ final class CopyWorker implements CopySite {
         return server.get();
     }
 
-    private boolean step(CopyKeeper present, Optional<Order> newest) throws InterruptedException {
+    private boolean step(CopyReconciler present, Optional<Order> newest) throws InterruptedException {
         waits.beforeStep(nowMillis());
         synchronized (this) {
             if (end != End.NONE) {
@@ -250,7 +250,7 @@ final class CopyWorker implements CopySite {
     }
 
     /** The directory loses its name first, so that a crash leaves no half copy that looks whole. */
-    private void erase(CopyKeeper present) throws IOException, InterruptedException {
+    private void erase(CopyReconciler present) throws IOException, InterruptedException {
         present.close(false);
         Path trash = directory.resolveSibling(id + Copies.TRASH_SUFFIX);
         if (Files.exists(directory)) {

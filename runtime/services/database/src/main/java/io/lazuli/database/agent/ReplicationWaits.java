@@ -1,7 +1,7 @@
 package io.lazuli.database.agent;
 
 import io.lazuli.database.board.AgentRequest;
-import io.lazuli.database.copy.CopyKeeper;
+import io.lazuli.database.copy.CopyReconciler;
 import io.lazuli.database.model.CancelledWaits;
 import java.util.ArrayList;
 import java.util.List;
@@ -72,7 +72,7 @@ final class ReplicationWaits {
         }
     }
 
-    void afterStep(CopyKeeper keeper, long nowMillis) {
+    void afterStep(CopyReconciler keeper, long nowMillis) {
         waits.replaceAll(
                 wait -> wait.lsn().isPresent() ? wait : new Wait(wait.request(), keeper.flushedLsn(), wait.deadlineMillis()));
         waits.removeIf(wait -> {

@@ -20,10 +20,10 @@ final class ArchiveChoice {
     private ArchiveChoice() {}
 
     /**
-     * @param named in the order of {@link ArchiveShelf#all}
+     * @param named in the order of {@link ArchiveCatalog#all}
      * @param toMillis empty for the newest state
      */
-    static ArchiveShelf.Shelved of(String name, List<ArchiveShelf.Shelved> named, OptionalLong toMillis, long nowMillis) {
+    static ArchiveCatalog.Entry of(String name, List<ArchiveCatalog.Entry> named, OptionalLong toMillis, long nowMillis) {
         if (named.isEmpty()) {
             throw new DatabaseException(Reason.NOT_FOUND, "this project has no database '" + name + "', and no archive of one");
         }

@@ -8,8 +8,8 @@ final class ArchiveReport {
     private ArchiveReport() {}
 
     /** @param settled false while the node has run too shortly to blame an archive for its age */
-    static ArchiveApi.Archive of(ArchiveShelf.Shelved archive, ArchiveSettings settings, long nowMillis, boolean settled) {
-        Head head = archive.head();
+    static ArchiveApi.Archive of(ArchiveCatalog.Entry archive, ArchiveSettings settings, long nowMillis, boolean settled) {
+        ArchiveManifest head = archive.head();
         long goneMillis = archive.live().isPresent() ? 0 : head.gone(nowMillis).goneMillis();
         return new ArchiveApi.Archive(head.name(), head.project(), archive.id(), head.majorVersion(), goneMillis,
                 goneMillis == 0 ? 0
@@ -18,7 +18,7 @@ final class ArchiveReport {
                 archive.live().isPresent() ? head.test().problem() : "");
     }
 
-    private static String failure(Head head, ArchiveSettings settings, long nowMillis) {
+    private static String failure(ArchiveManifest head, ArchiveSettings settings, long nowMillis) {
         long sinceMillis = Math.max(head.beganMillis(), head.untilMillis());
         boolean behind = nowMillis - sinceMillis > settings.intervalMillis() + settings.warnAfterMillis();
         String problem = head.failure().problem();

@@ -29,7 +29,7 @@ public record ArchiveRoutes(ArchiveOperations archives, Executor waiting) {
                 throw ApiException.invalid("a restore needs 'from', and a 'requestId' of 1 to " + MAX_REQUEST_ID_CHARS
                         + " characters");
             }
-            SeededDatabases.Wish wish = new SeededDatabases.Wish(request.database(), project(call), request.requestId());
+            SeededDatabases.SeedRequest wish = new SeededDatabases.SeedRequest(request.database(), project(call), request.requestId());
             OptionalLong toMillis = request.toMillis() == null ? OptionalLong.empty() : OptionalLong.of(request.toMillis());
             call.note("from " + request.from() + (toMillis.isEmpty() ? "" : " at " + Instant.ofEpochMilli(toMillis.getAsLong())));
             return CompletableFuture.supplyAsync(() -> archives.restore(wish, request.from(), toMillis), waiting)

@@ -83,12 +83,12 @@ public record ArchiveStore(BlobService blobs) {
         return createdMillis;
     }
 
-    public Optional<Head> head(String id) {
-        return read(id, HEAD).map(found -> Head.of(found.bytes()));
+    public Optional<ArchiveManifest> head(String id) {
+        return read(id, HEAD).map(found -> ArchiveManifest.of(found.bytes()));
     }
 
     /** It does nothing if the archive has a head. */
-    void create(String id, Head first) {
+    void create(String id, ArchiveManifest first) {
         unless(() -> Blocking.await(blobs.changeContainer(ACCOUNT, CONTAINER_PREFIX + id,
                 new ContainerCommand.Create(Map.of(), ContainerState.PublicAccess.NONE))), CONTAINER_ALREADY_EXISTS);
         BlobConditions absent = new BlobConditions(null, List.of("*"), null, null, null, null);
@@ -96,12 +96,12 @@ public record ArchiveStore(BlobService blobs) {
     }
 
     /** Changes the head atomically, and returns the new one. The change is made again after a conflict. */
-    Head change(String id, UnaryOperator<Head> change) {
+    ArchiveManifest change(String id, UnaryOperator<ArchiveManifest> change) {
         for (int conflicts = 0; conflicts < MAX_CONFLICTS; conflicts++) {
             Read stored = read(id, HEAD)
                     .orElseThrow(() -> new DatabaseException(Reason.NOT_FOUND, "the archive has been erased"));
-            Head before = Head.of(stored.bytes());
-            Head after = change.apply(before);
+            ArchiveManifest before = ArchiveManifest.of(stored.bytes());
+            ArchiveManifest after = change.apply(before);
             BlobConditions unchanged = new BlobConditions(List.of(stored.etag()), null, null, null, null, null);
             if (after.equals(before) || unless(() -> write(id, HEAD, after.bytes(), unchanged), CONDITION_NOT_MET).isPresent()) {
                 return after;

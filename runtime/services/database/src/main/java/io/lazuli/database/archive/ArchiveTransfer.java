@@ -79,7 +79,7 @@ record ArchiveTransfer(ServiceContext node, ContainerItems containers, ArchiveSt
 
     private Optional<Frozen> frozen(FrozenRows rows, Item container) {
         return containers.blob(rows, container, ArchiveStore.HEAD).map(blob -> {
-            Head head = Head.of(blob.bytes());
+            ArchiveManifest head = ArchiveManifest.of(blob.bytes());
             String id = container.name().substring(CONTAINER_PREFIX.length());
             return new Frozen(container, new CarriedArchive(head.name(), id, head), blob.modifiedMillis());
         }).filter(one -> !one.archive().head().ranges().isEmpty());

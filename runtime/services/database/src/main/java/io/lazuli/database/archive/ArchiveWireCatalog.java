@@ -8,13 +8,13 @@ public final class ArchiveWireCatalog implements WireCatalog {
 
     @Override
     public void register(Registrar registrar) {
-        registrar.message(2400, RestoreDesk.Look.class)
-                .message(2401, RestoreDesk.Hurry.class)
-                .message(2402, RestoreDesk.Task.class)
-                .message(2403, RestoreDesk.Seen.class)
-                .message(2404, RestoreDesk.State.class)
-                .message(2405, SeededDatabases.Wish.class)
-                .message(2406, RestoreDesk.Hurried.class)
-                .message(2407, RestoreDesk.Aim.class);
+        registrar.message(2400, RestoreEndpoint.Poll.class)
+                .message(2401, RestoreEndpoint.Flush.class)
+                .message(2402, RestoreEndpoint.Task.class)
+                .message(2403, RestoreEndpoint.PollReply.class)
+                .message(2404, RestoreEndpoint.State.class)
+                .message(2405, SeededDatabases.SeedRequest.class)
+                .message(2406, RestoreEndpoint.FlushAccepted.class)
+                .message(2407, RestoreEndpoint.RecoveryTarget.class);
     }
 }

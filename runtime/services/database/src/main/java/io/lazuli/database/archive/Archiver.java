@@ -40,8 +40,8 @@ final class Archiver {
     /** A base backup begins only if this part of the database's size is free. */
     private static final int EXPECTED_COMPRESSION = 2;
 
-    private final ArchiveSite site;
-    private final ArchiveRoom room;
+    private final ArchiveContext site;
+    private final ArchiveThrottle room;
     private final String id;
     private final Semaphore baseSlots;
     private volatile Optional<BaseBackup> base = Optional.empty();
@@ -56,7 +56,7 @@ final class Archiver {
     private long baseRetryNanos;
 
     /** @param baseSlots limit the base backups of the node */
-    Archiver(ArchiveSite site, ArchiveRoom room, String id, Semaphore baseSlots) {
+    Archiver(ArchiveContext site, ArchiveThrottle room, String id, Semaphore baseSlots) {
         this.site = site;
         this.room = room;
         this.id = id;
@@ -101,7 +101,7 @@ final class Archiver {
         } catch (InterruptedException e) {
             LOG.debug("the archiver of {} stops with its node", log.definition());
         } catch (IOException | RuntimeException e) {
-            String words = ArchiveSite.words(e);
+            String words = ArchiveContext.words(e);
             if (!words.equals(problem)) {
                 LOG.info("the archive of database '{}' falls behind: {}", log.definition().name(), words);
             }
@@ -116,17 +116,17 @@ final class Archiver {
         int timeline = source.primary().timeline();
         base.ifPresent(BaseBackup::failIfStalled);
         Optional<BaseBackup> ended = base.filter(BaseBackup::hasEnded);
-        Mark taken = Mark.take(site.node(), log.definition(), source);
+        WalWatermark taken = WalWatermark.take(site.node(), log.definition(), source);
         long dateOffsetMillis = site.nowMillis() - TimeUnit.NANOSECONDS.toMillis(site.node().clock().nanos());
-        Head head = claim(log.definition(), timeline);
+        ArchiveManifest head = claim(log.definition(), timeline);
         room.require(0);
         boolean dateHasJumped = head.untilMillis() - taken.beforeMillis() > MAX_CLOCK_ERROR_MILLIS
                 || Math.abs(dateOffsetMillis - lastDateOffsetMillis.orElse(dateOffsetMillis)) > MAX_CLOCK_ERROR_MILLIS;
-        Mark mark = dateHasJumped ? taken : taken.notBefore(head.untilMillis());
+        WalWatermark mark = dateHasJumped ? taken : taken.notBefore(head.untilMillis());
         boolean mayBeginBase = base.isEmpty() && (baseFailures == 0 || site.node().clock().nanos() - baseRetryNanos >= 0);
         WalLog wal = WalLog.ofPrimary(log.directory(), timeline);
         // No restore needs the WAL before a stretch's first base.
-        Optional<Stretch> last = head.last().filter(stretch -> !stretch.bases().isEmpty() || !mayBeginBase);
+        Optional<WalRange> last = head.last().filter(stretch -> !stretch.bases().isEmpty() || !mayBeginBase);
         try {
             if (last.isEmpty() || dateHasJumped || !last.get().leadsTo(wal.history(), mark.lsn())) {
                 head = begin(head, wal, mark, dateHasJumped ? "the date has jumped" : "its last commits were given up");
@@ -144,32 +144,32 @@ final class Archiver {
         }
     }
 
-    private Head claim(Definition database, int timeline) {
-        Optional<Head> found = site.store().head(id);
+    private ArchiveManifest claim(Definition database, int timeline) {
+        Optional<ArchiveManifest> found = site.store().head(id);
         if (found.filter(head -> head.timeline() == timeline).isPresent()) {
             return found.get();
         } else if (found.isEmpty() && site.node().require(Databases.class).find(database.name())
                 .filter(live -> live.definition().id().equals(id)).isPresent()) {
-            site.store().create(id, Head.of(database, site.nowMillis()));
+            site.store().create(id, ArchiveManifest.of(database, site.nowMillis()));
         }
         return change(timeline, head -> head);
     }
 
-    private Head begin(Head head, WalLog wal, Mark mark, String reason) {
-        Stretch next = Stretch.at(ArchiveSite.newId(), wal.history(), mark.lsn(), mark.beforeMillis());
-        Head begun = change(wal.history().timeline(), stored -> stored.begun(next));
-        if (head.last().flatMap(Stretch::range).isPresent()) {
+    private ArchiveManifest begin(ArchiveManifest head, WalLog wal, WalWatermark mark, String reason) {
+        WalRange next = WalRange.at(ArchiveContext.newId(), wal.history(), mark.lsn(), mark.beforeMillis());
+        ArchiveManifest begun = change(wal.history().timeline(), stored -> stored.begun(next));
+        if (head.last().flatMap(WalRange::range).isPresent()) {
             LOG.warn("the archive of database '{}' has a gap until its next base backup, because {}", head.name(), reason);
         }
         return begun;
     }
 
-    private Head extend(Stretch first, WalLog wal, Mark mark) throws IOException, InterruptedException {
-        for (Stretch next = first; ; ) {
-            Stretch stretch = next;
+    private ArchiveManifest extend(WalRange first, WalLog wal, WalWatermark mark) throws IOException, InterruptedException {
+        for (WalRange next = first; ; ) {
+            WalRange stretch = next;
             WalLog.Records records = wal.verify(stretch.endLsn(), mark.lsn(), BATCH_BYTES);
             long addedBytes = send(stretch.id(), wal, stretch.endLsn(), records, mark);
-            Head head = change(wal.history().timeline(), stored -> stored
+            ArchiveManifest head = change(wal.history().timeline(), stored -> stored
                     .withLast(last -> last.extended(stretch, wal.history(), records, addedBytes, mark.beforeMillis()))
                     .failing(records.complete() ? baseProblem : stored.failure().problem(), mark.beforeMillis()));
             next = head.stretches().getLast();
@@ -182,7 +182,7 @@ final class Archiver {
     }
 
     /** Returns the compressed bytes. */
-    private long send(String stretch, WalLog wal, long fromLsn, WalLog.Records records, Mark mark)
+    private long send(String stretch, WalLog wal, long fromLsn, WalLog.Records records, WalWatermark mark)
             throws IOException, InterruptedException {
         long bytes = 0;
         for (long start = fromLsn; start < records.endLsn(); ) {
@@ -197,7 +197,7 @@ final class Archiver {
     }
 
     /** @param ended before the mark was taken */
-    private Head settleBase(Head head, Optional<BaseBackup> ended, Mark mark) {
+    private ArchiveManifest settleBase(ArchiveManifest head, Optional<BaseBackup> ended, WalWatermark mark) {
         if (base.filter(running -> !running.id().equals(head.pendingBase())).isPresent()) {
             base.get().cancel();
             base = Optional.empty();
@@ -211,7 +211,7 @@ final class Archiver {
             baseFailures = 0;
             baseProblem = "";
         });
-        Head next = change(head.timeline(), stored -> (failure.isPresent() ? stored.expecting("")
+        ArchiveManifest next = change(head.timeline(), stored -> (failure.isPresent() ? stored.expecting("")
                 : stored.withBase(ended.get().endingAt(mark))).failing(baseProblem, mark.beforeMillis()));
         base = Optional.empty();
         // The range of a first base begins with the next mark.
@@ -226,8 +226,8 @@ final class Archiver {
             noteBaseFailure(log.definition().name(), e.getMessage());
             return;
         }
-        String baseId = ArchiveSite.newId();
-        Head head = change(source.primary().timeline(), stored -> stored.expecting(baseId));
+        String baseId = ArchiveContext.newId();
+        ArchiveManifest head = change(source.primary().timeline(), stored -> stored.expecting(baseId));
         BaseBackup next = new BaseBackup(site, room, log.definition(), baseId, head.stretches().getLast());
         base = Optional.of(next);
         if (closed) {
@@ -261,7 +261,7 @@ final class Archiver {
         }
     }
 
-    private Head change(int timeline, UnaryOperator<Head> change) {
+    private ArchiveManifest change(int timeline, UnaryOperator<ArchiveManifest> change) {
         return site.store().change(id, head -> change.apply(head.claimedBy(timeline)));
     }
 }

@@ -50,15 +50,15 @@ final class Archivers implements Runnable, AutoCloseable {
         }
     }
 
-    private final ArchiveSite site;
-    private final ArchiveRoom room;
+    private final ArchiveContext site;
+    private final ArchiveThrottle room;
     private final Map<String, Watch> watches = new ConcurrentHashMap<>();
     private final Semaphore baseSlots = new Semaphore(MAX_BASE_BACKUPS, true);
     private final Semaphore stepSlots = new Semaphore(MAX_STEPS, true);
 
-    Archivers(ArchiveSite site) {
+    Archivers(ArchiveContext site) {
         this.site = site;
-        this.room = new ArchiveRoom(site);
+        this.room = new ArchiveThrottle(site);
     }
 
     /** Has the archive brought up to date soon, and tells whether this node has the primary. It does not block. */
@@ -132,7 +132,7 @@ final class Archivers implements Runnable, AutoCloseable {
     /** An archive that has not begun will begin after this copy's present end. */
     private void readPosition(Watch watch, LocalLogs.Log log) {
         try {
-            watch.archivedLsn = site.store().head(log.definition().id()).flatMap(Head::last).map(Stretch::endLsn)
+            watch.archivedLsn = site.store().head(log.definition().id()).flatMap(ArchiveManifest::last).map(WalRange::endLsn)
                     .orElse(log.lsn());
         } catch (RuntimeException e) {
             LOG.debug("the archive of {} cannot be read now", log.definition(), e);

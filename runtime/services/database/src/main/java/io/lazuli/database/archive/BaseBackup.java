@@ -19,11 +19,11 @@ final class BaseBackup {
     /** It sends nothing during its checkpoint. */
     private static final Duration MAX_STANDSTILL = Duration.ofMinutes(30);
 
-    private final ArchiveSite site;
-    private final ArchiveRoom room;
+    private final ArchiveContext site;
+    private final ArchiveThrottle room;
     private final Definition database;
     private final String id;
-    private final Stretch before;
+    private final WalRange before;
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
     private volatile OptionalLong movedNanos = OptionalLong.empty();
     private int parts;
@@ -31,7 +31,7 @@ final class BaseBackup {
     private long rawBytes;
 
     /** @param before its stretch, with all WAL up to a moment before this call */
-    BaseBackup(ArchiveSite site, ArchiveRoom room, Definition database, String id, Stretch before) {
+    BaseBackup(ArchiveContext site, ArchiveThrottle room, Definition database, String id, WalRange before) {
         this.site = site;
         this.room = room;
         this.database = database;
@@ -82,14 +82,14 @@ final class BaseBackup {
 
     Optional<String> failure() {
         return ended.isCompletedExceptionally()
-                ? Optional.of(ended.handle((done, failure) -> ArchiveSite.words(new CompletionException(failure))).join())
+                ? Optional.of(ended.handle((done, failure) -> ArchiveContext.words(new CompletionException(failure))).join())
                 : Optional.empty();
     }
 
     /** Of one that has succeeded before the mark was taken. */
-    Stretch.Base endingAt(Mark mark) {
+    WalRange.Base endingAt(WalWatermark mark) {
         long fromLsn = Math.ceilDiv(before.endLsn(), WalLog.SEGMENT_BYTES) * WalLog.SEGMENT_BYTES;
-        return new Stretch.Base(id, fromLsn, mark.lsn(), mark.afterMillis(), parts, bytes, rawBytes, before.walBytes());
+        return new WalRange.Base(id, fromLsn, mark.lsn(), mark.afterMillis(), parts, bytes, rawBytes, before.walBytes());
     }
 
     private void store(InputStream tar) throws IOException, InterruptedException {

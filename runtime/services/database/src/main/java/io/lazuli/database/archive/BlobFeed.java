@@ -18,7 +18,7 @@ final class BlobFeed extends InputStream {
 
     private static final int READ_AHEAD_BLOBS = 3;
 
-    private final ArchiveSite site;
+    private final ArchiveContext site;
     private final String archive;
     private final Iterator<String> names;
     private final LongConsumer progress;
@@ -26,7 +26,7 @@ final class BlobFeed extends InputStream {
     private ByteBuffer present = ByteBuffer.allocate(0);
 
     /** @param progress is told the unpacked length of each blob */
-    BlobFeed(ArchiveSite site, String archive, List<String> names, LongConsumer progress) {
+    BlobFeed(ArchiveContext site, String archive, List<String> names, LongConsumer progress) {
         this.site = site;
         this.archive = archive;
         this.names = names.iterator();
@@ -44,7 +44,7 @@ final class BlobFeed extends InputStream {
             bytes.ifPresent(blob -> progress.accept(blob.length));
             return bytes;
         } catch (ExecutionException e) {
-            throw new IOException(ArchiveSite.words(e), e);
+            throw new IOException(ArchiveContext.words(e), e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new InterruptedIOException("the restore was stopped");

@@ -17,13 +17,13 @@ import java.util.UUID;
  * @param database its name, which a restore may have changed
  * @param id that it had in the cloud of the backup
  */
-record CarriedArchive(String database, String id, Head head) {
+record CarriedArchive(String database, String id, ArchiveManifest head) {
 
     private static final String HEAD = "head";
 
     static CarriedArchive of(Item item) {
         return new CarriedArchive(
-                item.archivedDatabase(), item.archivedId(), Head.of(TransferJson.bytes(item.properties().required(HEAD))));
+                item.archivedDatabase(), item.archivedId(), ArchiveManifest.of(TransferJson.bytes(item.properties().required(HEAD))));
     }
 
     Item toItem(String location) {
@@ -40,7 +40,7 @@ record CarriedArchive(String database, String id, Head head) {
     }
 
     /** Whether a later state of the archive has all its times, where people would look for them. */
-    boolean isCoveredBy(Head later) {
+    boolean isCoveredBy(ArchiveManifest later) {
         return later.name().equals(database) && later.project().equals(head.project())
                 && head.ranges().stream().allMatch(range -> later.ranges().stream()
                         .anyMatch(wider -> wider.fromMillis() <= range.fromMillis() && range.toMillis() <= wider.toMillis()));
@@ -52,12 +52,12 @@ record CarriedArchive(String database, String id, Head head) {
      * @param headMillis when its head was written. A date after the span comes from a wrong clock, and tells nothing
      * @param later the head after that span
      */
-    boolean hadAllBlobsDuring(ArchiveApi.Span span, long headMillis, Optional<Head> later) {
+    boolean hadAllBlobsDuring(ArchiveApi.Span span, long headMillis, Optional<ArchiveManifest> later) {
         return (headMillis < span.fromMillis() || headMillis > span.toMillis())
                 && later.filter(present -> basesOf(present).containsAll(basesOf(head))).isPresent();
     }
 
-    private static List<Stretch.Base> basesOf(Head head) {
+    private static List<WalRange.Base> basesOf(ArchiveManifest head) {
         return head.stretches().stream().flatMap(stretch -> stretch.bases().stream()).toList();
     }
 }

@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Restores and erases archives for any node. It keeps no state: a restore is found by asking all storage nodes. */
-record CloudArchives(ArchiveShelf shelf, SeededDatabases seeded) implements ArchiveOperations, ProjectData {
+record CloudArchives(ArchiveCatalog shelf, SeededDatabases seeded) implements ArchiveOperations, ProjectData {
 
     private static final Logger LOG = LoggerFactory.getLogger(CloudArchives.class);
     /** Each repetition of a request is an entry of the audit log. */
@@ -36,7 +36,7 @@ record CloudArchives(ArchiveShelf shelf, SeededDatabases seeded) implements Arch
     }
 
     @Override
-    public ArchiveApi.Progress restore(SeededDatabases.Wish wish, String from, OptionalLong toMillis) {
+    public ArchiveApi.Progress restore(SeededDatabases.SeedRequest wish, String from, OptionalLong toMillis) {
         if (!shelf.settings().isOn()) {
             throw new DatabaseException(Reason.CONFLICT, "this cloud keeps no archives: lazuli.database.archive.retention is 0");
         } else if (!shelf.isOn()) {
@@ -44,16 +44,16 @@ record CloudArchives(ArchiveShelf shelf, SeededDatabases seeded) implements Arch
         }
         String key = wish.project() + "/" + wish.name() + "/" + wish.requestId();
         for (long deadlineNanos = System.nanoTime() + ANSWER_WAIT.toNanos(); ; LockSupport.parkNanos(POLL_INTERVAL.toNanos())) {
-            List<RestoreDesk.Seen> desks = shelf.desks().look(key);
-            Optional<RestoreDesk.State> found = desks.stream().flatMap(desk -> desk.state().stream())
+            List<RestoreEndpoint.PollReply> desks = shelf.desks().look(key);
+            Optional<RestoreEndpoint.State> found = desks.stream().flatMap(desk -> desk.state().stream())
                     .min(Comparator.comparing(state -> state.refusal().isPresent()));
             Optional<Boolean> serves = seeded.await(wish, Duration.ofNanos(Math.max(0, deadlineNanos - System.nanoTime())));
             if (serves.isPresent()) {
-                long totalBytes = found.map(RestoreDesk.State::totalBytes).orElse(0L);
+                long totalBytes = found.map(RestoreEndpoint.State::totalBytes).orElse(0L);
                 return new ArchiveApi.Progress(wish.name(), serves.get() ? ArchiveApi.Progress.DONE : "starting", totalBytes,
-                        totalBytes, found.map(RestoreDesk.State::toMillis).orElse(toMillis.orElse(0)));
+                        totalBytes, found.map(RestoreEndpoint.State::toMillis).orElse(toMillis.orElse(0)));
             }
-            RestoreDesk.State state = found.orElseGet(() -> begin(key, wish, from, toMillis, desks));
+            RestoreEndpoint.State state = found.orElseGet(() -> begin(key, wish, from, toMillis, desks));
             if (state.refusal().isPresent()) {
                 throw new DatabaseException(state.refusal().get(), state.message());
             } else if (System.nanoTime() - deadlineNanos >= 0) {
@@ -80,21 +80,21 @@ record CloudArchives(ArchiveShelf shelf, SeededDatabases seeded) implements Arch
         }, Thread::startVirtualThread);
     }
 
-    private RestoreDesk.State begin(
-            String key, SeededDatabases.Wish wish, String from, OptionalLong toMillis, List<RestoreDesk.Seen> desks) {
+    private RestoreEndpoint.State begin(
+            String key, SeededDatabases.SeedRequest wish, String from, OptionalLong toMillis, List<RestoreEndpoint.PollReply> desks) {
         // A grant on the new name alone admits the request if that database exists. It must learn nothing of another.
         seeded.check(wish);
         long nowMillis = shelf.node().clock().epochMillis();
-        ArchiveShelf.Shelved source = ArchiveChoice.of(from, shelf.all(false).stream()
+        ArchiveCatalog.Entry source = ArchiveChoice.of(from, shelf.all(false).stream()
                 .filter(each -> each.head().name().equals(from) && each.head().project().equals(wish.project())).toList(),
                 toMillis, nowMillis);
-        RestoreDesk.Aim newest = source.live().isPresent() ? RestoreDesk.Aim.NOW : RestoreDesk.Aim.LAST;
-        RestoreDesk.Task task = new RestoreDesk.Task(
-                source.id(), toMillis.isPresent() ? RestoreDesk.Aim.TIME : newest, toMillis.orElse(0), Optional.of(wish));
+        RestoreEndpoint.RecoveryTarget newest = source.live().isPresent() ? RestoreEndpoint.RecoveryTarget.NOW : RestoreEndpoint.RecoveryTarget.LAST;
+        RestoreEndpoint.Task task = new RestoreEndpoint.Task(
+                source.id(), toMillis.isPresent() ? RestoreEndpoint.RecoveryTarget.TIME : newest, toMillis.orElse(0), Optional.of(wish));
         return shelf.desks().begin(key, task, desks, seeded.nodes(source.head().majorVersion()));
     }
 
-    private void eraseDeleted(Predicate<Head> which) {
+    private void eraseDeleted(Predicate<ArchiveManifest> which) {
         if (shelf.node().formatLevel().hasReached(FormatLevel.REPORTS)) {
             shelf.all(false).stream().filter(each -> each.live().isEmpty() && which.test(each.head())).forEach(each -> {
                 shelf.store().erase(each.id());
@@ -109,10 +109,10 @@ record CloudArchives(ArchiveShelf shelf, SeededDatabases seeded) implements Arch
                 .filter(found -> found.primary().isPresent());
         try {
             if (route.isPresent()) {
-                shelf.await(route.get().id(), RestoreDesk.Aim.NOW, 0, LAST_COMMITS_TIMEOUT);
+                shelf.await(route.get().id(), RestoreEndpoint.RecoveryTarget.NOW, 0, LAST_COMMITS_TIMEOUT);
             }
         } catch (InterruptedException | RuntimeException e) {
-            LOG.warn("the archive of database '{}' lacks its last commits: {}", name, ArchiveSite.words(e));
+            LOG.warn("the archive of database '{}' lacks its last commits: {}", name, ArchiveContext.words(e));
         }
     }
 }

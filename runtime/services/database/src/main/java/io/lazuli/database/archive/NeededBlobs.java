@@ -13,9 +13,9 @@ import java.util.stream.Stream;
  */
 record NeededBlobs(Map<String, Long> walFromLsns, Set<String> basePrefixes) {
 
-    static NeededBlobs of(Head head) {
-        return new NeededBlobs(head.stretches().stream().collect(Collectors.toMap(Stretch::id, Stretch::neededLsn)),
-                Stream.concat(head.stretches().stream().flatMap(stretch -> stretch.bases().stream()).map(Stretch.Base::id),
+    static NeededBlobs of(ArchiveManifest head) {
+        return new NeededBlobs(head.stretches().stream().collect(Collectors.toMap(WalRange::id, WalRange::neededLsn)),
+                Stream.concat(head.stretches().stream().flatMap(stretch -> stretch.bases().stream()).map(WalRange.Base::id),
                         Stream.of(head.pendingBase())).map(BaseBackup::prefix).collect(Collectors.toSet()));
     }
 

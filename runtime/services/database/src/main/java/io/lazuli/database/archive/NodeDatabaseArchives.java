@@ -30,19 +30,19 @@ public final class NodeDatabaseArchives implements Service {
     public void start(ServiceContext node) {
         ArchiveSettings settings = ArchiveSettings.read(node.config());
         ArchiveStore store = new ArchiveStore(node.require(Partitions.Services.class).blobs());
-        ArchiveShelf shelf = new ArchiveShelf(node, settings, store, new Desks(node.system()), node.clock().nanos());
+        ArchiveCatalog shelf = new ArchiveCatalog(node, settings, store, new RestoreClient(node.system()), node.clock().nanos());
         CloudArchives archives = new CloudArchives(shelf, node.require(SeededDatabases.class));
         node.provide(Archives.class, archives);
         node.provide(ProjectData.class, archives);
         node.routes(new ArchiveRoutes(archives, Thread::startVirtualThread)::addTo);
         node.repeat(new Periodic.OnLeader("archive-upkeep",
                 Duration.ofMillis(Math.min(MAX_UPKEEP_INTERVAL.toMillis(), settings.intervalMillis())), FormatLevel.REPORTS,
-                new ArchiveUpkeep(shelf)));
-        node.all(LocalLogs.class).forEach(logs -> startWork(shelf, new ArchiveSite(node, settings, store, logs,
+                new ArchiveRetention(shelf)));
+        node.all(LocalLogs.class).forEach(logs -> startWork(shelf, new ArchiveContext(node, settings, store, logs,
                 Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("database-archive-", 0).factory()))));
     }
 
-    private static void startWork(ArchiveShelf shelf, ArchiveSite site) {
+    private static void startWork(ArchiveCatalog shelf, ArchiveContext site) {
         ServiceContext node = site.node();
         Archivers archivers = new Archivers(site);
         Restorations restorations = new Restorations(site, shelf);
@@ -51,7 +51,7 @@ public final class NodeDatabaseArchives implements Service {
             archivers.close();
             site.threads().awaitTermination(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         });
-        node.spawnBlocking(RestoreDesk.create(site, restorations, archivers), "database-restores");
+        node.spawnBlocking(RestoreEndpoint.create(site, restorations, archivers), "database-restores");
         node.repeat(new Periodic.OnEveryNode("sweep-seeds", SWEEP_INTERVAL, restorations::sweep));
         if (site.settings().isOn()) {
             site.engines().holds().expectArchives();

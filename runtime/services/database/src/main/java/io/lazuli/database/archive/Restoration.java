@@ -25,10 +25,10 @@ final class Restoration implements Runnable {
     private static final int MEBIBYTE = 1 << 20;
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(2);
 
-    private final ArchiveSite site;
-    private final ArchiveShelf shelf;
-    private final RestoreDesk.Task task;
-    private final String id = ArchiveSite.newId();
+    private final ArchiveContext site;
+    private final ArchiveCatalog shelf;
+    private final RestoreEndpoint.Task task;
+    private final String id = ArchiveContext.newId();
     private final AtomicLong doneBytes = new AtomicLong();
     private volatile String step = "waiting";
     private volatile long totalBytes;
@@ -38,7 +38,7 @@ final class Restoration implements Runnable {
     private volatile boolean outOfRoom;
     private Optional<Thread> builder = Optional.empty();
 
-    Restoration(ArchiveSite site, ArchiveShelf shelf, RestoreDesk.Task task) {
+    Restoration(ArchiveContext site, ArchiveCatalog shelf, RestoreEndpoint.Task task) {
         this.site = site;
         this.shelf = shelf;
         this.task = task;
@@ -53,8 +53,8 @@ final class Restoration implements Runnable {
         return endedNanos;
     }
 
-    RestoreDesk.State state() {
-        return new RestoreDesk.State(step, doneBytes.get(), totalBytes, toMillis, failure.map(DatabaseException::reason),
+    RestoreEndpoint.State state() {
+        return new RestoreEndpoint.State(step, doneBytes.get(), totalBytes, toMillis, failure.map(DatabaseException::reason),
                 failure.map(Throwable::getMessage).orElse(""));
     }
 
@@ -75,10 +75,10 @@ final class Restoration implements Runnable {
     }
 
     private void restore() throws IOException, InterruptedException {
-        Head head = shelf.await(task.archive(), task.aim(), task.toMillis(), CATCH_UP_TIMEOUT);
-        toMillis = task.aim() == RestoreDesk.Aim.TIME ? task.toMillis() : head.ranges().getLast().toMillis();
+        ArchiveManifest head = shelf.await(task.archive(), task.aim(), task.toMillis(), CATCH_UP_TIMEOUT);
+        toMillis = task.aim() == RestoreEndpoint.RecoveryTarget.TIME ? task.toMillis() : head.ranges().getLast().toMillis();
         Seed seed = site.engines().seed(site.logs().directory().resolve(id + Seed.SUFFIX),
-                task.wish().map(SeededDatabases.Wish::name).orElse(head.innerName()), head.majorVersion());
+                task.wish().map(SeededDatabases.SeedRequest::name).orElse(head.innerName()), head.majorVersion());
         boolean kept = false;
         try {
             DatabaseOptions options = build(seed, head);
@@ -101,7 +101,7 @@ final class Restoration implements Runnable {
     }
 
     /** Only this part takes room, and is stopped for it. */
-    private DatabaseOptions build(Seed seed, Head head) throws IOException, InterruptedException {
+    private DatabaseOptions build(Seed seed, ArchiveManifest head) throws IOException, InterruptedException {
         setBuilder(Optional.of(Thread.currentThread()));
         try {
             DatabaseOptions options = fill(seed, head);
@@ -120,8 +120,8 @@ final class Restoration implements Runnable {
         builder = thread;
     }
 
-    private DatabaseOptions fill(Seed seed, Head head) throws IOException, InterruptedException {
-        Stretch stretch = head.covering(toMillis).orElseThrow();
+    private DatabaseOptions fill(Seed seed, ArchiveManifest head) throws IOException, InterruptedException {
+        WalRange stretch = head.covering(toMillis).orElseThrow();
         RestorePlan plan = RestorePlan.of(stretch, toMillis, site.store().list(task.archive(), WalPiece.prefix(stretch.id()),
                 WalPiece.firstName(stretch.id(), stretch.baseFor(toMillis).fromLsn()),
                 WalPiece.firstName(stretch.id(), stretch.endLsnFor(toMillis))).stream()
@@ -155,7 +155,7 @@ final class Restoration implements Runnable {
     }
 
     private void fail(Exception cause) {
-        String words = outOfRoom ? "its disk has too little room" : ArchiveSite.words(cause);
+        String words = outOfRoom ? "its disk has too little room" : ArchiveContext.words(cause);
         if (site.threads().isShutdown()) {
             failure = Optional.of(new DatabaseException(Reason.BUSY, site.name() + " stops"));
             return;
@@ -170,11 +170,11 @@ final class Restoration implements Runnable {
     }
 
     private void storeTest(String problem) {
-        Head.Outcome outcome = new Head.Outcome(site.nowMillis(), problem);
+        ArchiveManifest.Outcome outcome = new ArchiveManifest.Outcome(site.nowMillis(), problem);
         try {
             site.store().change(task.archive(), head -> head.tested(outcome));
         } catch (RuntimeException e) {
-            LOG.warn("the archive {} cannot take the result of its test: {}", task.archive(), ArchiveSite.words(e));
+            LOG.warn("the archive {} cannot take the result of its test: {}", task.archive(), ArchiveContext.words(e));
         }
     }
 }

@@ -28,20 +28,20 @@ final class Restorations {
     /** For the result to be fetched, and for a late write of the catalog to arrive. */
     private static final Duration MEMORY = Duration.ofMinutes(2);
 
-    private final ArchiveSite site;
-    private final ArchiveShelf shelf;
+    private final ArchiveContext site;
+    private final ArchiveCatalog shelf;
     private final Map<String, Restoration> byKey = new HashMap<>();
 
-    Restorations(ArchiveSite site, ArchiveShelf shelf) {
+    Restorations(ArchiveContext site, ArchiveCatalog shelf) {
         this.site = site;
         this.shelf = shelf;
     }
 
     /** It is empty if there is no such restore, and none can begin now. One that has failed for a moment begins again. */
-    synchronized Optional<RestoreDesk.State> look(String key, Optional<RestoreDesk.Task> task) {
-        Optional<RestoreDesk.State> state = Optional.ofNullable(byKey.get(key)).map(Restoration::state);
-        if (state.flatMap(RestoreDesk.State::refusal).equals(Optional.of(Reason.BUSY))) {
-            byKey.put(ArchiveSite.newId(), byKey.remove(key));
+    synchronized Optional<RestoreEndpoint.State> look(String key, Optional<RestoreEndpoint.Task> task) {
+        Optional<RestoreEndpoint.State> state = Optional.ofNullable(byKey.get(key)).map(Restoration::state);
+        if (state.flatMap(RestoreEndpoint.State::refusal).equals(Optional.of(Reason.BUSY))) {
+            byKey.put(ArchiveContext.newId(), byKey.remove(key));
         } else if (state.isEmpty() && task.isPresent() && takesMore()) {
             Restoration restoration = new Restoration(site, shelf, task.get());
             site.threads().execute(restoration);

@@ -20,14 +20,14 @@ import java.util.stream.IntStream;
  * @param pieces without a gap, from the first segment of the base on
  * @param searchFromLsn the end of a record. No commit before it is too late
  */
-record RestorePlan(Stretch stretch, Stretch.Base base, List<WalPiece> pieces, long searchFromLsn) {
+record RestorePlan(WalRange stretch, WalRange.Base base, List<WalPiece> pieces, long searchFromLsn) {
 
     /**
      * @param stretch its range has the time
      * @param stored at least its pieces from the base on, in any order. Steps that have failed leave some that do not count
      */
-    static RestorePlan of(Stretch stretch, long toMillis, List<WalPiece> stored) throws IOException {
-        Stretch.Base base = stretch.baseFor(toMillis);
+    static RestorePlan of(WalRange stretch, long toMillis, List<WalPiece> stored) throws IOException {
+        WalRange.Base base = stretch.baseFor(toMillis);
         Map<Long, WalPiece> byStart = stored.stream().collect(Collectors.toMap(WalPiece::startLsn, piece -> piece,
                 BinaryOperator.maxBy(Comparator.comparingInt(WalPiece::timeline).thenComparingLong(WalPiece::endLsn)
                         .thenComparingLong(WalPiece::untilMillis))));

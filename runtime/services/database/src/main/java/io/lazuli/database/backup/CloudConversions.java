@@ -8,9 +8,9 @@ import io.lazuli.database.model.DatabaseException.Reason;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.Databases;
 import io.lazuli.database.model.Definition;
-import io.lazuli.database.model.Room;
+import io.lazuli.database.model.DiskPressure;
 import io.lazuli.database.model.SeededDatabases;
-import io.lazuli.database.model.SeededDatabases.Wish;
+import io.lazuli.database.model.SeededDatabases.SeedRequest;
 import io.lazuli.database.model.Supervisors;
 import io.lazuli.database.model.Upstream;
 import io.lazuli.kernel.Blocking;
@@ -36,17 +36,17 @@ final class CloudConversions implements ConversionRoutes.Conversions {
     private final ServiceContext node;
     private final Databases databases;
     private final Supervisors supervisors;
-    private final Jobs jobs;
+    private final BackupJobClient jobs;
 
     CloudConversions(ServiceContext node) {
         this.node = node;
         this.databases = node.require(Databases.class);
         this.supervisors = node.require(Supervisors.class);
-        this.jobs = new Jobs(node.system());
+        this.jobs = new BackupJobClient(node.system());
     }
 
     @Override
-    public String advance(Wish wish, String from, String locale) {
+    public String advance(SeedRequest wish, String from, String locale) {
         if (!node.formatLevel().hasReached(FormatLevel.DATABASE_OPTIONS)) {
             throw ApiException.nodesTooOld("locales of databases", FormatLevel.DATABASE_OPTIONS);
         }
@@ -74,7 +74,7 @@ final class CloudConversions implements ConversionRoutes.Conversions {
         }
     }
 
-    private Databases.Entry begin(Wish wish, String from, String locale) {
+    private Databases.Entry begin(SeedRequest wish, String from, String locale) {
         // A grant on the new name alone admits the request if that database exists. It must learn nothing of another.
         node.require(SeededDatabases.class).check(wish);
         Definition original = original(wish, from);
@@ -86,7 +86,7 @@ final class CloudConversions implements ConversionRoutes.Conversions {
         return databases.addHidden(wish, original.majorVersion(), original.options().inheritable().withLocale(locale));
     }
 
-    private String load(Wish wish, Databases.Entry entry, String from) {
+    private String load(SeedRequest wish, Databases.Entry entry, String from) {
         Definition copy = entry.definition();
         boolean serves = databases.awaitServing(copy.id(), SERVING_WAIT);
         DatabaseStatus status = Blocking.await(supervisors.status(copy.id()));
@@ -94,27 +94,27 @@ final class CloudConversions implements ConversionRoutes.Conversions {
             return STARTING;
         } else if (!serves) {
             throw new DatabaseException(Reason.CONFLICT, "the copy does not serve. " + String.join(" ", status.problems()));
-        } else if (status.room() != Room.AMPLE) {
+        } else if (status.room() != DiskPressure.AMPLE) {
             throw new DatabaseException(Reason.CONFLICT, "nothing was copied, because a disk is nearly full");
         }
         Upstream primary = primary(copy);
-        Jobs.Handle job = new Jobs.Handle(copy.id(), primary.address().node());
+        BackupJobClient.Handle job = new BackupJobClient.Handle(copy.id(), primary.address().node());
         try {
-            jobs.call(job, new JobKeeper.Follow());
+            jobs.call(job, new BackupJobRegistry.Follow());
         } catch (BackupException e) {
             if (e.reason() != BackupException.Reason.GONE) {
                 throw e;
             }
-            jobs.call(job, new JobKeeper.Begin(copy.name(), copy.majorVersion(), primary, Optional.of(from), true,
+            jobs.call(job, new BackupJobRegistry.Begin(copy.name(), copy.majorVersion(), primary, Optional.of(from), true,
                     Optional.of(primary(original(wish, from)))));
-            jobs.call(job, new JobKeeper.Follow());
+            jobs.call(job, new BackupJobRegistry.Follow());
         }
         databases.publish(copy.id(), false);
         jobs.end(copy.id());
         return STARTING;
     }
 
-    private Definition original(Wish wish, String from) {
+    private Definition original(SeedRequest wish, String from) {
         return databases.find(from).map(Databases.Entry::definition).filter(found -> found.project().equals(wish.project()))
                 .orElseThrow(() -> new DatabaseException(Reason.NOT_FOUND, "there is no database '" + from + "'"));
     }

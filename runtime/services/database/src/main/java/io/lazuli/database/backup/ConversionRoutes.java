@@ -6,7 +6,7 @@ import io.lazuli.api.Resource;
 import io.lazuli.api.Routes;
 import io.lazuli.api.database.ArchiveApi;
 import io.lazuli.database.model.DatabaseLocale;
-import io.lazuli.database.model.SeededDatabases.Wish;
+import io.lazuli.database.model.SeededDatabases.SeedRequest;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
@@ -18,7 +18,7 @@ public record ConversionRoutes(Conversions conversions, Executor waiting) {
     public interface Conversions {
 
         /** Begins the copy unless it is under way, and waits a little. Returns its {@link ArchiveApi.Progress#step}. */
-        String advance(Wish wish, String from, String locale);
+        String advance(SeedRequest wish, String from, String locale);
     }
 
     public void addTo(Routes routes) {
@@ -29,7 +29,7 @@ public record ConversionRoutes(Conversions conversions, Executor waiting) {
                         + MAX_REQUEST_ID_CHARS + " characters");
             }
             String project = call.admittedIn().or(call::project).orElse(Resource.DEFAULT_PROJECT);
-            Wish wish = new Wish(request.database(), project, request.requestId());
+            SeedRequest wish = new SeedRequest(request.database(), project, request.requestId());
             String locale = DatabaseLocale.parse(request.locale());
             call.note("from " + request.from() + " with the locale " + locale);
             return CompletableFuture.supplyAsync(() -> conversions.advance(wish, request.from(), locale), waiting)

@@ -15,8 +15,8 @@ import io.lazuli.database.model.DatabaseOptions;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.Databases;
 import io.lazuli.database.model.Definition;
+import io.lazuli.database.model.DiskPressure;
 import io.lazuli.database.model.ExtraLogin;
-import io.lazuli.database.model.Room;
 import io.lazuli.database.model.ServerSetting;
 import io.lazuli.database.model.Supervisors;
 import io.lazuli.database.model.Upstream;
@@ -54,7 +54,7 @@ final class DatabaseTransfer implements ItemTransfer {
     private final ServiceContext node;
     private final Databases databases;
     private final Supervisors supervisors;
-    private final Jobs jobs;
+    private final BackupJobClient jobs;
     /** The backup of each dump, by its job. A dump locks its tables, so it ends with its backup. */
     private final Map<String, FrozenRows> dumps = new ConcurrentHashMap<>();
 
@@ -62,7 +62,7 @@ final class DatabaseTransfer implements ItemTransfer {
         this.node = node;
         this.databases = node.require(Databases.class);
         this.supervisors = node.require(Supervisors.class);
-        this.jobs = new Jobs(node.system());
+        this.jobs = new BackupJobClient(node.system());
     }
 
     @Override
@@ -107,14 +107,14 @@ final class DatabaseTransfer implements ItemTransfer {
                 return new Page<>(List.of(), "0 " + beginDump(rows, item).text());
             }
             String[] parts = cursor.split(" ", 2);
-            return read(Jobs.Handle.parse(parts[parts.length - 1]), Long.parseLong(parts[0]));
+            return read(BackupJobClient.Handle.parse(parts[parts.length - 1]), Long.parseLong(parts[0]));
         } catch (BackupException e) {
             // GONE would say that the checkpoint has ended, and the whole backup would begin again.
             throw e.reason() == Reason.GONE ? new BackupException(Reason.FAILED, e.getMessage(), e) : e;
         }
     }
 
-    private Jobs.Handle beginDump(FrozenRows rows, Item item) {
+    private BackupJobClient.Handle beginDump(FrozenRows rows, Item item) {
         Definition definition = live(item).filter(found -> found.id().equals(item.location()))
                 .orElseThrow(() -> new BackupException(Reason.FAILED, "it was deleted or replaced during the backup"));
         DatabaseStatus status = Blocking.await(supervisors.status(definition.id()));
@@ -124,9 +124,9 @@ final class DatabaseTransfer implements ItemTransfer {
         return beginJob(job, definition, Optional.empty(), false);
     }
 
-    private Page<Entry> read(Jobs.Handle handle, long offset) {
+    private Page<Entry> read(BackupJobClient.Handle handle, long offset) {
         try {
-            Piece piece = jobs.call(handle, new JobKeeper.Read(offset)).piece().orElseThrow();
+            Piece piece = jobs.call(handle, new BackupJobRegistry.Read(offset)).piece().orElseThrow();
             if (piece.isLast()) {
                 endDump(handle.job());
             }
@@ -156,7 +156,7 @@ final class DatabaseTransfer implements ItemTransfer {
 
     @Override
     public boolean isMadeBy(String handle, Item item) {
-        return live(item).filter(found -> found.id().equals(Jobs.Handle.parse(handle).job())).isPresent();
+        return live(item).filter(found -> found.id().equals(BackupJobClient.Handle.parse(handle).job())).isPresent();
     }
 
     @Override
@@ -197,21 +197,21 @@ final class DatabaseTransfer implements ItemTransfer {
 
     @Override
     public void write(String handle, List<Entry> entries) {
-        Jobs.Handle load = Jobs.Handle.parse(handle);
+        BackupJobClient.Handle load = BackupJobClient.Handle.parse(handle);
         entries.forEach(entry -> {
             DatabaseStatus status = Blocking.await(supervisors.status(load.job()));
             requireServing(status, status.health() == DatabaseStatus.Health.DELETED ? Reason.GONE : Reason.BUSY);
-            if (status.room() != Room.AMPLE) {
+            if (status.room() != DiskPressure.AMPLE) {
                 throw new BackupException(Reason.FAILED, "the disk of one of its copies is nearly full");
             }
-            jobs.call(load, new JobKeeper.Write(Piece.of(entry)));
+            jobs.call(load, new BackupJobRegistry.Write(Piece.of(entry)));
         });
     }
 
     @Override
     public List<String> missing(String handle) {
         try {
-            return jobs.call(Jobs.Handle.parse(handle), new JobKeeper.Check()).missing();
+            return jobs.call(BackupJobClient.Handle.parse(handle), new BackupJobRegistry.Check()).missing();
         } catch (BackupException e) {
             throw e.reason() == Reason.WORKING ? new BackupException(Reason.FAILED, "the end of its dump is missing", e) : e;
         }
@@ -219,7 +219,7 @@ final class DatabaseTransfer implements ItemTransfer {
 
     @Override
     public void finish(String handle, Item item, RestoreOptions options) {
-        Jobs.Handle load = Jobs.Handle.parse(handle);
+        BackupJobClient.Handle load = BackupJobClient.Handle.parse(handle);
         if (!isMadeBy(handle, item)) {
             // It fails unless the load has ended.
             missing(handle);
@@ -231,7 +231,7 @@ final class DatabaseTransfer implements ItemTransfer {
 
     @Override
     public void abort(String handle) {
-        discard(Jobs.Handle.parse(handle).job());
+        discard(BackupJobClient.Handle.parse(handle).job());
     }
 
     /** Deletes the hidden databases of restores whose command or node has died. */
@@ -249,10 +249,10 @@ final class DatabaseTransfer implements ItemTransfer {
         databases.discard(id);
     }
 
-    private Jobs.Handle beginJob(String job, Definition definition, Optional<String> dumpedName, boolean partial) {
+    private BackupJobClient.Handle beginJob(String job, Definition definition, Optional<String> dumpedName, boolean partial) {
         Upstream primary = Blocking.await(supervisors.primary(definition.id()));
-        Jobs.Handle handle = new Jobs.Handle(job, primary.address().node());
-        jobs.call(handle, new JobKeeper.Begin(
+        BackupJobClient.Handle handle = new BackupJobClient.Handle(job, primary.address().node());
+        jobs.call(handle, new BackupJobRegistry.Begin(
                 definition.name(), definition.majorVersion(), primary, dumpedName, partial, Optional.empty()));
         return handle;
     }

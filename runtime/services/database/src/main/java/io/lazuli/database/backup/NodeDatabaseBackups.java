@@ -34,11 +34,11 @@ public final class NodeDatabaseBackups implements Service {
         node.routes(new ConversionRoutes(new CloudConversions(node), Thread::startVirtualThread)::addTo);
         node.repeat(new Periodic.OnLeader("discard-restores", SWEEP_INTERVAL, FormatLevel.DATABASES, transfer::discardAbandoned));
         if (node.place().hasRole(MemberFacts.STORAGE)) {
-            node.spawn(JobKeeper.create((id, begin) -> job -> work(node, id, begin, job)), JobKeeper.NAME);
+            node.spawn(BackupJobRegistry.create((id, begin) -> job -> work(node, id, begin, job)), BackupJobRegistry.NAME);
         }
     }
 
-    private static void work(ServiceContext node, String id, JobKeeper.Begin begin, Job job)
+    private static void work(ServiceContext node, String id, BackupJobRegistry.Begin begin, Job job)
             throws IOException, SQLException, InterruptedException {
         Login admin = admin(node, begin.primary(), begin.database());
         if (begin.dumpedName().isEmpty()) {
@@ -55,7 +55,7 @@ public final class NodeDatabaseBackups implements Service {
         }
     }
 
-    private static Path program(ServiceContext node, JobKeeper.Begin begin, String name) throws IOException {
+    private static Path program(ServiceContext node, BackupJobRegistry.Begin begin, String name) throws IOException {
         Installations installations = new Installations(node.config());
         return installations.program(begin.majorVersion(), name)
                 .orElseThrow(() -> new IOException(installations.missing(begin.majorVersion())));

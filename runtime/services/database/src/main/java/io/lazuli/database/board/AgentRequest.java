@@ -14,7 +14,7 @@ public sealed interface AgentRequest extends WireMessage {
 
     ServiceKey<AgentRequest> KEY = ServiceKey.create(AgentRequest.class, "database-agent");
 
-    record Obey(Order order) implements AgentRequest {}
+    record ApplyOrder(Order order) implements AgentRequest {}
 
     /** Looks for PostgreSQL. From then on the agent tells all nodes of itself. */
     record FindEngine(ActorRef<EngineFound> replyTo) implements AgentRequest {}

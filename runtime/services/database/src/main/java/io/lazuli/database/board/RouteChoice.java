@@ -1,7 +1,7 @@
 package io.lazuli.database.board;
 
-import io.lazuli.database.board.Bulletin.Listing;
-import io.lazuli.database.board.Bulletin.Serves;
+import io.lazuli.database.board.AgentReport.Listing;
+import io.lazuli.database.board.AgentReport.Serves;
 import io.lazuli.database.model.Topology;
 import java.util.Collections;
 import java.util.Comparator;

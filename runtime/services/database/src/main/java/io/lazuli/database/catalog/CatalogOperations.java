@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Finds the database that a request names, and passes the request on. */
-record CatalogOperations(ServiceContext node, StoredCatalog catalog, CloudDatabases databases, PasswordRolls rolls)
+record CatalogOperations(ServiceContext node, StoredCatalog catalog, CloudDatabases databases, PasswordRotation rolls)
         implements DatabaseOperations {
 
     private static final Logger LOG = LoggerFactory.getLogger(CatalogOperations.class);

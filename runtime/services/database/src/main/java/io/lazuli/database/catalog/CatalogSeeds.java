@@ -21,7 +21,7 @@ record CatalogSeeds(CloudDatabases databases) implements SeededDatabases {
     private static final Duration SERVING_WAIT = Duration.ofMinutes(3);
 
     @Override
-    public void check(Wish wish) {
+    public void check(SeedRequest wish) {
         Catalog.checkName(wish.name());
         Catalog catalog = databases.catalog().read();
         if (catalog.named(wish.name()).filter(entry -> isOf(wish, entry)).isPresent()) {
@@ -42,7 +42,7 @@ record CatalogSeeds(CloudDatabases databases) implements SeededDatabases {
     }
 
     @Override
-    public void add(Wish wish, int majorVersion, String id, String seedNode, DatabaseOptions options) {
+    public void add(SeedRequest wish, int majorVersion, String id, String seedNode, DatabaseOptions options) {
         CatalogEntry empty = databases.draft(
                 wish.name(), wish.project(), Definition.Life.LIVE, any -> majorVersion, options, Map.of(), wish.requestId());
         Definition seeded = new Definition(id, 0, wish.name(), wish.project(), majorVersion, Definition.Life.LIVE,
@@ -54,7 +54,7 @@ record CatalogSeeds(CloudDatabases databases) implements SeededDatabases {
     }
 
     @Override
-    public Optional<Boolean> await(Wish wish, Duration limit) {
+    public Optional<Boolean> await(SeedRequest wish, Duration limit) {
         return databases.catalog().read().named(wish.name()).filter(entry -> isOf(wish, entry))
                 .map(entry -> databases.awaitReady(entry, limit) || servesAnyway(entry));
     }
@@ -70,7 +70,7 @@ record CatalogSeeds(CloudDatabases databases) implements SeededDatabases {
         return status.filter(DatabaseStatus::serves).isPresent();
     }
 
-    private static boolean isOf(Wish wish, CatalogEntry entry) {
+    private static boolean isOf(SeedRequest wish, CatalogEntry entry) {
         return entry.project().equals(wish.project()) && entry.requestId().equals(wish.requestId())
                 && !entry.definition().seedNode().isEmpty();
     }

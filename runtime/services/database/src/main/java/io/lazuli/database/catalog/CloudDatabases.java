@@ -12,7 +12,7 @@ import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.Definition.Life;
 import io.lazuli.database.model.Definition.NodeOrders;
 import io.lazuli.database.model.ExtraLogin;
-import io.lazuli.database.model.SeededDatabases.Wish;
+import io.lazuli.database.model.SeededDatabases.SeedRequest;
 import io.lazuli.database.model.Topology;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.FormatLevel;
@@ -32,7 +32,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Makes and deletes databases within their projects. It keeps no state. */
-record CloudDatabases(ServiceContext node, StoredCatalog catalog, NodeOrderBook nodes, Passwords passwords) implements Databases {
+record CloudDatabases(ServiceContext node, StoredCatalog catalog, NodeIntentSync nodes, Passwords passwords) implements Databases {
 
     private static final Logger LOG = LoggerFactory.getLogger(CloudDatabases.class);
     private static final int ID_BYTES = 8;
@@ -135,17 +135,17 @@ record CloudDatabases(ServiceContext node, StoredCatalog catalog, NodeOrderBook 
     }
 
     @Override
-    public Optional<Entry> madeFor(Wish wish) {
+    public Optional<Entry> madeFor(SeedRequest wish) {
         return madeFor(wish, catalog.read());
     }
 
-    private static Optional<Entry> madeFor(Wish wish, Catalog stored) {
+    private static Optional<Entry> madeFor(SeedRequest wish, Catalog stored) {
         return stored.entries().stream().filter(entry -> entry.life() != Life.DELETED
-                && new Wish(entry.name(), entry.project(), entry.requestId()).equals(wish)).findAny().map(CatalogEntry::summary);
+                && new SeedRequest(entry.name(), entry.project(), entry.requestId()).equals(wish)).findAny().map(CatalogEntry::summary);
     }
 
     @Override
-    public Entry addHidden(Wish wish, int majorVersion, DatabaseOptions options) {
+    public Entry addHidden(SeedRequest wish, int majorVersion, DatabaseOptions options) {
         CatalogEntry draft = draft(wish.name(), wish.project(), Life.HIDDEN, engines -> engines.nearest(majorVersion), options,
                 Map.of(), wish.requestId());
         return madeFor(wish, catalog.change(stored -> madeFor(wish, stored).isPresent() ? stored : stored.added(draft)))

@@ -50,7 +50,7 @@ public final class NodeDatabases implements Service {
         StoredCatalog catalog = new StoredCatalog(node.documents(),
                 () -> node.formatLevel().hasReached(FormatLevel.DATABASES), () -> node.require(Supervisors.class));
         Passwords passwords = new Passwords(node.require(Keyring.class));
-        NodeOrderBook nodes = new NodeOrderBook(node, catalog);
+        NodeIntentSync nodes = new NodeIntentSync(node, catalog);
         CloudDatabases databases = new CloudDatabases(node, catalog, nodes, passwords);
         node.provide(Databases.class, databases);
         node.provide(ServerSetting.Limits.class, limits(node.config()));
@@ -60,8 +60,8 @@ public final class NodeDatabases implements Service {
         node.provide(Hooks.Retire.class, new Retiring(nodes));
         node.onDrain((id, drained) -> CompletableFuture.runAsync(() -> nodes.setDrained(id.value(), drained), WAITING));
         node.repeat(new Periodic.OnLeader("database-upkeep", UPKEEP_INTERVAL, FormatLevel.DATABASES,
-                new CatalogUpkeep(catalog, nodes, passwords, databases::hasOptions)));
-        node.routes(new DatabaseRoutes(new CatalogOperations(node, catalog, databases, new PasswordRolls(catalog, passwords)),
+                new CatalogReconciler(catalog, nodes, passwords, databases::hasOptions)));
+        node.routes(new DatabaseRoutes(new CatalogOperations(node, catalog, databases, new PasswordRotation(catalog, passwords)),
                 new CatalogOptions(catalog, databases, limits(node.config())), host -> address(node.config(), host),
                 WAITING)::addTo);
     }
@@ -78,7 +78,7 @@ public final class NodeDatabases implements Service {
                 TlsMode.ofPort(config, DatabasePorts.WRITE.key()).word());
     }
 
-    private record Retiring(NodeOrderBook nodes) implements Hooks.Retire {
+    private record Retiring(NodeIntentSync nodes) implements Hooks.Retire {
 
         @Override
         public CompletionStage<Optional<String>> refusal(Hooks.Retire.Order order) {

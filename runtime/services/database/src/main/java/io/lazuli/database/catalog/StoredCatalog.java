@@ -50,7 +50,7 @@ record StoredCatalog(Documents documents, BooleanSupplier levelReached, Supplier
     }
 
     /**
-     * It does not wait for the supervisors. {@link CatalogUpkeep} repeats what they have missed.
+     * It does not wait for the supervisors. {@link CatalogReconciler} repeats what they have missed.
      *
      * @param change free of side effects
      */

@@ -28,7 +28,7 @@ final class ExtensionFolder {
     private static final Pattern TRUSTED = Pattern.compile("(?m)^\\s*trusted\\b.*$");
 
     /** How a server finds the folder. */
-    enum Way {
+    enum LookupMethod {
         /** By {@code extension_destdir}, which Debian adds. */
         DESTDIR,
         /** Its sandbox has it in place of the installation's. */
@@ -43,26 +43,26 @@ final class ExtensionFolder {
 
     private record Version(List<String> allowed, FileTime installed) {}
 
-    private final Way way;
+    private final LookupMethod way;
     private final Path installed;
     private final Path root;
     private final Path folder;
     private Optional<Version> written = Optional.empty();
 
     /** @param installed the installation's folder of extensions */
-    ExtensionFolder(Way way, Path installed, Path copyDirectory) {
+    ExtensionFolder(LookupMethod way, Path installed, Path copyDirectory) {
         this.way = way;
         this.installed = installed;
         root = copyDirectory.resolve("extensions");
-        folder = root.resolve(way == Way.DESTDIR ? installed.getRoot().relativize(installed) : installed.getFileName());
+        folder = root.resolve(way == LookupMethod.DESTDIR ? installed.getRoot().relativize(installed) : installed.getFileName());
     }
 
-    static Way way(Path installed, int majorVersion, boolean sandboxed) throws IOException {
+    static LookupMethod way(Path installed, int majorVersion, boolean sandboxed) throws IOException {
         Path sample = installed.resolveSibling("postgresql.conf.sample");
         if (Files.exists(sample) && Files.readString(sample, StandardCharsets.ISO_8859_1).contains("extension_destdir")) {
-            return Way.DESTDIR;
+            return LookupMethod.DESTDIR;
         }
-        return sandboxed ? Way.MOUNT : majorVersion >= FIRST_WITH_CONTROL_PATH ? Way.CONTROL_PATH : Way.NONE;
+        return sandboxed ? LookupMethod.MOUNT : majorVersion >= FIRST_WITH_CONTROL_PATH ? LookupMethod.CONTROL_PATH : LookupMethod.NONE;
     }
 
     /** Sorted. */
@@ -83,13 +83,13 @@ final class ExtensionFolder {
 
     /** What the server's sandbox needs. */
     List<String> mounts() {
-        return way != Way.MOUNT ? List.of() : List.of(
+        return way != LookupMethod.MOUNT ? List.of() : List.of(
                 "--ro-bind", installed.toString(), MOVED.toString(), "--ro-bind", folder.toString(), installed.toString());
     }
 
     /** It is cheap unless the list or the installation has changed. Nothing is synced, because each start repeats it. */
     synchronized void allow(List<String> allowed) throws IOException {
-        if (way == Way.NONE) {
+        if (way == LookupMethod.NONE) {
             return;
         }
         Version wanted = new Version(allowed, Files.getLastModifiedTime(installed));
@@ -132,7 +132,7 @@ final class ExtensionFolder {
     /** Sorted, so that a control file appears after its scripts and after the file that limits it. */
     private Map<String, Entry> entries(List<String> allowed) throws IOException {
         Map<String, Entry> entries = new TreeMap<>();
-        String scripts = way == Way.CONTROL_PATH ? "directory = " + AdminSession.literal(installed.toString()) + "\n" : "";
+        String scripts = way == LookupMethod.CONTROL_PATH ? "directory = " + AdminSession.literal(installed.toString()) + "\n" : "";
         for (Path file : DurableFiles.list(installed)) {
             String name = file.getFileName().toString();
             String extension = name.replaceFirst("(--.*|\\.control)$", "");
@@ -140,7 +140,7 @@ final class ExtensionFolder {
                 String text = TRUSTED.matcher(Files.readString(file, StandardCharsets.ISO_8859_1)).replaceAll("");
                 entries.put(name, new Entry(Optional.empty(), scripts + text + "\ntrusted = true\n"));
                 entries.put(extension + UNPACKAGED + CONTROL, new Entry(Optional.empty(), "trusted = false\n"));
-            } else if (way == Way.MOUNT) {
+            } else if (way == LookupMethod.MOUNT) {
                 // Outside the sandbox these links lead nowhere, so nothing that copies or deletes a node follows them.
                 entries.putIfAbsent(name, new Entry(Optional.of(MOVED.resolve(name)), ""));
             }

@@ -1,11 +1,11 @@
 package io.lazuli.database.engine;
 
 import io.lazuli.database.model.CancelledWaits;
-import io.lazuli.database.model.Checkup;
 import io.lazuli.database.model.Definition;
-import io.lazuli.database.model.Room;
+import io.lazuli.database.model.DiskPressure;
 import io.lazuli.database.model.Server;
 import io.lazuli.database.model.ServerAddress;
+import io.lazuli.database.model.ServerHealth;
 import io.lazuli.database.model.ServerLinks;
 import io.lazuli.database.model.Upstream;
 import io.lazuli.database.model.WalPosition;
@@ -64,7 +64,7 @@ final class PostgresServer implements Server {
     }
 
     @Override
-    public Checkup checkup() {
+    public ServerHealth checkup() {
         return probe.checkup();
     }
 
@@ -93,7 +93,7 @@ final class PostgresServer implements Server {
     }
 
     @Override
-    public Kinship compare(Upstream upstream) throws IOException, InterruptedException {
+    public WalRelation compare(Upstream upstream) throws IOException, InterruptedException {
         requireStandby();
         WalPosition position = standby.position();
         if (position.equals(WalPosition.NONE)) {
@@ -163,7 +163,7 @@ final class PostgresServer implements Server {
     }
 
     @Override
-    public void limitWrites(Room room) throws IOException, InterruptedException {
+    public void limitWrites(DiskPressure room) throws IOException, InterruptedException {
         requirePrimary().limiter.limit(room);
     }
 

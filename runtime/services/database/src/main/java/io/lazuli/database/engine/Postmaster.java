@@ -1,10 +1,10 @@
 package io.lazuli.database.engine;
 
-import io.lazuli.database.model.Checkup;
 import io.lazuli.database.model.DatabaseOptions;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.Server.DamagedException;
 import io.lazuli.database.model.ServerAddress;
+import io.lazuli.database.model.ServerHealth;
 import io.lazuli.database.model.ServerLinks;
 import io.lazuli.database.model.StartSettings;
 import io.lazuli.kernel.HostPort;
@@ -49,7 +49,7 @@ final class Postmaster {
     private volatile StartProgress watched;
     private volatile ServerAddress address;
     private volatile HostPort localAddress;
-    private volatile Optional<Checkup.Refusal> refusal = Optional.empty();
+    private volatile Optional<ServerHealth.Refusal> refusal = Optional.empty();
     private StartProgress progress = new StartProgress();
     private ControlData control;
     private Timelines timelines;
@@ -89,7 +89,7 @@ final class Postmaster {
             kill();
             start(feed, new StartSettings(former, wanted.restarts()));
             LOG.warn("the server in {} starts only without {}: {}", files.directory, wanted.values(), e.getMessage());
-            refusal = Optional.of(new Checkup.Refusal(wanted, e.getMessage()));
+            refusal = Optional.of(new ServerHealth.Refusal(wanted, e.getMessage()));
         }
     }
 
@@ -257,7 +257,7 @@ final class Postmaster {
         return Optional.ofNullable(watched).filter(present -> present.isListening() && isRunning());
     }
 
-    Optional<Checkup.Refusal> refusal() {
+    Optional<ServerHealth.Refusal> refusal() {
         return refusal;
     }
 

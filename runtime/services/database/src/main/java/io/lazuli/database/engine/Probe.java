@@ -1,10 +1,10 @@
 package io.lazuli.database.engine;
 
-import io.lazuli.database.model.Checkup;
-import io.lazuli.database.model.Checkup.Cause;
-import io.lazuli.database.model.Checkup.Fault;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.ServerFacts;
+import io.lazuli.database.model.ServerHealth;
+import io.lazuli.database.model.ServerHealth.Cause;
+import io.lazuli.database.model.ServerHealth.Fault;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -77,7 +77,7 @@ final class Probe {
         last = new Result(data.lost().fault().map(text -> new Fault(Cause.FILES, text)), System.nanoTime(), ServerFacts.NONE);
     }
 
-    Checkup checkup() {
+    ServerHealth checkup() {
         Optional<StartProgress> run = postmaster.run();
         if (run.isPresent() && (hurried || next.hasPassed()) && running.compareAndSet(false, true)) {
             hurried = false;
@@ -88,7 +88,7 @@ final class Probe {
         Duration timeout = postmaster.config.settings.diskTimeout();
         Optional<Fault> fault = sinceNanos == NOT_WAITING || System.nanoTime() - sinceNanos < timeout.toNanos() ? result.fault()
                 : Optional.of(new Fault(Cause.MACHINE, "has waited for its disk for over " + timeout.toSeconds() + " s"));
-        return new Checkup(fault, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - result.beganNanos()),
+        return new ServerHealth(fault, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - result.beganNanos()),
                 postmaster.config.started, postmaster.refusal(), result.facts());
     }
 

@@ -2,7 +2,7 @@ package io.lazuli.database.engine;
 
 import io.lazuli.database.model.DatabaseLocale;
 import io.lazuli.database.model.Definition;
-import io.lazuli.database.model.Server.Kinship;
+import io.lazuli.database.model.Server.WalRelation;
 import io.lazuli.database.model.WalPosition;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -99,7 +99,7 @@ final class Rebuilder {
 
     void rewind(Source source, String slot) throws IOException, InterruptedException {
         WalPosition end = awaitFence();
-        if (source.kinship(postmaster.control().systemId(), postmaster.timelines().reached(), end.lsn()) != Kinship.DIVERGED) {
+        if (source.kinship(postmaster.control().systemId(), postmaster.timelines().reached(), end.lsn()) != WalRelation.DIVERGED) {
             throw new IOException("the copy has not diverged from " + source.upstream() + " within the WAL that is kept");
         }
         Slots.claim(source.session(), slot);

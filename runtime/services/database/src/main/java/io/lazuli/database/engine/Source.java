@@ -1,6 +1,6 @@
 package io.lazuli.database.engine;
 
-import io.lazuli.database.model.Server.Kinship;
+import io.lazuli.database.model.Server.WalRelation;
 import io.lazuli.database.model.ServerLinks;
 import io.lazuli.database.model.Upstream;
 import io.lazuli.kernel.HostPort;
@@ -31,9 +31,9 @@ record Source(Upstream upstream, HostPort address, AdminSession session) impleme
         }
     }
 
-    Kinship kinship(long systemId, History history, long endLsn) throws IOException, InterruptedException {
+    WalRelation kinship(long systemId, History history, long endLsn) throws IOException, InterruptedException {
         if (!session.exists("select from pg_control_system() where system_identifier = ?", systemId)) {
-            return Kinship.STRANGE;
+            return WalRelation.STRANGE;
         }
         if (history.timeline() > upstream.timeline()) {
             throw new IOException("the primary " + upstream + " is older than this copy, which is on " + history.timeline());
@@ -49,9 +49,9 @@ record Source(Upstream upstream, HostPort address, AdminSession session) impleme
             if (missing.isPresent()) {
                 throw new IOException("the primary " + upstream + " lacks its own WAL " + missing.get());
             }
-            return Kinship.STRANGE;
+            return WalRelation.STRANGE;
         }
-        return commonLsn == endLsn ? Kinship.BEHIND : Kinship.DIVERGED;
+        return commonLsn == endLsn ? WalRelation.BEHIND : WalRelation.DIVERGED;
     }
 
     @Override

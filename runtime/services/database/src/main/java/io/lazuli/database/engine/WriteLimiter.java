@@ -1,6 +1,6 @@
 package io.lazuli.database.engine;
 
-import io.lazuli.database.model.Room;
+import io.lazuli.database.model.DiskPressure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -40,16 +40,16 @@ final class WriteLimiter {
         this.directory = directory;
     }
 
-    void limit(Room room) throws IOException, InterruptedException {
-        if (room != Room.FULL) {
+    void limit(DiskPressure room) throws IOException, InterruptedException {
+        if (room != DiskPressure.FULL) {
             smallestBytes = Long.MAX_VALUE;
             nextLockout = Duration.ZERO;
             lockout = new Deadline(Duration.ZERO);
         }
-        configure(room != Room.AMPLE);
-        if (room != Room.AMPLE && nextCheck.hasPassed()) {
+        configure(room != DiskPressure.AMPLE);
+        if (room != DiskPressure.AMPLE && nextCheck.hasPassed()) {
             endEarlierWriters(room);
-            if (room == Room.FULL) {
+            if (room == DiskPressure.FULL) {
                 stopGrowth();
             }
             nextCheck = new Deadline(CHECK_INTERVAL);
@@ -77,9 +77,9 @@ final class WriteLimiter {
      * A transaction or statement that began earlier knows neither the read-only default nor the limit of temporary files. The
      * readers have a higher limit of their own.
      */
-    private void endEarlierWriters(Room room) throws IOException, InterruptedException {
+    private void endEarlierWriters(DiskPressure room) throws IOException, InterruptedException {
         Duration scarceFor = Duration.ofNanos(System.nanoTime() - scarceSinceNanos);
-        if (room == Room.LOW && scarceFor.compareTo(GRACE) < 0) {
+        if (room == DiskPressure.LOW && scarceFor.compareTo(GRACE) < 0) {
             return;
         }
         int ended = postmaster.session().endUserSessions("(least(xact_start, query_start) < now() - ? * interval '1 ms' or "

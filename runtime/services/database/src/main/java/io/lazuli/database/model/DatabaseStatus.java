@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param problems what is wrong, for whom it waits and what helps; a sentence each, without the database's name
  */
 public record DatabaseStatus(String id, Health health, long appliedSerial, long epoch, String primary, long failovers,
-        int wantedCopies, Room room, List<Copy> copies, List<String> problems) {
+        int wantedCopies, DiskPressure room, List<Copy> copies, List<String> problems) {
 
     public enum Health {
         CREATING,
@@ -37,14 +37,14 @@ public record DatabaseStatus(String id, Health health, long appliedSerial, long 
      * @param port of its server, or 0
      */
     public record Copy(String node, Role role, boolean votes, long lagBytes, long sizeBytes, int connections, long pid, int port,
-            Checkup checkup) {
+            ServerHealth checkup) {
 
         public Copy {
-            checkup = checkup == null ? Checkup.NONE : checkup;
+            checkup = checkup == null ? ServerHealth.NONE : checkup;
         }
 
         public Copy(String node, Role role, boolean votes, long lagBytes, long sizeBytes, int connections, long pid, int port) {
-            this(node, role, votes, lagBytes, sizeBytes, connections, pid, port, Checkup.NONE);
+            this(node, role, votes, lagBytes, sizeBytes, connections, pid, port, ServerHealth.NONE);
         }
     }
 

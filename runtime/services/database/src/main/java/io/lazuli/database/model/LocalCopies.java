@@ -6,7 +6,7 @@ import java.util.List;
 public interface LocalCopies {
 
     /** The copy's lag and vote are as its supervisor has told them last. */
-    record LocalCopy(Definition definition, DatabaseStatus.Copy copy, Room room) {}
+    record LocalCopy(Definition definition, DatabaseStatus.Copy copy, DiskPressure room) {}
 
     List<LocalCopy> copies();
 }

@@ -8,17 +8,17 @@ import java.util.Optional;
 public interface SeededDatabases {
 
     /** What a person has asked for. Each repetition of the request has the same id. */
-    record Wish(String name, String project, String requestId) {}
+    record SeedRequest(String name, String project, String requestId) {}
 
     /** Fails unless the name is free. */
-    void check(Wish wish);
+    void check(SeedRequest wish);
 
     /** Those that can hold a seed. It fails if too few can hold the other copies. */
     List<String> nodes(int majorVersion);
 
     /** Stores a live database with new passwords. It admits clients once its commits are as safe as those of any new one. */
-    void add(Wish wish, int majorVersion, String id, String seedNode, DatabaseOptions options);
+    void add(SeedRequest wish, int majorVersion, String id, String seedNode, DatabaseOptions options);
 
     /** Whether the database of this wish has begun to serve within the limit. It is empty if there is none. */
-    Optional<Boolean> await(Wish wish, Duration limit);
+    Optional<Boolean> await(SeedRequest wish, Duration limit);
 }

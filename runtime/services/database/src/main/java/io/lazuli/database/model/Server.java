@@ -19,7 +19,7 @@ public interface Server {
     }
 
     /** How a standby's log relates to a primary's. */
-    enum Kinship {
+    enum WalRelation {
         /** It is a prefix, and the primary has the rest. */
         BEHIND,
         DIVERGED,
@@ -63,7 +63,7 @@ public interface Server {
     void tune(Definition definition);
 
     /** Any thread may call this, and it does not block. It begins the next probe when that is due. */
-    Checkup checkup();
+    ServerHealth checkup();
 
     /** Any thread may call this. */
     CancelledWaits cancelledWaits();
@@ -83,9 +83,9 @@ public interface Server {
     Optional<WalPosition> fence() throws IOException, InterruptedException;
 
     /** Of a running standby. This and the next three fail unless the upstream is a primary on its timeline. */
-    Kinship compare(Upstream upstream) throws IOException, InterruptedException;
+    WalRelation compare(Upstream upstream) throws IOException, InterruptedException;
 
-    /** Lets a fenced standby that is {@link Kinship#BEHIND} stream. It does not wait for that. */
+    /** Lets a fenced standby that is {@link WalRelation#BEHIND} stream. It does not wait for that. */
     void follow(Upstream upstream, String slot, String applicationName) throws IOException, InterruptedException;
 
     /** It has data again only when it is consistent with all that the primary had at the call. It acknowledges no commit. */
@@ -104,7 +104,7 @@ public interface Server {
     void configure(Definition definition, Standbys standbys) throws IOException, InterruptedException;
 
     /** Keeps a primary's users from filling the disk. It is called at each look, so it is cheap while nothing changes. */
-    void limitWrites(Room room) throws IOException, InterruptedException;
+    void limitWrites(DiskPressure room) throws IOException, InterruptedException;
 
     /** Fails if the server does not answer within a few seconds. */
     Observation observe() throws IOException, InterruptedException;

@@ -1,7 +1,7 @@
 package io.lazuli.database.plan;
 
 import io.lazuli.database.model.WalPosition;
-import io.lazuli.database.plan.Member.Standing;
+import io.lazuli.database.plan.Member.VotingState;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -15,12 +15,12 @@ final class Election {
     private static final long COLD_START_GRACE_MILLIS = 15_000;
     private static final long SUCCESSOR_GRACE_MILLIS = 3_000;
 
-    private final Situation now;
+    private final DatabaseView now;
     private final Term term;
     private final List<Member> electorate;
     private final List<Member> fenced;
 
-    Election(Situation now) {
+    Election(DatabaseView now) {
         this.now = now;
         this.term = now.state().term();
         // Any quorum has all commits. A primary that cannot serve has the longest log, and would win its own election.
@@ -63,8 +63,8 @@ final class Election {
                 && (!winner.votes() || fenced.stream().filter(Member::votes).count() < Math.max(2, now.state().quorum()));
         List<Event> events = new ArrayList<>();
         for (Member member : now.state().members()) {
-            Standing next = member.equals(winner) ? Standing.VOTER
-                    : alone || !member.votes() ? Standing.LEARNER : member.standing();
+            VotingState next = member.equals(winner) ? VotingState.VOTER
+                    : alone || !member.votes() ? VotingState.LEARNER : member.standing();
             if (next != member.standing()) {
                 events.add(new Event.MemberSet(member.as(next)));
             }

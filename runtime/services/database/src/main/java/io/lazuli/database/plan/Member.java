@@ -5,10 +5,10 @@ package io.lazuli.database.plan;
  *
  * @param mark of the copy's last start
  */
-public record Member(String token, String node, String mark, Standing standing) {
+public record Member(String token, String node, String mark, VotingState standing) {
 
     /** Each acknowledged commit is on two members that vote, or on the only one. The steps between the standings keep that so. */
-    public enum Standing {
+    public enum VotingState {
         /** It acknowledges nothing, and has no vote. */
         LEARNER,
         /** It acknowledges for a primary that was alone. It votes once a standby has the commits of that time. */
@@ -19,11 +19,11 @@ public record Member(String token, String node, String mark, Standing standing) 
     }
 
     public boolean votes() {
-        return standing == Standing.VOTER || standing == Standing.LEAVING;
+        return standing == VotingState.VOTER || standing == VotingState.LEAVING;
     }
 
     public boolean acknowledges() {
-        return standing == Standing.VOTER || standing == Standing.JOINING;
+        return standing == VotingState.VOTER || standing == VotingState.JOINING;
     }
 
     public String slot() {
@@ -35,7 +35,7 @@ public record Member(String token, String node, String mark, Standing standing) 
         return slot() + "_" + epoch;
     }
 
-    Member as(Standing other) {
+    Member as(VotingState other) {
         return new Member(token, node, mark, other);
     }
 }

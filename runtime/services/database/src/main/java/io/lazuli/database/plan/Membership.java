@@ -1,8 +1,8 @@
 package io.lazuli.database.plan;
 
 import io.lazuli.database.model.DatabaseStatus;
-import io.lazuli.database.model.Room;
-import io.lazuli.database.plan.Member.Standing;
+import io.lazuli.database.model.DiskPressure;
+import io.lazuli.database.plan.Member.VotingState;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -18,7 +18,7 @@ final class Membership {
     private Membership() {}
 
     /** Notes new copies and new starts. That changes no vote, so it is right in every phase. */
-    static List<Event> register(Situation now) {
+    static List<Event> register(DatabaseView now) {
         DatabaseState state = now.state();
         List<Event> events = new ArrayList<>();
         state.places().stream().flatMap(node -> now.reportFrom(node).stream()).forEach(report -> {
@@ -26,7 +26,7 @@ final class Membership {
             String mark = report.marks().getLast();
             if (known.isEmpty() || (report.isOf(known.get()) && !known.get().mark().equals(mark))) {
                 boolean founds = state.voters().isEmpty() && report.host().node().equals(state.places().getFirst());
-                Standing standing = known.map(Member::standing).orElse(founds ? Standing.VOTER : Standing.LEARNER);
+                VotingState standing = known.map(Member::standing).orElse(founds ? VotingState.VOTER : VotingState.LEARNER);
                 events.add(new Event.MemberSet(new Member(report.token(), report.host().node(), mark, standing)));
             }
         });
@@ -36,19 +36,19 @@ final class Membership {
     }
 
     /** The next change of standings, while a primary leads. */
-    static List<Event> change(Situation now) {
+    static List<Event> change(DatabaseView now) {
         DatabaseState state = now.state();
         List<String> staying = now.staying();
         if (state.wantedCopies() == 1 && staying.contains(now.primaryNode())) {
             // The votes go before the primary commits alone.
-            return set(now, member -> member.standing() != Standing.LEARNER, Standing.LEARNER);
+            return set(now, member -> member.standing() != VotingState.LEARNER, VotingState.LEARNER);
         }
         List<Event> events = new ArrayList<>();
         if (now.isConfirmed()) {
-            events.addAll(set(now, member -> member.standing() == Standing.JOINING, Standing.VOTER));
-            events.addAll(set(now, member -> member.standing() == Standing.LEAVING, Standing.LEARNER));
+            events.addAll(set(now, member -> member.standing() == VotingState.JOINING, VotingState.VOTER));
+            events.addAll(set(now, member -> member.standing() == VotingState.LEAVING, VotingState.LEARNER));
         } else {
-            events.addAll(set(now, member -> member.standing() == Standing.JOINING && !now.follows(member), Standing.LEARNER));
+            events.addAll(set(now, member -> member.standing() == VotingState.JOINING && !now.follows(member), VotingState.LEARNER));
         }
         if (!events.isEmpty()) {
             return events;
@@ -56,16 +56,16 @@ final class Membership {
         Predicate<Member> goes = member -> now.isReplaced(member) || Placement.mayVacate(now, member.node())
                 || now.reportInEpoch(member).filter(Membership::needsNewData).isPresent();
         remainingVoter(now, goes).ifPresent(remaining -> events.addAll(set(now,
-                goes.and(member -> member.standing() == Standing.VOTER && !member.equals(remaining)), Standing.LEAVING)));
+                goes.and(member -> member.standing() == VotingState.VOTER && !member.equals(remaining)), VotingState.LEAVING)));
         Predicate<Member> caughtUp = member -> now.follows(member) && now.flushLagBytes(member) <= CAUGHT_UP_BYTES
                 && (!goes.test(member) || (member.votes() && now.followingVoters().isEmpty()));
         events.addAll(set(now, caughtUp.and(member -> !member.acknowledges() && staying.contains(member.node())),
-                state.voters().size() == 1 ? Standing.JOINING : Standing.VOTER));
+                state.voters().size() == 1 ? VotingState.JOINING : VotingState.VOTER));
         return events;
     }
 
     /** A new database that is to have standbys admits no client before one of them votes. */
-    static List<Event> open(Situation now) {
+    static List<Event> open(DatabaseView now) {
         DatabaseState state = now.state();
         boolean safe = state.wantedCopies() == 1 || state.voters().size() > 1 || state.definition().mayOpenAlone();
         return !state.open() && safe ? List.of(new Event.Opened()) : List.of();
@@ -75,10 +75,10 @@ final class Membership {
      * The standby that acknowledges commits while others leave. If all are to go, the best waits for its turn. That needs
      * room on all of them, and a primary that reports no damage: a standby may have the only good version of its page.
      */
-    private static Optional<Member> remainingVoter(Situation now, Predicate<Member> goes) {
+    private static Optional<Member> remainingVoter(DatabaseView now, Predicate<Member> goes) {
         boolean mayTakeTurns = !now.primaryReport().orElseThrow().corrupt() && now.followingVoters().stream()
                 .map(member -> now.reportOf(member).orElseThrow().host())
-                .allMatch(host -> host.room() == Room.AMPLE && host.intent() == Report.Intent.STAYS);
+                .allMatch(host -> host.room() == DiskPressure.AMPLE && host.intent() == Report.Intent.STAYS);
         return now.followingVoters().stream().filter(member -> mayTakeTurns || !goes.test(member))
                 .min(Comparator.comparing(goes::test).thenComparing(now::burden));
     }
@@ -87,7 +87,7 @@ final class Membership {
         return report.corrupt() || report.role() == DatabaseStatus.Role.COPYING;
     }
 
-    private static List<Event> set(Situation now, Predicate<Member> which, Standing standing) {
+    private static List<Event> set(DatabaseView now, Predicate<Member> which, VotingState standing) {
         return now.state().standbys().stream().filter(which).<Event>map(member -> new Event.MemberSet(member.as(standing)))
                 .toList();
     }

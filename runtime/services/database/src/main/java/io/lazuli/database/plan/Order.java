@@ -1,6 +1,6 @@
 package io.lazuli.database.plan;
 
-import io.lazuli.database.model.Room;
+import io.lazuli.database.model.DiskPressure;
 import io.lazuli.database.model.Upstream;
 import java.util.Optional;
 
@@ -17,7 +17,7 @@ import java.util.Optional;
  * @param mayRestart it is this standby's turn to start with the present settings
  * @param primaryIsUnfit no copy gives up its data for those of this primary
  */
-public record Order(DatabaseState state, Optional<Upstream> upstream, Room room, long sizeBytes, long lagBytes, boolean mayLeave,
+public record Order(DatabaseState state, Optional<Upstream> upstream, DiskPressure room, long sizeBytes, long lagBytes, boolean mayLeave,
         boolean mayPause, boolean mayRestart, boolean primaryIsUnfit) {
 
     /** Whether they differ only in figures. */

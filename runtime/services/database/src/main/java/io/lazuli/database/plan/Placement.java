@@ -18,7 +18,7 @@ final class Placement {
     private Placement() {}
 
     /** The next step. The number of copies falls only by a person's order. */
-    static List<Event> change(Situation now) {
+    static List<Event> change(DatabaseView now) {
         DatabaseState state = now.state();
         Definition definition = state.definition();
         int kept = (int) state.places().stream().filter(node -> !definition.nodes().fewerCopies().contains(node)).count();
@@ -45,14 +45,14 @@ final class Placement {
     }
 
     /** A copy that answers goes when its successor votes, and a silent one as soon as it has a successor. */
-    static boolean mayVacate(Situation now, String node) {
+    static boolean mayVacate(DatabaseView now, String node) {
         List<String> staying = now.staying();
         return !staying.contains(node) && staying.size() == now.state().wantedCopies()
                 && (now.reportFrom(node).isEmpty() || staying.stream().allMatch(now::hasVoterOn));
     }
 
     /** The first place gets the first primary. A copy without an extension is better than none: it still keeps the commits. */
-    private static Optional<String> bestSite(Situation now) {
+    private static Optional<String> bestSite(DatabaseView now) {
         Definition definition = now.state().definition();
         List<String> staying = now.staying();
         Set<String> usedDomains = now.nodes().sites().stream().filter(site -> staying.contains(site.host().node()))

@@ -1,11 +1,11 @@
 package io.lazuli.database.plan;
 
-import io.lazuli.database.model.Checkup;
 import io.lazuli.database.model.DatabaseException;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.Definition;
+import io.lazuli.database.model.ServerHealth;
 import io.lazuli.database.model.Upstream;
-import io.lazuli.database.plan.Situation.Burden;
+import io.lazuli.database.plan.DatabaseView.PrimaryPenalty;
 import io.lazuli.database.plan.Term.Phase;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -40,10 +40,10 @@ public final class Planner {
     /** For so long the restart of a primary waits for a standby that starts. */
     private static final long STARTING_STANDBY_MILLIS = 60_000;
 
-    private record Heard(Report report, long atMillis) {}
+    private record ReceivedReport(Report report, long atMillis) {}
 
     private final long rebuildAfterMillis;
-    private final Map<String, Heard> heard = new TreeMap<>();
+    private final Map<String, ReceivedReport> heard = new TreeMap<>();
     private Map<String, Long> sinceMillis = new HashMap<>();
     private Map<String, Long> formerSinceMillis = Map.of();
     private StorageNodes nodes = new StorageNodes(Set.of(), Set.of(), List.of());
@@ -62,7 +62,7 @@ public final class Planner {
     }
 
     public void hear(Report report) {
-        heard.put(report.host().node(), new Heard(report, nowMillis));
+        heard.put(report.host().node(), new ReceivedReport(report, nowMillis));
     }
 
     /** The cluster calls a node unreachable as soon as any member misses it, so a recent report counts too. */
@@ -77,8 +77,8 @@ public final class Planner {
         }
         formerSinceMillis = sinceMillis;
         sinceMillis = new HashMap<>();
-        Situation now = situation(state);
-        List<Function<Situation, List<Event>>> rules = new ArrayList<>(List.of(Membership::register));
+        DatabaseView now = situation(state);
+        List<Function<DatabaseView, List<Event>>> rules = new ArrayList<>(List.of(Membership::register));
         rules.add(state.term().phase() == Phase.FENCING ? this::elect : this::failOver);
         if (state.term().phase() == Phase.LEADING && now.lead().isPresent()) {
             rules.addAll(List.of(this::relieve, this::restart, Placement::change, Membership::change, Membership::open));
@@ -99,7 +99,7 @@ public final class Planner {
      * @throws DatabaseException if no such standby can take over now
      */
     public List<Event> switchOver(DatabaseState state, String node) {
-        Situation now = situation(state);
+        DatabaseView now = situation(state);
         if (!now.serves() || !now.canElect()) {
             throw conflict(state, "cannot switch over while it has no serving primary, or too few of its copies answer");
         } else if (node.equals(now.primaryNode())) {
@@ -115,7 +115,7 @@ public final class Planner {
 
     /** @throws DatabaseException unless the database waits and a copy with data answers */
     public List<Event> acceptLoss(DatabaseState state) {
-        Situation now = situation(state);
+        DatabaseView now = situation(state);
         if (Statuses.health(now) != DatabaseStatus.Health.WAITING) {
             throw conflict(state, "does not wait for a lost copy, so no loss has to be accepted");
         }
@@ -135,7 +135,7 @@ public final class Planner {
         if (state.definition() == null) {
             return orders;
         }
-        Situation now = situation(state);
+        DatabaseView now = situation(state);
         Optional<Upstream> upstream =
                 now.lead().filter(lead -> lead.appliedRevision() == state.revision()).map(Report.Lead::upstream);
         long sizeBytes = now.primaryReport().map(report -> report.figures().sizeBytes()).orElse(0L);
@@ -156,27 +156,27 @@ public final class Planner {
     }
 
     public Optional<Upstream> servingPrimary(DatabaseState state) {
-        return Optional.of(situation(state)).filter(Situation::serves).flatMap(Situation::lead).map(Report.Lead::upstream);
+        return Optional.of(situation(state)).filter(DatabaseView::serves).flatMap(DatabaseView::lead).map(Report.Lead::upstream);
     }
 
     /** Whether every place that is up has reported, or has had its time. A status before that would name copies as away. */
     public boolean isInformed(DatabaseState state) {
-        Situation now = situation(state);
+        DatabaseView now = situation(state);
         return !state.exists() || !state.open() || state.places().stream().noneMatch(node -> isAboutToReport(now, node));
     }
 
-    private boolean isAboutToReport(Situation now, String node) {
+    private boolean isAboutToReport(DatabaseView now, String node) {
         return nodes.reachable().contains(node) && now.reportFrom(node).isEmpty()
                 && !lasts("silent " + node, 3 * REPORT_INTERVAL_MILLIS);
     }
 
-    private List<Event> elect(Situation now) {
+    private List<Event> elect(DatabaseView now) {
         Election election = new Election(now);
         return election.hasQuorum() && lasts("quorum", election.graceMillis()) ? election.decide() : List.of();
     }
 
     /** A primary that may still serve is fenced only if another can be elected. */
-    private List<Event> failOver(Situation now) {
+    private List<Event> failOver(DatabaseView now) {
         if (!now.canElect()) {
             return List.of();
         }
@@ -202,16 +202,16 @@ public final class Planner {
     }
 
     /** Whether it has passed a probe that began after the primary's fault was heard. So a fault of all copies moves nothing. */
-    private boolean isProvenFit(Situation now, Member standby) {
+    private boolean isProvenFit(DatabaseView now, Member standby) {
         if (!now.isFit(standby)) {
             return false;
         }
-        Heard last = heard.get(standby.node());
+        ReceivedReport last = heard.get(standby.node());
         return lasts("unfit", nowMillis - last.atMillis() + last.report().checkup().probeAgeMillis() + REPORT_INTERVAL_MILLIS);
     }
 
     /** A primary restarts by a switchover. It is its own successor if no standby is as well off. */
-    private List<Event> restart(Situation now) {
+    private List<Event> restart(DatabaseView now) {
         Restarts restarts = new Restarts(now);
         if (!now.serves() || !now.canElect() || !restarts.isPrimaryDue()
                 || (restarts.hasStartingStandby() && !lasts("restart", STARTING_STANDBY_MILLIS))) {
@@ -224,28 +224,28 @@ public final class Planner {
     }
 
     /** Moves the primary to a standby that is better off. */
-    private List<Event> relieve(Situation now) {
+    private List<Event> relieve(DatabaseView now) {
         if (!now.serves() || !now.canElect()) {
             return List.of();
         }
-        Burden burden = now.burden(now.state().primary().orElseThrow());
+        PrimaryPenalty burden = now.burden(now.state().primary().orElseThrow());
         List<Member> better = successors(now).filter(member -> now.burden(member).compareTo(burden) < 0
-                && (burden != Burden.UNFIT || isProvenFit(now, member))).toList();
+                && (burden != PrimaryPenalty.UNFIT || isProvenFit(now, member))).toList();
         // The successor of a node that stops needs a standby of its own.
-        boolean due = burden == Burden.STOPPING ? better.size() > 1 : !better.isEmpty() && lasts("burden", BURDEN_MILLIS);
+        boolean due = burden == PrimaryPenalty.STOPPING ? better.size() > 1 : !better.isEmpty() && lasts("burden", BURDEN_MILLIS);
         return due && now.primaryReport().orElseThrow().host().intent() != Report.Intent.STOPS_WITH_CLOUD
                 ? List.of(new Event.HandOverBegun(better.getFirst().token(), now.primaryNode() + " " + burden.words)) : List.of();
     }
 
     /** The best comes first. */
-    private static Stream<Member> successors(Situation now) {
+    private static Stream<Member> successors(DatabaseView now) {
         return now.followingVoters().stream().sorted(Comparator.comparing(now::burden).thenComparing(now::flushLagBytes));
     }
 
-    private Situation situation(DatabaseState state) {
+    private DatabaseView situation(DatabaseState state) {
         Map<String, Report> reports = new TreeMap<>();
         heard.forEach((node, last) -> reports.put(node, last.report()));
-        return new Situation(state, reports, nodes, state.places().stream()
+        return new DatabaseView(state, reports, nodes, state.places().stream()
                 .filter(node -> reports.containsKey(node)
                         ? isStuck(state, reports.get(node)) && lasts("stuck " + node, rebuildAfterMillis)
                         : lasts("silent " + node, rebuildAfterMillis))
@@ -258,7 +258,7 @@ public final class Planner {
         return switch (report.role()) {
             case PRIMARY -> false;
             case STANDBY -> (report.corrupt() && state.member(report.token()).filter(Member::votes).isEmpty())
-                    || (report.checkup().has(Checkup.Cause.MACHINE) && hasFitPrimary())
+                    || (report.checkup().has(ServerHealth.Cause.MACHINE) && hasFitPrimary())
                     || hasBetterSite(state, report.host().node());
             case COPYING, REWINDING -> !lasts("repair " + report.host().node(), PROMISING_REPAIR_MILLIS);
             case STARTING, FAILED, AWAY -> hasPrimary || !report.intact();
@@ -271,7 +271,7 @@ public final class Planner {
 
     /** Whether the node lacks extensions of the database, and a node that has them all has no voter yet. */
     private boolean hasBetterSite(DatabaseState state, String node) {
-        Situation now = new Situation(state, Map.of(), nodes, Set.of());
+        DatabaseView now = new DatabaseView(state, Map.of(), nodes, Set.of());
         return !now.missingExtensions(node).isEmpty() && nodes.sites().stream().anyMatch(site -> site.isOpenTo(state.definition())
                 && site.missingExtensions(state.definition()).isEmpty() && !now.hasVoterOn(site.host().node()));
     }

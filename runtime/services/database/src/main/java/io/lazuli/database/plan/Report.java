@@ -1,10 +1,10 @@
 package io.lazuli.database.plan;
 
-import io.lazuli.database.model.Checkup;
 import io.lazuli.database.model.DatabaseStatus;
-import io.lazuli.database.model.Room;
+import io.lazuli.database.model.DiskPressure;
 import io.lazuli.database.model.Server;
 import io.lazuli.database.model.ServerAddress;
+import io.lazuli.database.model.ServerHealth;
 import io.lazuli.database.model.Upstream;
 import io.lazuli.database.model.WalPosition;
 import java.util.List;
@@ -26,7 +26,7 @@ import java.util.Optional;
  */
 public record Report(Host host, String token, List<String> marks, long revision, long epoch, DatabaseStatus.Role role,
         boolean intact, boolean cold, boolean corrupt, Optional<WalPosition> fencedAt, boolean resigned, Optional<Lead> lead,
-        Figures figures, String problem, boolean foreign, Checkup checkup) {
+        Figures figures, String problem, boolean foreign, ServerHealth checkup) {
 
     /** Whether a node goes on. */
     public enum Intent {
@@ -38,7 +38,7 @@ public record Report(Host host, String token, List<String> marks, long revision,
     }
 
     /** The node of a copy. */
-    public record Host(String node, Intent intent, Room room) {}
+    public record Host(String node, Intent intent, DiskPressure room) {}
 
     /**
      * What only a primary knows.
@@ -55,7 +55,7 @@ public record Report(Host host, String token, List<String> marks, long revision,
     public record Figures(long lsn, long sizeBytes, int connections, long pid, Optional<ServerAddress> address) {}
 
     public Report {
-        checkup = checkup == null ? Checkup.NONE : checkup;
+        checkup = checkup == null ? ServerHealth.NONE : checkup;
     }
 
     /** False also if the copy's disk is from before the member's last start. */
@@ -64,7 +64,7 @@ public record Report(Host host, String token, List<String> marks, long revision,
     }
 
     /** The copy may be within a long step, so its node adds what is known without it. */
-    public Report on(Host present, Checkup latest) {
+    public Report on(Host present, ServerHealth latest) {
         return new Report(present, token, marks, revision, epoch, role, intact, cold, corrupt, fencedAt, resigned, lead, figures,
                 problem, foreign, latest);
     }

@@ -9,7 +9,7 @@ import java.util.stream.Stream;
  * Tells whose turn it is to start with new settings. The standbys go first, one at a time. So commits go on, a standby has the
  * connections that its primary will need, and a value with which no server starts never reaches the primary.
  */
-record Restarts(Situation now) {
+record Restarts(DatabaseView now) {
 
     /** The node of the standby that may restart now. */
     Optional<String> nextStandby() {

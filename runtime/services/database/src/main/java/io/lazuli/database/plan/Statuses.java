@@ -1,12 +1,12 @@
 package io.lazuli.database.plan;
 
-import io.lazuli.database.model.Checkup;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.DatabaseStatus.Copy;
 import io.lazuli.database.model.DatabaseStatus.Health;
 import io.lazuli.database.model.DatabaseStatus.Role;
-import io.lazuli.database.model.Room;
-import io.lazuli.database.plan.Situation.Burden;
+import io.lazuli.database.model.DiskPressure;
+import io.lazuli.database.model.ServerHealth;
+import io.lazuli.database.plan.DatabaseView.PrimaryPenalty;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +16,7 @@ final class Statuses {
 
     private Statuses() {}
 
-    static DatabaseStatus of(Situation now) {
+    static DatabaseStatus of(DatabaseView now) {
         DatabaseState state = now.state();
         Health health = health(now);
         List<Copy> copies = state.places().stream().filter(node -> state.exists() || now.reportFrom(node).isPresent()).sorted()
@@ -26,7 +26,7 @@ final class Statuses {
                 state.exists() ? problems(now, health) : List.of());
     }
 
-    static Health health(Situation now) {
+    static Health health(DatabaseView now) {
         DatabaseState state = now.state();
         if (!state.exists()) {
             return Health.DELETED;
@@ -34,7 +34,7 @@ final class Statuses {
             return Health.CREATING;
         } else if (now.serves()) {
             boolean whole = now.primaryReport().orElseThrow().checkup().fault().isEmpty()
-                    && 1 + now.followingVoters().stream().filter(member -> now.burden(member) != Burden.UNFIT).count()
+                    && 1 + now.followingVoters().stream().filter(member -> now.burden(member) != PrimaryPenalty.UNFIT).count()
                             >= state.wantedCopies();
             return whole ? Health.READY : Health.DEGRADED;
         }
@@ -45,7 +45,7 @@ final class Statuses {
         return goesOn ? Health.CHANGING : Health.WAITING;
     }
 
-    private static Copy copy(Situation now, String node) {
+    private static Copy copy(DatabaseView now, String node) {
         Optional<Report> heard = now.reportFrom(node);
         // A primary of an earlier epoch has not heard yet that it is none.
         return heard.filter(report -> report.lead().isEmpty() || report.epoch() >= now.state().term().epoch())
@@ -53,7 +53,7 @@ final class Statuses {
                 .orElse(new Copy(node, heard.isPresent() ? Role.STARTING : Role.AWAY, now.hasVoterOn(node), -1, 0, 0, 0, 0));
     }
 
-    private static List<String> problems(Situation now, Health health) {
+    private static List<String> problems(DatabaseView now, Health health) {
         DatabaseState state = now.state();
         List<String> problems = new ArrayList<>();
         if (health == Health.WAITING) {
@@ -69,13 +69,13 @@ final class Statuses {
         if (now.serves() && state.wantedCopies() > 1 && state.voters().size() == 1) {
             problems.add("Its commits are on one disk only, until a standby has caught up.");
         }
-        if (now.room() != Room.AMPLE) {
+        if (now.room() != DiskPressure.AMPLE) {
             problems.add("It is read-only, because a disk is nearly full. Make room, or delete data after BEGIN READ WRITE.");
         }
         return problems;
     }
 
-    private static String waitsFor(Situation now) {
+    private static String waitsFor(DatabaseView now) {
         DatabaseState state = now.state();
         List<String> missing = state.voters().stream().filter(member -> !now.canAnswer(member))
                 .map(member -> (now.isReplaced(member) ? "the former disk of " : "") + member.node()).toList();
@@ -86,14 +86,14 @@ final class Statuses {
                 + state.definition().name() + " --accept-loss goes on with the best copy that is left.";
     }
 
-    private static Optional<String> problemOn(Situation now, String node) {
+    private static Optional<String> problemOn(DatabaseView now, String node) {
         Report report = now.reports().get(node);
         if (report == null) {
             return now.state().open() || !now.nodes().reachable().contains(node) ? Optional.of("is away") : Optional.empty();
         } else if (now.isAhead(report)) {
             return Optional.of("is newer than the store, which may have been put back from older disks");
         } else if (report.checkup().fault().isPresent()) {
-            return report.checkup().fault().map(Checkup.Fault::text);
+            return report.checkup().fault().map(ServerHealth.Fault::text);
         } else if (!report.problem().isEmpty()) {
             return Optional.of("has a problem: " + report.problem().replaceFirst("\\.$", ""));
         } else if (report.checkup().refusal().isPresent()) {

@@ -1,7 +1,7 @@
 package io.lazuli.database.plan;
 
 import io.lazuli.database.model.Definition;
-import io.lazuli.database.model.Room;
+import io.lazuli.database.model.DiskPressure;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -32,7 +32,7 @@ public record StorageNodes(Set<String> known, Set<String> reachable, List<Site> 
         /** Whether it takes a copy of the database now. */
         boolean isOpenTo(Definition definition) {
             return majorVersions.contains(definition.majorVersion()) && host.intent() == Report.Intent.STAYS
-                    && host.room() == Room.AMPLE && !definition.nodes().retired().contains(host.node());
+                    && host.room() == DiskPressure.AMPLE && !definition.nodes().retired().contains(host.node());
         }
     }
 }

@@ -33,17 +33,17 @@ final class CloudQueries implements Queries {
     private final QuerySettings settings;
     private final Servers servers;
     private final Runner runner;
-    private final Places running;
-    private final Places files;
+    private final QueryLimiter running;
+    private final QueryLimiter files;
     private final Spool spool;
     private final Clock clock;
 
-    CloudQueries(QuerySettings settings, Servers servers, Runner runner, Places running, Spool spool, Clock clock) {
+    CloudQueries(QuerySettings settings, Servers servers, Runner runner, QueryLimiter running, Spool spool, Clock clock) {
         this.settings = settings;
         this.servers = servers;
         this.runner = runner;
         this.running = running;
-        this.files = new Places(settings.maxRunning(), settings.maxWait(), "downloads");
+        this.files = new QueryLimiter(settings.maxRunning(), settings.maxWait(), "downloads");
         this.spool = spool;
         this.clock = clock;
     }

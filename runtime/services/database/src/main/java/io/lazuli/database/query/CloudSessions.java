@@ -48,13 +48,13 @@ final class CloudSessions implements SessionRoutes.Operations {
     private static final Comparator<SessionApi.Session> BLOCKERS_FIRST = Comparator.comparingInt(CloudSessions::rank)
             .thenComparing(SessionApi.Session::transactionMillis, Comparator.nullsLast(Comparator.reverseOrder()));
 
-    private interface Errand<T> {
+    private interface AdminCall<T> {
         T run(Session admin) throws IOException;
     }
 
     private final Servers servers;
     private final Topology topology;
-    private final Places places = new Places(MAX_REQUESTS, MAX_PLACE_WAIT, "requests for sessions");
+    private final QueryLimiter places = new QueryLimiter(MAX_REQUESTS, MAX_PLACE_WAIT, "requests for sessions");
 
     CloudSessions(Servers servers, Topology topology) {
         this.servers = servers;
@@ -133,7 +133,7 @@ final class CloudSessions implements SessionRoutes.Operations {
     }
 
     /** The interrupt at the end of the time closes the connection. */
-    private static <T> T within(Duration timeout, Errand<T> errand) throws IOException {
+    private static <T> T within(Duration timeout, AdminCall<T> errand) throws IOException {
         FutureTask<T> task = new FutureTask<>(() -> {
             try (Session admin = new Session()) {
                 T result = errand.run(admin);

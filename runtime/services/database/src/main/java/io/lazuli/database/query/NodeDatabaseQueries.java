@@ -10,7 +10,7 @@ import io.lazuli.service.NodeStartException;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.storage.store.StoreSettings;
-import io.lazuli.storage.store.disk.StoreRoom;
+import io.lazuli.storage.store.disk.DiskCapacity;
 import java.io.IOException;
 import java.nio.file.Path;
 
@@ -27,7 +27,7 @@ public final class NodeDatabaseQueries implements Service {
         QuerySettings settings = QuerySettings.read(node.config());
         Servers servers = new Servers(node.require(Databases.class), node.require(Supervisors.class),
                 node.require(ServerLinks.class), node::formatLevel);
-        Places places = new Places(settings.maxRunning(), settings.maxWait(), "queries");
+        QueryLimiter places = new QueryLimiter(settings.maxRunning(), settings.maxWait(), "queries");
         Queries queries = new CloudQueries(
                 settings, servers, new Runner(servers, node.require(Topology.class)), places, spool(node), node.machineClock());
         node.provide(Queries.class, queries);
@@ -40,7 +40,7 @@ public final class NodeDatabaseQueries implements Service {
         Path directory = node.place().directory();
         try {
             // Below twice the store's reserve, databases become read-only.
-            long reserveBytes = 2 * StoreRoom.of(directory, StoreSettings.of(node.config())).reserveBytes();
+            long reserveBytes = 2 * DiskCapacity.of(directory, StoreSettings.of(node.config())).reserveBytes();
             return new CloudQueries.Spool(directory, DataDisk.of(directory), reserveBytes);
         } catch (IOException e) {
             throw new NodeStartException("cannot use " + directory + " for the results of queries: " + e);

@@ -58,7 +58,7 @@ final class Runner {
             while (true) {
                 Destination server = Destination.choose(database.definition().name(), route, DatabasePorts.READ, failed,
                         turns.getAndIncrement()).orElseThrow(Runner::changing);
-                Reading reading = new Reading(sql, limits, sink);
+                QueryExecution reading = new QueryExecution(sql, limits, sink);
                 try {
                     return new Outcome(server, attempt(database, server, reading, overdue));
                 } catch (IOException e) {
@@ -76,7 +76,7 @@ final class Runner {
         }
     }
 
-    private Optional<CutOff> attempt(Found database, Destination server, Reading reading, CompletableFuture<Void> overdue)
+    private Optional<CutOff> attempt(Found database, Destination server, QueryExecution reading, CompletableFuture<Void> overdue)
             throws IOException {
         Session session = new Session();
         try (session) {

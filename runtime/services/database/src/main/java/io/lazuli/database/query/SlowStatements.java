@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.List;
 
 /** Reads {@code pg_stat_statements} of the primary. The extension is in the database {@code postgres}, so no dump has it. */
-record SlowStatements(Servers servers, Places places) implements QueryRoutes.Ranker {
+record SlowStatements(Servers servers, QueryLimiter places) implements QueryRoutes.Ranker {
 
     private static final String IS_INSTALLED = """
             select from pg_available_extensions

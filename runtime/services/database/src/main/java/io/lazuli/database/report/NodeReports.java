@@ -35,14 +35,14 @@ public final class NodeReports implements Service {
 
     @Override
     public Descriptor describe() {
-        return Descriptor.named("reports").storing(RowKind.documents(Shelf.PREFIX, new RowKind.BackedUp(ItemKind.REPORTS)))
+        return Descriptor.named("reports").storing(RowKind.documents(ReportStore.PREFIX, new RowKind.BackedUp(ItemKind.REPORTS)))
                 .backingUp(ItemKind.REPORTS);
     }
 
     @Override
     public void start(ServiceContext node) {
         StoredDocuments documents = new StoredDocuments(node.rows(), node.blocking());
-        Shelf shelf = new Shelf(documents, documents::names, node.require(Databases.class),
+        ReportStore shelf = new ReportStore(documents, documents::names, node.require(Databases.class),
                 () -> node.formatLevel().hasReached(FormatLevel.REPORTS));
         Queries queries = node.require(Queries.class);
         AccountBlobs blobs = node.require(AccountBlobs.class);
@@ -55,7 +55,7 @@ public final class NodeReports implements Service {
         Topology topology = node.require(Topology.class);
         AtomicBoolean inUse = new AtomicBoolean();
         topology.onChange(() -> inUse.compareAndSet(false, !topology.routes().isEmpty()));
-        Supplier<Timetable> timetable = () -> new Timetable(inUse.get() ? shelf.all() : List.of());
+        Supplier<ReportSchedules> timetable = () -> new ReportSchedules(inUse.get() ? shelf.all() : List.of());
         node.provide(Hooks.TroubleSource.class, new Hooks.TroubleSource(
                 "reports", () -> CompletableFuture.supplyAsync(() -> timetable.get().troubles(), WAITING)));
         node.metrics("reports", samples -> {

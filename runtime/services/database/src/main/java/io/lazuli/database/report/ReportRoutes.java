@@ -28,35 +28,35 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** What the API does with reports, pages and schedules. */
-public record ReportRoutes(Shelf shelf, Queries queries, AccountBlobs blobs, Projects projects, Clock clock) {
+public record ReportRoutes(ReportStore shelf, Queries queries, AccountBlobs blobs, Projects projects, Clock clock) {
 
     private static final Pattern FOLDER = Pattern.compile("(?=.{1,200}$)[\\w-]++(?:[./][\\w-]++)*+");
 
     public void addTo(Routes routes) {
         serve(routes, ReportApi.LIST, this::list);
-        serve(routes, ReportApi.SHOW, (request, call) -> Replies.saved(book(request.database(), call), request.report()));
+        serve(routes, ReportApi.SHOW, (request, call) -> ReportViews.saved(book(request.database(), call), request.report()));
         serve(routes, ReportApi.SAVE, this::save);
         serve(routes, ReportApi.DELETE, (request, call) -> {
             shelf.change(book(request.database(), call), book -> book.withoutReport(request.report()));
             return Empty.INSTANCE;
         });
         serve(routes, ReportApi.RUN, (request, call) -> {
-            Book book = book(request.database(), call);
+            ReportCatalog book = book(request.database(), call);
             QueryApi.Query query = book.get(request.report()).query(request.values().values());
             return runFor(call.caller(), book, () -> queries.run(named(book), query, request.maxRows()));
         });
         serve(routes, ReportApi.DOWNLOAD, (request, call) -> {
-            Book book = book(request.database(), call);
+            ReportCatalog book = book(request.database(), call);
             QueryApi.Query query = book.get(request.report()).query(request.values().values());
             return runFor(call.caller(), book, () -> queries.download(named(book), query, request.format(), request.report()));
         });
         serve(routes, ReportApi.SCHEDULE, this::schedule);
-        serve(routes, ReportApi.UNSCHEDULE, (request, call) -> Replies.saved(shelf.change(
+        serve(routes, ReportApi.UNSCHEDULE, (request, call) -> ReportViews.saved(shelf.change(
                 book(request.database(), call), book -> book.with(book.get(request.report()).with(null))), request.report()));
         serve(routes, ReportApi.SAVE_PAGE, (request, call) -> {
-            Book.Page page = new Book.Page(request.page(),
+            ReportCatalog.Page page = new ReportCatalog.Page(request.page(),
                     request.layout().reports().stream().map(Name.REPORT::checked).toList(), request.layout().refreshSeconds());
-            return Replies.page(shelf.change(book(request.database(), call), book -> book.with(page).checked()), page);
+            return ReportViews.page(shelf.change(book(request.database(), call), book -> book.with(page).checked()), page);
         });
         serve(routes, ReportApi.DELETE_PAGE, (request, call) -> {
             shelf.change(book(request.database(), call), book -> book.withoutPage(request.page()));
@@ -70,14 +70,14 @@ public record ReportRoutes(Shelf shelf, Queries queries, AccountBlobs blobs, Pro
                 (request, call) -> CompletableFuture.supplyAsync(() -> work.apply(request, call), Thread::startVirtualThread));
     }
 
-    private static <T> T runFor(Caller caller, Book book, Supplier<T> query) {
+    private static <T> T runFor(Caller caller, ReportCatalog book, Supplier<T> query) {
         return caller.may(QueryApi.DATA, Resource.database(book.database()), book.project()) ? query.get()
                 : QueryErrors.withoutData(query);
     }
 
     /** Only a project that the request names narrows it. The caller's own would hide the reports of others that it may run. */
     private ReportApi.Reports list(ReportApi.Search search, Call call) {
-        return Replies.listOf(shelf.databases().list().stream().map(Databases.Entry::definition)
+        return ReportViews.listOf(shelf.databases().list().stream().map(Databases.Entry::definition)
                 .filter(database -> (search.database() == null || search.database().equals(database.name()))
                         && (search.project() == null || search.project().equals(database.project()))
                         && call.caller().may(Permission.RUN, Resource.database(database.name()), database.project()))
@@ -87,10 +87,10 @@ public record ReportRoutes(Shelf shelf, Queries queries, AccountBlobs blobs, Pro
     private ReportApi.Saved save(ReportApi.Save request, Call call) {
         SavedReport report =
                 SavedReport.of(request.report(), request.definition(), call.caller().principal(), clock.epochMillis());
-        Book seen = book(request.database(), call);
+        ReportCatalog seen = book(request.database(), call);
         shelf.requireLevel();
         queries.check(named(seen), report.draft());
-        return Replies.saved(shelf.change(seen, book -> {
+        return ReportViews.saved(shelf.change(seen, book -> {
             Optional<SavedReport> former = book.find(report.name());
             if (former.isPresent() && !request.replace()) {
                 throw new ApiException(409, "ReportAlreadyExists",
@@ -116,7 +116,7 @@ public record ReportRoutes(Shelf shelf, Queries queries, AccountBlobs blobs, Pro
 
     private ReportApi.Saved schedule(ReportApi.SetSchedule request, Call call) {
         ReportApi.Plan plan = request.plan();
-        Book seen = book(request.database(), call);
+        ReportCatalog seen = book(request.database(), call);
         shelf.requireLevel();
         Schedule.Folder folder = folderOf(plan, request.report());
         call.note("into " + folder);
@@ -126,11 +126,11 @@ public record ReportRoutes(Shelf shelf, Queries queries, AccountBlobs blobs, Pro
                 new TreeMap<>(plan.values()), call.caller().principal(), clock.epochMillis());
         SavedReport checked = seen.get(request.report());
         queries.check(named(seen), checked.query(schedule.values()));
-        if (new Timetable(shelf.all()).isTaken(seen.database(), checked.with(schedule))) {
+        if (new ReportSchedules(shelf.all()).isTaken(seen.database(), checked.with(schedule))) {
             throw new ApiException(409, "FolderTaken", "another report is written into " + folder + "; name another folder");
         }
         blobs.create(folder.inContainer());
-        return Replies.saved(shelf.change(seen, book -> {
+        return ReportViews.saved(shelf.change(seen, book -> {
             if (!book.get(checked.name()).with(null).equals(checked.with(null))) {
                 throw new ApiException(409, "ReportChanged", "report '" + checked.name() + "' was changed just now; look again");
             }
@@ -159,11 +159,11 @@ public record ReportRoutes(Shelf shelf, Queries queries, AccountBlobs blobs, Pro
         }
     }
 
-    private Book book(String database, Call call) {
+    private ReportCatalog book(String database, Call call) {
         return shelf.of(database, call.admittedIn());
     }
 
-    static Named named(Book book) {
+    static Named named(ReportCatalog book) {
         return new Named(book.database(), Optional.of(book.project()));
     }
 }

@@ -22,7 +22,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The book of a database as one item, whose properties are its stored form. A restore merges it, so it is never a conflict. */
-record ReportTransfer(Shelf shelf, Clock clock) implements ItemTransfer {
+record ReportTransfer(ReportStore shelf, Clock clock) implements ItemTransfer {
 
     @Override
     public boolean isInUse(FrozenRows rows) {
@@ -38,10 +38,10 @@ record ReportTransfer(Shelf shelf, Clock clock) implements ItemTransfer {
     }
 
     /** A book whose database was lost is left out. */
-    private Stream<Book> booksAfter(FrozenRows rows, String database) {
+    private Stream<ReportCatalog> booksAfter(FrozenRows rows, String database) {
         StoredDocuments frozen = new StoredDocuments(rows.store(), Runnable::run);
-        return frozen.names(Shelf.PREFIX).stream().filter(name -> name.compareTo(Shelf.PREFIX + database) > 0).sorted()
-                .flatMap(name -> Blocking.await(frozen.read(name)).stream()).map(Book::of)
+        return frozen.names(ReportStore.PREFIX).stream().filter(name -> name.compareTo(ReportStore.PREFIX + database) > 0).sorted()
+                .flatMap(name -> Blocking.await(frozen.read(name)).stream()).map(ReportCatalog::of)
                 .filter(book -> !book.reports().isEmpty() && databaseOf(book).isPresent());
     }
 
@@ -59,7 +59,7 @@ record ReportTransfer(Shelf shelf, Clock clock) implements ItemTransfer {
     public void check(Item item, RestoreOptions options) {
         explained(() -> {
             shelf.requireLevel();
-            Book backup = backupIn(item);
+            ReportCatalog backup = backupIn(item);
             databaseOf(backup).map(shelf::of).ifPresent(book -> book.merged(backup, options.replace()).checked());
         });
     }
@@ -74,8 +74,8 @@ record ReportTransfer(Shelf shelf, Clock clock) implements ItemTransfer {
 
     @Override
     public void finish(String handle, Item item, RestoreOptions options) {
-        Book backup = backupIn(item);
-        Book seen = shelf.of(databaseOf(backup).orElseThrow(() -> new BackupException(BackupException.Reason.FAILED,
+        ReportCatalog backup = backupIn(item);
+        ReportCatalog seen = shelf.of(databaseOf(backup).orElseThrow(() -> new BackupException(BackupException.Reason.FAILED,
                 "project " + backup.project() + " has no such database; restore that too, or add --except reports:"
                         + item.properties().path("database").asText())));
         explained(() -> shelf.change(seen, book -> book.merged(backup, options.replace()).checked()));
@@ -85,15 +85,15 @@ record ReportTransfer(Shelf shelf, Clock clock) implements ItemTransfer {
     public void abort(String handle) {}
 
     /** A database that gets a new name gets no schedules, because they would write into the folders of the original. */
-    private Book backupIn(Item item) {
-        Book saved = Book.of(item.properties().toString());
+    private ReportCatalog backupIn(Item item) {
+        ReportCatalog saved = ReportCatalog.of(item.properties().toString());
         long nowMillis = clock.epochMillis();
-        return new Book(item.name(), saved.project(), saved.reports().stream().map(report -> report.with(report.scheduled()
+        return new ReportCatalog(item.name(), saved.project(), saved.reports().stream().map(report -> report.with(report.scheduled()
                 .filter(any -> saved.database().equals(item.name())).map(kept -> kept.restored(nowMillis)).orElse(null)))
                 .toList(), saved.pages());
     }
 
-    private Optional<Definition> databaseOf(Book book) {
+    private Optional<Definition> databaseOf(ReportCatalog book) {
         return shelf.databases().find(book.database()).map(Databases.Entry::definition)
                 .filter(database -> database.project().equals(book.project()));
     }

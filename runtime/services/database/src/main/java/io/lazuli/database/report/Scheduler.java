@@ -30,7 +30,7 @@ final class Scheduler {
 
     private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
 
-    private final Shelf shelf;
+    private final ReportStore shelf;
     private final Queries queries;
     private final AccountBlobs blobs;
     private final Clock clock;
@@ -38,7 +38,7 @@ final class Scheduler {
     /** Names of databases. */
     private final Set<String> running = ConcurrentHashMap.newKeySet();
 
-    Scheduler(Shelf shelf, Queries queries, AccountBlobs blobs, Clock clock, Executor threads) {
+    Scheduler(ReportStore shelf, Queries queries, AccountBlobs blobs, Clock clock, Executor threads) {
         this.shelf = shelf;
         this.queries = queries;
         this.blobs = blobs;
@@ -47,19 +47,19 @@ final class Scheduler {
     }
 
     /** Begins what is due, and does not wait for it. For one thread. */
-    void begin(Timetable all) {
+    void begin(ReportSchedules all) {
         long nowMillis = clock.epochMillis();
-        all.books().stream().filter(book -> !running.contains(book.database()) && !Timetable.dueIn(book, nowMillis).isEmpty())
-                .sorted(Comparator.comparingLong(book -> Timetable.dueIn(book, nowMillis).getFirst().schedule().nextMillis()))
+        all.books().stream().filter(book -> !running.contains(book.database()) && !ReportSchedules.dueIn(book, nowMillis).isEmpty())
+                .sorted(Comparator.comparingLong(book -> ReportSchedules.dueIn(book, nowMillis).getFirst().schedule().nextMillis()))
                 .limit(MAX_RUNNING - running.size()).forEach(book -> {
                     running.add(book.database());
                     threads.execute(() -> work(book, all));
                 });
     }
 
-    private void work(Book book, Timetable all) {
+    private void work(ReportCatalog book, ReportSchedules all) {
         try {
-            for (SavedReport due : Timetable.dueIn(book, clock.epochMillis())) {
+            for (SavedReport due : ReportSchedules.dueIn(book, clock.epochMillis())) {
                 claim(book, due.name()).ifPresent(claimed -> attempt(claimed, claimed.get(due.name()), all));
             }
         } catch (RuntimeException e) {
@@ -70,18 +70,18 @@ final class Scheduler {
     }
 
     /** The book, if this call has begun an attempt in it. */
-    private Optional<Book> claim(Book seen, String report) {
+    private Optional<ReportCatalog> claim(ReportCatalog seen, String report) {
         long nowMillis = clock.epochMillis();
         AtomicBoolean begun = new AtomicBoolean();
-        Book after = shelf.change(seen, book -> {
-            Book next = book.withSchedule(report, schedule -> schedule.at(nowMillis));
+        ReportCatalog after = shelf.change(seen, book -> {
+            ReportCatalog next = book.withSchedule(report, schedule -> schedule.at(nowMillis));
             begun.set(!next.equals(book) && next.get(report).schedule().run().underWay());
             return next;
         });
         return Optional.of(after).filter(book -> begun.get());
     }
 
-    private void attempt(Book book, SavedReport report, Timetable all) {
+    private void attempt(ReportCatalog book, SavedReport report, ReportSchedules all) {
         UnaryOperator<Schedule> end = all.isTaken(book.database(), report) ? failure(Fault.CLASH, "") : write(book, report);
         // A node that stops must still give up its claim, or the next one would wait for the lease.
         boolean interrupted = Thread.interrupted();
@@ -93,7 +93,7 @@ final class Scheduler {
     }
 
     /** Returns what becomes of the schedule. */
-    private UnaryOperator<Schedule> write(Book book, SavedReport report) {
+    private UnaryOperator<Schedule> write(ReportCatalog book, SavedReport report) {
         Schedule schedule = report.schedule();
         AccountBlobs.Container container = schedule.folder().inContainer();
         Fault step = Fault.STORAGE;

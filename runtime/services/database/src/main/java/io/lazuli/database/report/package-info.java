@@ -2,7 +2,7 @@
  * Saved queries, pages of them, and schedules that write them into containers.
  *
  * <ul>
- * <li>All of one database is one document, its {@code Book}. So the right to a schedule's container is checked in the same write
+ * <li>All of one database is one document, its {@code ReportCatalog}. So the right to a schedule's container is checked in the same write
  *     that changes its SQL.
  * <li>A book goes by the name and the project of its database, because a restore or a recovery changes the id.
  * <li>The leader of the store looks for due schedules, which is a hint. A claim in the book decides who runs one, and the ETags

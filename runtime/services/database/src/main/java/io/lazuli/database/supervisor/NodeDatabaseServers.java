@@ -2,8 +2,8 @@ package io.lazuli.database.supervisor;
 
 import io.lazuli.database.agent.Agent;
 import io.lazuli.database.agent.Copies;
+import io.lazuli.database.board.AgentReportCache;
 import io.lazuli.database.board.AgentRequest;
-import io.lazuli.database.board.Board;
 import io.lazuli.database.engine.Engines;
 import io.lazuli.database.model.LocalCopies;
 import io.lazuli.database.model.LocalLogs;
@@ -25,7 +25,7 @@ import io.lazuli.service.ServiceContext;
 import io.lazuli.service.StopStage;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.store.StoreSettings;
-import io.lazuli.storage.store.disk.StoreRoom;
+import io.lazuli.storage.store.disk.DiskCapacity;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -50,7 +50,7 @@ public final class NodeDatabaseServers implements Service {
     public void start(ServiceContext node) {
         Engines engines = new Engines(node.config(), node.place(), node.require(ServerLinks.class),
                 () -> node.formatLevel().hasReached(FormatLevel.DATABASE_OPTIONS));
-        Board board = new Board(node);
+        AgentReportCache board = new AgentReportCache(node);
         SupervisorRegion supervisors = new SupervisorRegion(node, board, new SettingsReader(node.config())
                 .millisIn("lazuli.database.rebuild-after", MIN_REBUILD_AFTER_MILLIS, MAX_REBUILD_AFTER_MILLIS));
         board.start(supervisors::start);
@@ -72,7 +72,7 @@ public final class NodeDatabaseServers implements Service {
     private static void startAgent(ServiceContext node, Engines engines, SupervisorRegion supervisors) {
         NodePlace place = node.place();
         try {
-            long reserveBytes = StoreRoom.of(place.directory(), StoreSettings.of(node.config())).reserveBytes();
+            long reserveBytes = DiskCapacity.of(place.directory(), StoreSettings.of(node.config())).reserveBytes();
             Copies copies = node.own(new Copies(place, engines, reserveBytes, node.clock()));
             copies.open();
             node.spawn(Agent.create(new Agent.Dependencies(
@@ -87,7 +87,7 @@ public final class NodeDatabaseServers implements Service {
         }
     }
 
-    private static CompletionStage<Void> announceStop(ServiceContext node, Board board, List<String> stopping, Duration within) {
+    private static CompletionStage<Void> announceStop(ServiceContext node, AgentReportCache board, List<String> stopping, Duration within) {
         StorageNodes nodes = board.storageNodes();
         if (nodes.sites().isEmpty() || !stopping.containsAll(nodes.reachable())) {
             return CompletableFuture.completedStage(null);

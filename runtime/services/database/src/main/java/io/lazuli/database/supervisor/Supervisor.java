@@ -1,7 +1,7 @@
 package io.lazuli.database.supervisor;
 
+import io.lazuli.database.board.AgentReportCache;
 import io.lazuli.database.board.AgentRequest;
-import io.lazuli.database.board.Board;
 import io.lazuli.database.model.DatabaseException;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.Definition;
@@ -78,7 +78,7 @@ public final class Supervisor extends EventSourcedBehavior<Supervisor.Command, E
 
     public record Refused(DatabaseException.Reason reason, String message) implements Reply {}
 
-    record Dependencies(Board board, Clock clock, long rebuildAfterMillis) {}
+    record Dependencies(AgentReportCache board, Clock clock, long rebuildAfterMillis) {}
 
     private final ActorRef<Command> self;
     private final TimerScheduler<Command> timers;
@@ -192,7 +192,7 @@ public final class Supervisor extends EventSourcedBehavior<Supervisor.Command, E
         orders.forEach((node, order) -> {
             // Messages for a node that is away would pile up.
             if (planner.reaches(node) && (!sent.containsKey(node) || !order.demandsTheSameAs(sent.get(node)))) {
-                dependencies.board().agentOf(node).ifPresent(agent -> agent.tell(new AgentRequest.Obey(order)));
+                dependencies.board().agentOf(node).ifPresent(agent -> agent.tell(new AgentRequest.ApplyOrder(order)));
             }
         });
         sent = orders;

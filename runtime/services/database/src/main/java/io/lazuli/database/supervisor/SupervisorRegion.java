@@ -1,7 +1,7 @@
 package io.lazuli.database.supervisor;
 
+import io.lazuli.database.board.AgentReportCache;
 import io.lazuli.database.board.AgentRequest;
-import io.lazuli.database.board.Board;
 import io.lazuli.database.model.DatabaseException;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.Definition;
@@ -42,7 +42,7 @@ public final class SupervisorRegion implements Supervisors {
     private CompletableFuture<ActorRef<ShardingEnvelope<Supervisor.Command>>> region;
     private volatile boolean leaving;
 
-    public SupervisorRegion(ServiceContext node, Board board, long rebuildAfterMillis) {
+    public SupervisorRegion(ServiceContext node, AgentReportCache board, long rebuildAfterMillis) {
         this.node = node;
         this.dependencies = new Supervisor.Dependencies(board, node.clock(), rebuildAfterMillis);
     }

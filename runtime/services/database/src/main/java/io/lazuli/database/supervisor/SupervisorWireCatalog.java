@@ -1,18 +1,18 @@
 package io.lazuli.database.supervisor;
 
 import io.lazuli.api.database.LoginApi;
+import io.lazuli.database.board.AgentReport;
 import io.lazuli.database.board.AgentRequest;
-import io.lazuli.database.board.Bulletin;
-import io.lazuli.database.model.Checkup;
 import io.lazuli.database.model.DatabaseException;
 import io.lazuli.database.model.DatabaseOptions;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.Definition;
+import io.lazuli.database.model.DiskPressure;
 import io.lazuli.database.model.EngineOffer;
 import io.lazuli.database.model.ExtraLogin;
-import io.lazuli.database.model.Room;
 import io.lazuli.database.model.ServerAddress;
 import io.lazuli.database.model.ServerFacts;
+import io.lazuli.database.model.ServerHealth;
 import io.lazuli.database.model.StartSettings;
 import io.lazuli.database.model.Upstream;
 import io.lazuli.database.model.WalPosition;
@@ -36,7 +36,7 @@ public final class SupervisorWireCatalog implements WireCatalog {
                 .message(2303, WalPosition.class)
                 .message(2304, ServerAddress.class)
                 .message(2305, Upstream.class)
-                .message(2306, Room.class)
+                .message(2306, DiskPressure.class)
                 .message(2307, DatabaseStatus.class)
                 .message(2308, DatabaseStatus.Health.class)
                 .message(2309, DatabaseStatus.Role.class)
@@ -44,7 +44,7 @@ public final class SupervisorWireCatalog implements WireCatalog {
                 .message(2311, DatabaseException.Reason.class)
                 .message(2312, EngineOffer.class)
                 .message(2313, Member.class)
-                .message(2314, Member.Standing.class)
+                .message(2314, Member.VotingState.class)
                 .message(2315, Term.class)
                 .message(2316, Term.Phase.class)
                 .message(2317, DatabaseState.class)
@@ -55,10 +55,10 @@ public final class SupervisorWireCatalog implements WireCatalog {
                 .message(2322, Report.Lead.class)
                 .message(2323, Report.Figures.class)
                 .message(2324, StorageNodes.Site.class)
-                .message(2325, Bulletin.class)
-                .message(2326, Bulletin.Serves.class)
-                .message(2327, Bulletin.Listing.class)
-                .message(2328, AgentRequest.Obey.class)
+                .message(2325, AgentReport.class)
+                .message(2326, AgentReport.Serves.class)
+                .message(2327, AgentReport.Listing.class)
+                .message(2328, AgentRequest.ApplyOrder.class)
                 .message(2329, AgentRequest.FindEngine.class)
                 .message(2330, AgentRequest.AwaitReplicated.class)
                 .message(2331, AgentRequest.StopWithCloud.class)
@@ -78,10 +78,10 @@ public final class SupervisorWireCatalog implements WireCatalog {
                 .message(2345, StartSettings.class)
                 .message(2346, AgentRequest.ReadLog.class)
                 .message(2347, AgentRequest.LogRead.class)
-                .message(2450, Checkup.class)
-                .message(2451, Checkup.Cause.class)
-                .message(2452, Checkup.Fault.class)
-                .message(2453, Checkup.Refusal.class)
+                .message(2450, ServerHealth.class)
+                .message(2451, ServerHealth.Cause.class)
+                .message(2452, ServerHealth.Fault.class)
+                .message(2453, ServerHealth.Refusal.class)
                 .message(2454, ServerFacts.class);
     }
 }

@@ -5,8 +5,8 @@ import io.lazuli.api.database.ArchiveApi.Archive;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.DatabaseStatus.Role;
 import io.lazuli.database.model.Definition;
+import io.lazuli.database.model.DiskPressure;
 import io.lazuli.database.model.LocalCopies.LocalCopy;
-import io.lazuli.database.model.Room;
 import io.lazuli.database.model.ServerFacts;
 import io.lazuli.service.Samples;
 import java.util.List;
@@ -19,9 +19,9 @@ final class DatabaseSamples {
 
     private DatabaseSamples() {}
 
-    static void addCloud(Samples samples, List<Sighting> all, long nowMillis) {
+    static void addCloud(Samples samples, List<DatabaseObservation> all, long nowMillis) {
         samples.gauge("lazuli.databases", "SQL databases", all.size());
-        for (Sighting one : all) {
+        for (DatabaseObservation one : all) {
             samples.gauge("lazuli.database.health", "1 for the present health of a database", 1, DATABASE, one.name(),
                     "health", one.status().map(status -> ApiJson.word(status.health())).orElse("unknown"));
             samples.flag("lazuli.database.serves", "Whether a database is known to admit clients",
@@ -86,7 +86,7 @@ final class DatabaseSamples {
         samples.gauge("lazuli.database.copies", "Copies that serve and vote", sound, labels);
         samples.gauge("lazuli.database.wanted.copies", "Copies that a database should have", status.wantedCopies(), labels);
         samples.counter("lazuli.database.failovers", "Since the database was created", status.failovers(), labels);
-        samples.flag("lazuli.database.read.only", "Whether writes are refused for lack of room", status.room() != Room.AMPLE,
+        samples.flag("lazuli.database.read.only", "Whether writes are refused for lack of room", status.room() != DiskPressure.AMPLE,
                 labels);
     }
 }

@@ -23,16 +23,16 @@ record DatabaseSurvey(Databases databases, Supervisors supervisors, RecentArchiv
     private static final long ANSWER_TIMEOUT_MILLIS = 2_000;
     private static final Duration ARCHIVE_INTERVAL = Duration.ofSeconds(5);
 
-    List<Sighting> look() {
-        List<CompletionStage<Sighting>> asked = databases.list().stream().map(Databases.Entry::definition)
+    List<DatabaseObservation> look() {
+        List<CompletionStage<DatabaseObservation>> asked = databases.list().stream().map(Databases.Entry::definition)
                 .map(definition -> ask(definition).thenCombine(archives.readEvery(ARCHIVE_INTERVAL),
-                        (status, all) -> new Sighting(definition, status, Optional.ofNullable(all.get(definition.id())))))
+                        (status, all) -> new DatabaseObservation(definition, status, Optional.ofNullable(all.get(definition.id())))))
                 .toList();
         return asked.stream().map(Blocking::await).toList();
     }
 
     List<DatabaseFacts.Database> states() {
-        return look().stream().map(Sighting::facts).toList();
+        return look().stream().map(DatabaseObservation::facts).toList();
     }
 
     DatabaseFacts facts() {

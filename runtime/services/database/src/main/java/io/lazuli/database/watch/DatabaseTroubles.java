@@ -5,7 +5,7 @@ import io.lazuli.api.database.ArchiveApi.Archive;
 import io.lazuli.api.monitor.TroubleApi;
 import io.lazuli.api.monitor.TroubleApi.Trouble;
 import io.lazuli.database.model.DatabaseStatus;
-import io.lazuli.database.model.Room;
+import io.lazuli.database.model.DiskPressure;
 import io.lazuli.database.model.ServerFacts;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -31,7 +31,7 @@ final class DatabaseTroubles {
             found.add(trouble(name, "waits and does not serve", "its clients cannot write",
                     show + ", and start the nodes that it waits for"));
         }
-        if (status.room() != Room.AMPLE) {
+        if (status.room() != DiskPressure.AMPLE) {
             found.add(trouble(name, "is read-only for lack of room", "its clients can read, but their writes fail",
                     "make room on the disks of its nodes, or drop or truncate tables after BEGIN READ WRITE"));
         }

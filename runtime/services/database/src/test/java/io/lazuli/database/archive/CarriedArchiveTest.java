@@ -42,11 +42,11 @@ class CarriedArchiveTest {
         assertFalse(SHOP.hadAllBlobsDuring(freezing, 505, Optional.empty()));
     }
 
-    private static Head head(long untilMillis, long... baseMillis) {
-        List<Stretch.Base> bases =
-                LongStream.of(baseMillis).mapToObj(at -> new Stretch.Base("b" + at, at, at, at, 1, 7, 70, 0)).toList();
-        return new Head("shop", "shop", "red", 15, 1, 1,
-                List.of(new Stretch("s", new History(1, List.of()), 900, 900, untilMillis, 40, bases)), "", 0,
-                Head.Outcome.NONE, Head.Outcome.NONE);
+    private static ArchiveManifest head(long untilMillis, long... baseMillis) {
+        List<WalRange.Base> bases =
+                LongStream.of(baseMillis).mapToObj(at -> new WalRange.Base("b" + at, at, at, at, 1, 7, 70, 0)).toList();
+        return new ArchiveManifest("shop", "shop", "red", 15, 1, 1,
+                List.of(new WalRange("s", new History(1, List.of()), 900, 900, untilMillis, 40, bases)), "", 0,
+                ArchiveManifest.Outcome.NONE, ArchiveManifest.Outcome.NONE);
     }
 }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 class RestorePlanTest {
 
     private static final History HISTORY = new History(2, List.of(new WalPosition(1, 10)));
-    private static final Stretch.Base BASE = new Stretch.Base("b", 0, 10, 100, 1, 1, 1, 0);
+    private static final WalRange.Base BASE = new WalRange.Base("b", 0, 10, 100, 1, 1, 1, 0);
 
     /** Each unit of WAL is a commit. Steps fail after some of their pieces, primaries change, and marks are taken slowly. */
     @Test
@@ -47,7 +47,7 @@ class RestorePlanTest {
                 }
             }
             Collections.shuffle(stored, random);
-            Stretch stretch = new Stretch("s", HISTORY, endLsn, 0, untilMillis, 0, List.of(BASE));
+            WalRange stretch = new WalRange("s", HISTORY, endLsn, 0, untilMillis, 0, List.of(BASE));
             long toMillis = random.nextLong(100, untilMillis + 1);
             long wantedLsn = commitMillis.stream().limit(endLsn).takeWhile(millis -> millis <= toMillis).count();
             RestorePlan plan = RestorePlan.of(stretch, toMillis, stored);
@@ -58,7 +58,7 @@ class RestorePlanTest {
 
     @Test
     void aCommitHasTheSkewOfItsOwnServerAlsoInAPieceOfTheSuccessor() throws IOException {
-        Stretch stretch = new Stretch("s", new History(3, List.of(new WalPosition(2, 15))), 20, 0, 200, 0, List.of(BASE));
+        WalRange stretch = new WalRange("s", new History(3, List.of(new WalPosition(2, 15))), 20, 0, 200, 0, List.of(BASE));
         RestorePlan plan = RestorePlan.of(
                 stretch, 150, List.of(new WalPiece("s", 0, 2, 10, 99, 7_000), new WalPiece("s", 10, 3, 20, 200, 0)));
         assertEquals(List.of(7_000L, 7_000L, 0L), Stream.of(10L, 15L, 16L).map(plan.skews()::applyAsLong).toList());
@@ -66,7 +66,7 @@ class RestorePlanTest {
 
     @Test
     void aMissingPieceFailsThePlan() {
-        Stretch stretch = new Stretch("s", HISTORY, 30, 0, 300, 0, List.of(BASE));
+        WalRange stretch = new WalRange("s", HISTORY, 30, 0, 300, 0, List.of(BASE));
         assertThrows(IOException.class, () -> RestorePlan.of(stretch, 300,
                 List.of(new WalPiece("s", 0, 2, 10, 99, 0), new WalPiece("s", 20, 2, 30, 300, 0))));
     }

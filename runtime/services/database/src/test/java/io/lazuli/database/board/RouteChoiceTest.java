@@ -2,8 +2,8 @@ package io.lazuli.database.board;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.lazuli.database.board.Bulletin.Listing;
-import io.lazuli.database.board.Bulletin.Serves;
+import io.lazuli.database.board.AgentReport.Listing;
+import io.lazuli.database.board.AgentReport.Serves;
 import io.lazuli.database.model.ServerAddress;
 import io.lazuli.database.model.Topology;
 import java.util.List;

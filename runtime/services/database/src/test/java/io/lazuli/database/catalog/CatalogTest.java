@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.api.database.LoginApi;
-import io.lazuli.database.model.Checkup;
 import io.lazuli.database.model.DatabaseException;
 import io.lazuli.database.model.DatabaseException.Reason;
 import io.lazuli.database.model.DatabaseOptions;
@@ -13,9 +12,10 @@ import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.Definition.Life;
 import io.lazuli.database.model.Definition.NodeOrders;
+import io.lazuli.database.model.DiskPressure;
 import io.lazuli.database.model.ExtraLogin;
-import io.lazuli.database.model.Room;
 import io.lazuli.database.model.ServerFacts;
+import io.lazuli.database.model.ServerHealth;
 import io.lazuli.database.model.StartSettings;
 import io.lazuli.testsupport.TestSeed;
 import java.util.ArrayList;
@@ -69,23 +69,23 @@ class CatalogTest {
     void onlyTheSettingsThatAServerHasRefusedAreTakenBack() {
         DatabaseOptions options = DatabaseOptions.NONE.withSettings(
                 Map.of("shared_buffers", "1TB", "max_connections", "200", "work_mem", "8MB"), "");
-        Checkup checkup = new Checkup(Optional.empty(), 0, new StartSettings(Map.of("max_connections", "200"), 0),
-                Optional.of(new Checkup.Refusal(StartSettings.of(options), "No memory.")), ServerFacts.NONE);
+        ServerHealth checkup = new ServerHealth(Optional.empty(), 0, new StartSettings(Map.of("max_connections", "200"), 0),
+                Optional.of(new ServerHealth.Refusal(StartSettings.of(options), "No memory.")), ServerFacts.NONE);
         DatabaseStatus.Copy standby = new DatabaseStatus.Copy("b", DatabaseStatus.Role.STANDBY, true, 0, 0, 0, 1, 1, checkup);
-        DatabaseStatus status = new DatabaseStatus("1", DatabaseStatus.Health.READY, 1, 1, "a", 0, 3, Room.AMPLE,
+        DatabaseStatus status = new DatabaseStatus("1", DatabaseStatus.Health.READY, 1, 1, "a", 0, 3, DiskPressure.AMPLE,
                 List.of(primary(checkup.started()), standby), List.of());
         assertEquals(options.withSettings(Map.of("max_connections", "200", "work_mem", "8MB"),
                         "shared_buffers=1TB was taken back, because the server on b has not started with it. No memory."),
-                CatalogUpkeep.following(options, status));
+                CatalogReconciler.following(options, status));
         DatabaseOptions later = options.withSettings(Map.of("shared_buffers", "1GB"), "");
-        assertEquals(later, CatalogUpkeep.following(later, status));
-        assertEquals(options, CatalogUpkeep.following(options, new DatabaseStatus("1", DatabaseStatus.Health.READY, 1, 1, "a",
-                0, 3, Room.AMPLE, List.of(primary(StartSettings.of(options)), standby), List.of())));
+        assertEquals(later, CatalogReconciler.following(later, status));
+        assertEquals(options, CatalogReconciler.following(options, new DatabaseStatus("1", DatabaseStatus.Health.READY, 1, 1, "a",
+                0, 3, DiskPressure.AMPLE, List.of(primary(StartSettings.of(options)), standby), List.of())));
     }
 
     private static DatabaseStatus.Copy primary(StartSettings started) {
         return new DatabaseStatus.Copy("a", DatabaseStatus.Role.PRIMARY, true, 0, 0, 0, 1, 1,
-                new Checkup(Optional.empty(), 0, started, Optional.empty(), ServerFacts.NONE));
+                new ServerHealth(Optional.empty(), 0, started, Optional.empty(), ServerFacts.NONE));
     }
 
     @Test

@@ -9,8 +9,8 @@ import io.lazuli.database.model.DatabaseException.Reason;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.DatabaseStatus.Health;
 import io.lazuli.database.model.Definition.Life;
+import io.lazuli.database.model.DiskPressure;
 import io.lazuli.database.model.EngineOffer;
-import io.lazuli.database.model.Room;
 import io.lazuli.service.Hooks;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -83,7 +83,7 @@ class NodeRulesTest {
         List<DatabaseStatus.Copy> copies = nodes.stream()
                 .map(node -> new DatabaseStatus.Copy(node, DatabaseStatus.Role.STANDBY, true, 0, 0, 0, 0, 0)).toList();
         return NodeRules.refusal(order, CatalogTest.entry("1", "shop", Life.LIVE).definition(),
-                new DatabaseStatus("1", health, 1, 1, "", 0, 3, Room.AMPLE, copies, List.of()), List.of(offer)).orElse("");
+                new DatabaseStatus("1", health, 1, 1, "", 0, 3, DiskPressure.AMPLE, copies, List.of()), List.of(offer)).orElse("");
     }
 
     private static EngineOffer offer(String node, Integer... versions) {

@@ -9,7 +9,7 @@ import io.lazuli.database.model.DatabaseException.Reason;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.Definition.Life;
-import io.lazuli.database.model.Room;
+import io.lazuli.database.model.DiskPressure;
 import io.lazuli.database.model.Supervisors;
 import io.lazuli.service.databases.DatabaseUsers;
 import io.lazuli.service.documents.Documents;
@@ -34,7 +34,7 @@ class SlowSupervisorsTest implements Documents {
     private final Supervisors supervisors = (Supervisors) Proxy.newProxyInstance(Supervisors.class.getClassLoader(),
             new Class<?>[] {Supervisors.class}, (proxy, method, arguments) -> answer((Definition) arguments[0]));
     private final StoredCatalog catalog = new StoredCatalog(this, () -> true, () -> supervisors);
-    private final PasswordRolls rolls = new PasswordRolls(catalog, new Passwords(Keyring.NONE));
+    private final PasswordRotation rolls = new PasswordRotation(catalog, new Passwords(Keyring.NONE));
 
     @Test
     void oneThatDoesNotAnswerHidesNoOther() {
@@ -68,7 +68,7 @@ class SlowSupervisorsTest implements Documents {
     private CompletionStage<DatabaseStatus> answer(Definition definition) {
         return definition.id().equals("silent") ? CompletableFuture.failedStage(new DatabaseException(Reason.BUSY, "no answer"))
                 : CompletableFuture.completedStage(new DatabaseStatus(definition.id(), DatabaseStatus.Health.READY,
-                        appliedSerial, 1, "", 0, 1, Room.AMPLE, List.of(), List.of()));
+                        appliedSerial, 1, "", 0, 1, DiskPressure.AMPLE, List.of(), List.of()));
     }
 
     @Override

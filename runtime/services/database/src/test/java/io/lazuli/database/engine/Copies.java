@@ -5,13 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.ConfigFactory;
-import io.lazuli.database.model.Checkup;
 import io.lazuli.database.model.DatabaseOptions;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.Server;
-import io.lazuli.database.model.Server.Kinship;
 import io.lazuli.database.model.Server.Standbys;
+import io.lazuli.database.model.Server.WalRelation;
 import io.lazuli.database.model.ServerAddress;
+import io.lazuli.database.model.ServerHealth;
 import io.lazuli.database.model.ServerLinks;
 import io.lazuli.database.model.Upstream;
 import io.lazuli.database.model.WalPosition;
@@ -91,7 +91,7 @@ final class Copies {
         }
 
         /** It does not wait for the interval between probes. */
-        Checkup awaitCheckup(Predicate<Checkup> condition) throws Exception {
+        ServerHealth awaitCheckup(Predicate<ServerHealth> condition) throws Exception {
             await(() -> {
                 ((PostgresServer) server).hurryProbe();
                 return condition.test(server.checkup());
@@ -100,7 +100,7 @@ final class Copies {
         }
 
         /** Returns what a probe has found that began after this call. */
-        Checkup probe() throws Exception {
+        ServerHealth probe() throws Exception {
             long calledNanos = System.nanoTime();
             return awaitCheckup(
                     seen -> seen.probeAgeMillis() + 1 < TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - calledNanos));
@@ -117,7 +117,7 @@ final class Copies {
         /** Returns when it has replayed what the primary has. */
         void follow(Copy primary) throws Exception {
             fence();
-            assertEquals(Kinship.BEHIND, server.compare(primary.upstream()));
+            assertEquals(WalRelation.BEHIND, server.compare(primary.upstream()));
             server.follow(primary.upstream(), name, name);
             await(() -> server.observe().streaming() && primary.server.observe().flushedLsns().containsKey(name));
             catchUp(primary);

@@ -6,12 +6,12 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.api.database.LoginApi.Access;
-import io.lazuli.database.model.Checkup;
 import io.lazuli.database.model.DatabaseLocale;
 import io.lazuli.database.model.DatabaseOptions;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.ExtraLogin;
 import io.lazuli.database.model.ServerFacts;
+import io.lazuli.database.model.ServerHealth;
 import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.Needs;
 import io.lazuli.testsupport.Prerequisite;
@@ -234,7 +234,7 @@ class OptionsTest {
         copy.awaitCheckup(seen -> seen.facts().maxConnections() == 30 && seen.refusal().isEmpty());
 
         restart(UNICODE.withSettings(Map.of("max_connections", "30", "shared_buffers", "15TB"), ""));
-        Checkup refused = copy.server().checkup();
+        ServerHealth refused = copy.server().checkup();
         assertTrue(refused.refusal().orElseThrow().reason().contains("FATAL"), refused::toString);
         assertEquals(Map.of("max_connections", "30"), refused.started().values());
         restart(UNICODE);

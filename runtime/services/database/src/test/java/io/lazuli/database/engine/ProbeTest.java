@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.database.model.CancelledWaits;
-import io.lazuli.database.model.Checkup.Cause;
+import io.lazuli.database.model.ServerHealth.Cause;
 import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.Needs;
 import io.lazuli.testsupport.Prerequisite;

@@ -3,7 +3,7 @@ package io.lazuli.database.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lazuli.database.model.Server;
-import io.lazuli.database.model.Server.Kinship;
+import io.lazuli.database.model.Server.WalRelation;
 import io.lazuli.database.model.Upstream;
 import io.lazuli.database.model.WalPosition;
 import io.lazuli.testsupport.Area;
@@ -115,7 +115,7 @@ class RandomFailoverTest {
     private void join(Copies.Copy standby) throws Exception {
         Server server = standby.server();
         Upstream upstream = primary.upstream();
-        if (server.hasData() && server.compare(upstream) == Kinship.DIVERGED) {
+        if (server.hasData() && server.compare(upstream) == WalRelation.DIVERGED) {
             try {
                 server.rewind(upstream, standby.name());
                 System.out.println(standby.name() + " is rewound");
@@ -123,11 +123,11 @@ class RandomFailoverTest {
                 System.out.println(standby.name() + " cannot be rewound: " + e.getMessage());
             }
         }
-        if (!server.hasData() || server.compare(upstream) == Kinship.STRANGE) {
+        if (!server.hasData() || server.compare(upstream) == WalRelation.STRANGE) {
             server.copyFrom(upstream, standby.name());
             System.out.println(standby.name() + " is copied");
         }
-        assertEquals(Kinship.BEHIND, server.compare(upstream));
+        assertEquals(WalRelation.BEHIND, server.compare(upstream));
         server.follow(upstream, standby.name(), standby.name());
     }
 

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.database.model.Definition;
-import io.lazuli.database.model.Server.Kinship;
 import io.lazuli.database.model.Server.Standbys;
+import io.lazuli.database.model.Server.WalRelation;
 import io.lazuli.database.model.Upstream;
 import io.lazuli.database.model.WalPosition;
 import io.lazuli.testsupport.Area;
@@ -114,7 +114,7 @@ class ReplicationTest {
         assertTrue(standby.fence().compareTo(fenced) > 0);
         assertThrows(ExecutionException.class, commit::get);
         assertThrows(IOException.class, () -> primary.server().copyFrom(deposed, primary.name()));
-        assertEquals(Kinship.DIVERGED, standby.server().compare(primary.upstream()));
+        assertEquals(WalRelation.DIVERGED, standby.server().compare(primary.upstream()));
         standby.server().rewind(primary.upstream(), standby.name());
         standby.follow(primary);
         assertEquals("1", standby.sql(ROWS));
@@ -248,7 +248,7 @@ class ReplicationTest {
         }
         primary.server().checkpoint();
         Upstream upstream = primary.upstream();
-        assertEquals(Kinship.STRANGE, standby.server().compare(upstream));
+        assertEquals(WalRelation.STRANGE, standby.server().compare(upstream));
 
         String checkpointer = primary.admin("select pid from pg_stat_activity where backend_type = 'checkpointer'");
         Copies.signal("STOP", checkpointer);

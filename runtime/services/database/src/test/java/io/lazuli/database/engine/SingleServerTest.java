@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.database.model.Definition;
-import io.lazuli.database.model.Room;
+import io.lazuli.database.model.DiskPressure;
 import io.lazuli.database.model.Server.DamagedException;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.testsupport.Area;
@@ -142,12 +142,12 @@ class SingleServerTest {
         try (Connection idle = copy.login(0)) {
             Copies.run(idle, "create table low as select 1 n");
             Future<String> writer = copy.sqlUntil("begin; insert into low values (2); select pg_sleep(600)", "PgSleep");
-            limitUntil(Room.LOW, writer::isDone);
+            limitUntil(DiskPressure.LOW, writer::isDone);
             assertThrows(ExecutionException.class, writer::get);
             refused("25006", () -> Copies.run(idle, "insert into low values (3)"));
             Copies.run(idle, "begin read write; delete from low; commit");
             Copies.run(idle, "vacuum low");
-            copy.server().limitWrites(Room.AMPLE);
+            copy.server().limitWrites(DiskPressure.AMPLE);
             Copies.run(idle, "insert into low values (4)");
         }
     }
@@ -155,13 +155,13 @@ class SingleServerTest {
     @Test
     void fullDiskStopsSessionsThatOverrideTheDefault() throws Exception {
         copy.sql("create table big (t text)");
-        limitUntil(Room.FULL, () -> stateOf(GROW).equals("28000"));
-        limitUntil(Room.FULL, () -> stateOf("begin read write; truncate big; drop table big; commit").isEmpty());
-        copy.server().limitWrites(Room.AMPLE);
+        limitUntil(DiskPressure.FULL, () -> stateOf(GROW).equals("28000"));
+        limitUntil(DiskPressure.FULL, () -> stateOf("begin read write; truncate big; drop table big; commit").isEmpty());
+        copy.server().limitWrites(DiskPressure.AMPLE);
         refused("42P01", () -> copy.sql("table big"));
     }
 
-    private static void limitUntil(Room room, Callable<Boolean> condition) throws Exception {
+    private static void limitUntil(DiskPressure room, Callable<Boolean> condition) throws Exception {
         Copies.await(() -> {
             copy.server().limitWrites(room);
             return condition.call();

@@ -41,7 +41,7 @@ class SchedulerTest implements Documents, AccountBlobs {
     private final Queue<Runnable> duringQuery = new ArrayDeque<>();
     private final Queue<Runnable> beforePut = new ArrayDeque<>();
     private boolean upgraded = true;
-    private final Shelf shelf = new Shelf(this, start -> List.copyOf(texts.keySet()),
+    private final ReportStore shelf = new ReportStore(this, start -> List.copyOf(texts.keySet()),
             fake(Databases.class, (proxy, method, given) -> given == null ? databases()
                     : databases().stream().filter(one -> one.definition().name().equals(given[0])).findAny()), () -> upgraded);
     private int queries;
@@ -50,7 +50,7 @@ class SchedulerTest implements Documents, AccountBlobs {
     @Test
     void ofTwoNodesThatSeeADueTimeOneRunsIt() {
         schedule("shop");
-        Timetable seen = new Timetable(shelf.all());
+        ReportSchedules seen = new ReportSchedules(shelf.all());
         duringQuery.add(() -> node().begin(seen));
         node().begin(seen);
         node().begin(seen);
@@ -79,7 +79,7 @@ class SchedulerTest implements Documents, AccountBlobs {
         look();
         assertEquals(Map.of(), blobs);
         assertEquals("its result is beyond a limit: Too many rows.",
-                Replies.saved(shelf.of("shop", Optional.empty()), "sales").schedule().failure());
+                ReportViews.saved(shelf.of("shop", Optional.empty()), "sales").schedule().failure());
     }
 
     @Test
@@ -105,12 +105,12 @@ class SchedulerTest implements Documents, AccountBlobs {
     @Test
     void anotherProjectInheritsNothingEvenIfADeletionHasLeftTheBook() {
         schedule("shop");
-        Book ofBlue = shelf.of("shop", Optional.empty());
+        ReportCatalog ofBlue = shelf.of("shop", Optional.empty());
         projects.put("shop", "green");
         look();
         assertEquals(0, queries);
-        assertEquals(Book.empty("shop", "green"), shelf.of("shop", Optional.empty()));
-        assertThrows(ApiException.class, () -> shelf.change(ofBlue, Book::cleared));
+        assertEquals(ReportCatalog.empty("shop", "green"), shelf.of("shop", Optional.empty()));
+        assertThrows(ApiException.class, () -> shelf.change(ofBlue, ReportCatalog::cleared));
 
         shelf.forget(Resource.project("blue"), 0);
         projects.put("shop", "blue");
@@ -127,7 +127,7 @@ class SchedulerTest implements Documents, AccountBlobs {
 
     private void schedule(String database) {
         shelf.change(shelf.of(database, Optional.empty()),
-                book -> book.with(BookTest.report("sales", "select 1").with(ScheduleTest.schedule("@hourly"))));
+                book -> book.with(ReportCatalogTest.report("sales", "select 1").with(ScheduleTest.schedule("@hourly"))));
     }
 
     private Fault fault(String database) {
@@ -135,7 +135,7 @@ class SchedulerTest implements Documents, AccountBlobs {
     }
 
     private void look() {
-        node().begin(new Timetable(shelf.all()));
+        node().begin(new ReportSchedules(shelf.all()));
     }
 
     private Scheduler node() {

@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.database.model.Checkup;
-import io.lazuli.database.model.Checkup.Cause;
 import io.lazuli.database.model.DatabaseOptions;
 import io.lazuli.database.model.DatabaseStatus.Health;
+import io.lazuli.database.model.ServerHealth;
+import io.lazuli.database.model.ServerHealth.Cause;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,7 +29,7 @@ class FaultScenariosTest {
 
     private static void spoil(Cause cause, ModelNode... nodes) {
         for (ModelNode node : nodes) {
-            node.server.defect = Optional.of(new Checkup.Fault(cause, "is spoiled"));
+            node.server.defect = Optional.of(new ServerHealth.Fault(cause, "is spoiled"));
         }
     }
 

@@ -2,11 +2,11 @@ package io.lazuli.database.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.lazuli.database.copy.CopyKeeper;
+import io.lazuli.database.copy.CopyEnvironment;
+import io.lazuli.database.copy.CopyReconciler;
 import io.lazuli.database.copy.CopyRecord;
-import io.lazuli.database.copy.CopySite;
 import io.lazuli.database.model.Definition;
-import io.lazuli.database.model.Room;
+import io.lazuli.database.model.DiskPressure;
 import io.lazuli.database.plan.Order;
 import io.lazuli.database.plan.Report;
 import java.io.IOException;
@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** A storage node with the real keeper of a copy, and a disk in memory. */
-final class ModelNode implements CopySite {
+final class ModelNode implements CopyEnvironment {
 
     /** Ends a step as the death of the process does. */
     private static final class Crash extends Error {}
@@ -31,7 +31,7 @@ final class ModelNode implements CopySite {
     /** Nodes reach each other on the same side of a partition. The supervisor is on side 0. */
     int side;
     Report.Intent intent = Report.Intent.STAYS;
-    Room room = Room.AMPLE;
+    DiskPressure room = DiskPressure.AMPLE;
     List<String> extensions = List.of();
     /** As it was before the last start. */
     Disk olderDisk = Disk.EMPTY;
@@ -40,7 +40,7 @@ final class ModelNode implements CopySite {
 
     private final World world;
     private Optional<CopyRecord> record = Optional.empty();
-    private Optional<CopyKeeper> keeper = Optional.empty();
+    private Optional<CopyReconciler> keeper = Optional.empty();
     private Optional<Order> order = Optional.empty();
     private boolean stepping;
 
@@ -69,7 +69,7 @@ final class ModelNode implements CopySite {
         try {
             if (keeper.isEmpty()) {
                 olderDisk = new Disk(record, List.copyOf(server.log), server.hasData, server.foreign);
-                keeper = CopyKeeper.open(this, order, definition -> server);
+                keeper = CopyReconciler.open(this, order, definition -> server);
             } else if (order.filter(keeper.get()::isDismissedBy).isPresent()) {
                 restartWith(Disk.EMPTY);
             } else {
@@ -138,7 +138,7 @@ final class ModelNode implements CopySite {
 
     @Override
     public boolean hasRoomFor(long sizeBytes) {
-        return room == Room.AMPLE;
+        return room == DiskPressure.AMPLE;
     }
 
     @Override

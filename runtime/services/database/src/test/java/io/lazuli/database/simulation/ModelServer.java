@@ -3,12 +3,12 @@ package io.lazuli.database.simulation;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.database.model.CancelledWaits;
-import io.lazuli.database.model.Checkup;
 import io.lazuli.database.model.Definition;
-import io.lazuli.database.model.Room;
+import io.lazuli.database.model.DiskPressure;
 import io.lazuli.database.model.Server;
 import io.lazuli.database.model.ServerAddress;
 import io.lazuli.database.model.ServerFacts;
+import io.lazuli.database.model.ServerHealth;
 import io.lazuli.database.model.StartSettings;
 import io.lazuli.database.model.Upstream;
 import io.lazuli.database.model.WalPosition;
@@ -41,11 +41,11 @@ final class ModelServer implements Server {
     boolean refusesChanges;
     boolean foreign;
     /** What its next probe finds. */
-    Optional<Checkup.Fault> defect = Optional.empty();
+    Optional<ServerHealth.Fault> defect = Optional.empty();
     /** It does not start with other values than these. */
     Predicate<StartSettings> startsWith = any -> true;
     int starts;
-    Room writeLimit = Room.AMPLE;
+    DiskPressure writeLimit = DiskPressure.AMPLE;
 
     private final World world;
     private final ModelNode node;
@@ -57,8 +57,8 @@ final class ModelServer implements Server {
     private String applicationName = "";
     private StartSettings wanted = StartSettings.NONE;
     private StartSettings started = StartSettings.NONE;
-    private Optional<Checkup.Refusal> refusal = Optional.empty();
-    private Optional<Checkup.Fault> fault = Optional.empty();
+    private Optional<ServerHealth.Refusal> refusal = Optional.empty();
+    private Optional<ServerHealth.Fault> fault = Optional.empty();
     private long probedAtMillis;
 
     ModelServer(World world, ModelNode node) {
@@ -132,12 +132,12 @@ final class ModelServer implements Server {
     }
 
     @Override
-    public Checkup checkup() {
+    public ServerHealth checkup() {
         if (mode != Mode.STOPPED && world.nowMillis - probedAtMillis >= PROBE_INTERVAL_MILLIS + world.random.nextInt(500)) {
             probedAtMillis = world.nowMillis;
             fault = defect;
         }
-        return new Checkup(fault, world.nowMillis - probedAtMillis, started, refusal, ServerFacts.NONE);
+        return new ServerHealth(fault, world.nowMillis - probedAtMillis, started, refusal, ServerFacts.NONE);
     }
 
     @Override
@@ -163,7 +163,7 @@ final class ModelServer implements Server {
         node.mayBeDisturbed();
         if (mode != Mode.STANDBY) {
             starts++;
-            refusal = Optional.of(new Checkup.Refusal(wanted, "no memory")).filter(any -> !startsWith.test(wanted));
+            refusal = Optional.of(new ServerHealth.Refusal(wanted, "no memory")).filter(any -> !startsWith.test(wanted));
             started = refusal.isEmpty() ? wanted : new StartSettings(started.values(), wanted.restarts());
         }
         boolean crashes = crashesInReplay && mode == Mode.STANDBY;
@@ -176,9 +176,9 @@ final class ModelServer implements Server {
     }
 
     @Override
-    public Kinship compare(Upstream upstream) throws IOException {
+    public WalRelation compare(Upstream upstream) throws IOException {
         expect(Mode.STANDBY);
-        return isPrefixOf(primaryAt(upstream)) ? Kinship.BEHIND : Kinship.DIVERGED;
+        return isPrefixOf(primaryAt(upstream)) ? WalRelation.BEHIND : WalRelation.DIVERGED;
     }
 
     @Override
@@ -199,12 +199,12 @@ final class ModelServer implements Server {
         if (walledIn) {
             world.run(CONNECT_TIMEOUT_MILLIS);
         }
-        Optional<Checkup.Fault> lacking = primaryAt(upstream).defect.filter(known -> known.cause() == Checkup.Cause.FILES);
+        Optional<ServerHealth.Fault> lacking = primaryAt(upstream).defect.filter(known -> known.cause() == ServerHealth.Cause.FILES);
         kill();
         hasData = false;
         corrupt = false;
         foreign = false;
-        defect = defect.filter(known -> known.cause() != Checkup.Cause.FILES).or(() -> lacking);
+        defect = defect.filter(known -> known.cause() != ServerHealth.Cause.FILES).or(() -> lacking);
         fault = Optional.empty();
         log.clear();
         node.mayBeDisturbed();
@@ -238,7 +238,7 @@ final class ModelServer implements Server {
     }
 
     @Override
-    public void limitWrites(Room room) throws IOException {
+    public void limitWrites(DiskPressure room) throws IOException {
         expect(Mode.PRIMARY);
         writeLimit = room;
     }

@@ -10,7 +10,7 @@ import io.lazuli.database.model.DatabaseException;
 import io.lazuli.database.model.DatabaseStatus.Health;
 import io.lazuli.database.model.Definition.Life;
 import io.lazuli.database.model.Definition.NodeOrders;
-import io.lazuli.database.model.Room;
+import io.lazuli.database.model.DiskPressure;
 import io.lazuli.database.plan.DatabaseState;
 import io.lazuli.database.plan.Report;
 import java.util.List;
@@ -93,11 +93,11 @@ class ScenariosTest {
         c.die(true);
         world.run(LONG_MILLIS);
         b.server.corrupt = true;
-        b.room = Room.FULL;
+        b.room = DiskPressure.FULL;
         world.run(LONG_MILLIS);
         world.awaitCommits();
         assertTrue(b.server.corrupt);
-        assertEquals(Room.FULL, world.status().room());
+        assertEquals(DiskPressure.FULL, world.status().room());
     }
 
     @Test
@@ -113,7 +113,7 @@ class ScenariosTest {
 
     @Test
     void twoDamagedStandbysKeepTheirVotesWhileOneLacksRoom() {
-        c.room = Room.LOW;
+        c.room = DiskPressure.LOW;
         world.run(LONG_MILLIS);
         world.storeServes = false;
         b.server.corrupt = true;
@@ -127,7 +127,7 @@ class ScenariosTest {
     @Test
     void damagedStandbyWithoutRoomForAFreshCopyMovesToAnotherNode() {
         world.addNode();
-        c.room = Room.LOW;
+        c.room = DiskPressure.LOW;
         c.server.corrupt = true;
         world.await("the move", () -> world.state.places().equals(List.of("a", "b", "d")));
         world.awaitReady();
@@ -146,14 +146,14 @@ class ScenariosTest {
         a.server.refusesChanges = true;
         world.define(Life.LIVE, NodeOrders.NONE);
         world.run(LONG_MILLIS);
-        world.nodes.values().forEach(node -> node.room = Room.FULL);
-        world.await("the limit", () -> a.server.writeLimit == Room.FULL);
+        world.nodes.values().forEach(node -> node.room = DiskPressure.FULL);
+        world.await("the limit", () -> a.server.writeLimit == DiskPressure.FULL);
     }
 
     @Test
     void copyThatHasNoRoomMovesToAnotherNode() {
         world.addNode();
-        c.room = Room.LOW;
+        c.room = DiskPressure.LOW;
         c.restartWith(ModelNode.Disk.EMPTY);
         world.awaitReady();
         assertEquals(List.of("a", "b", "d"), world.state.places());
@@ -340,13 +340,13 @@ class ScenariosTest {
 
     @Test
     void oneFullDiskStopsItsCopyAndTwoStopTheWrites() {
-        a.room = Room.FULL;
+        a.room = DiskPressure.FULL;
         world.run(LONG_MILLIS);
         assertEquals(Health.DEGRADED, world.status().health());
-        assertEquals(Room.AMPLE, world.status().room());
-        b.room = Room.LOW;
+        assertEquals(DiskPressure.AMPLE, world.status().room());
+        b.room = DiskPressure.LOW;
         world.run(LONG_MILLIS);
-        assertEquals(Room.LOW, world.status().room());
+        assertEquals(DiskPressure.LOW, world.status().room());
     }
 
     @Test

@@ -2,11 +2,11 @@ package io.lazuli.database.simulation;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.database.model.Checkup;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.Definition.NodeOrders;
-import io.lazuli.database.model.Room;
+import io.lazuli.database.model.DiskPressure;
+import io.lazuli.database.model.ServerHealth;
 import io.lazuli.database.plan.Planner;
 import io.lazuli.database.plan.Report;
 import io.lazuli.testsupport.Area;
@@ -80,7 +80,7 @@ class SimulationTest {
                     world.addNode();
                 }
             }
-            case 16 -> node.room = random.nextBoolean() ? Room.LOW : Room.FULL;
+            case 16 -> node.room = random.nextBoolean() ? DiskPressure.LOW : DiskPressure.FULL;
             case 17 -> node.server.corrupt = true;
             case 18 -> {
                 // The copy loses its vote, as if it had lost its disk.
@@ -88,7 +88,7 @@ class SimulationTest {
                     node.server.promoteByHand();
                 }
             }
-            case 19 -> node.server.defect = Optional.of(new Checkup.Fault(Checkup.Cause.MACHINE, "has a disk that fails"));
+            case 19 -> node.server.defect = Optional.of(new ServerHealth.Fault(ServerHealth.Cause.MACHINE, "has a disk that fails"));
             case 20 -> world.define(world.state.definition().options().restarted());
             default -> heal(world);
         }
@@ -100,7 +100,7 @@ class SimulationTest {
             node.up = true;
             node.paused = false;
             node.side = 0;
-            node.room = Room.AMPLE;
+            node.room = DiskPressure.AMPLE;
             node.server.defect = Optional.empty();
             node.intent = Report.Intent.STAYS;
         }

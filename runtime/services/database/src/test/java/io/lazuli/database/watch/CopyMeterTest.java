@@ -6,8 +6,8 @@ import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.DatabaseStatus.Role;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.Definition.Life;
+import io.lazuli.database.model.DiskPressure;
 import io.lazuli.database.model.LocalCopies.LocalCopy;
-import io.lazuli.database.model.Room;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,6 +40,6 @@ class CopyMeterTest {
 
     private static LocalCopy copy(String name, Life life, Role role) {
         return new LocalCopy(new Definition("1f", 1, name, "red", 15, life, List.of(), "", Definition.NodeOrders.NONE),
-                new DatabaseStatus.Copy("node-1", role, true, 0, 1_000, 0, 1, 9500), Room.AMPLE);
+                new DatabaseStatus.Copy("node-1", role, true, 0, 1_000, 0, 1, 9500), DiskPressure.AMPLE);
     }
 }

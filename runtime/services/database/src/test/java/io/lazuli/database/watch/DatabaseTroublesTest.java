@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.api.Resource;
 import io.lazuli.api.database.ArchiveApi.Archive;
 import io.lazuli.api.monitor.TroubleApi.Trouble;
-import io.lazuli.database.model.Checkup;
 import io.lazuli.database.model.DatabaseStatus;
 import io.lazuli.database.model.DatabaseStatus.Health;
-import io.lazuli.database.model.Room;
+import io.lazuli.database.model.DiskPressure;
 import io.lazuli.database.model.ServerFacts;
+import io.lazuli.database.model.ServerHealth;
 import io.lazuli.database.model.StartSettings;
 import java.util.List;
 import java.util.Optional;
@@ -21,13 +21,13 @@ class DatabaseTroublesTest {
     @Test
     void anOrdinaryStartOrSwitchoverIsNoTrouble() {
         for (Health health : List.of(Health.CREATING, Health.CHANGING, Health.READY)) {
-            assertEquals(List.of(), troubles(health, Room.AMPLE));
+            assertEquals(List.of(), troubles(health, DiskPressure.AMPLE));
         }
     }
 
     @Test
     void aDatabaseThatWaitsTellsItsOwnReadersForWhom() {
-        Trouble trouble = troubles(Health.WAITING, Room.AMPLE, "it waits for c").getFirst();
+        Trouble trouble = troubles(Health.WAITING, DiskPressure.AMPLE, "it waits for c").getFirst();
         assertEquals(Resource.database("shop"), trouble.resource());
         assertEquals("it waits for c", trouble.cause());
         assertTrue(trouble.remedy().contains("lazuli database show shop"), trouble.remedy());
@@ -37,7 +37,7 @@ class DatabaseTroublesTest {
     void lackOfRoomAndOfCopiesAreBothTold() {
         assertEquals(
                 List.of("the database shop is read-only for lack of room", "the database shop serves with too few copies"),
-                troubles(Health.DEGRADED, Room.LOW).stream().map(Trouble::problem).toList());
+                troubles(Health.DEGRADED, DiskPressure.LOW).stream().map(Trouble::problem).toList());
     }
 
     @Test
@@ -79,19 +79,19 @@ class DatabaseTroublesTest {
     /** The one on a is the primary. */
     private static DatabaseStatus.Copy copy(String node, int connections, ServerFacts facts) {
         return new DatabaseStatus.Copy(node, node.equals("a") ? DatabaseStatus.Role.PRIMARY : DatabaseStatus.Role.STANDBY, true,
-                0, 0, connections, 1, 1, new Checkup(Optional.empty(), 0, StartSettings.NONE, Optional.empty(), facts));
+                0, 0, connections, 1, 1, new ServerHealth(Optional.empty(), 0, StartSettings.NONE, Optional.empty(), facts));
     }
 
     private static List<Trouble> problems(DatabaseStatus.Copy... copies) {
         return DatabaseTroubles.of(
-                "shop", new DatabaseStatus("1f", Health.READY, 1, 1, "a", 0, 3, Room.AMPLE, List.of(copies), List.of()));
+                "shop", new DatabaseStatus("1f", Health.READY, 1, 1, "a", 0, 3, DiskPressure.AMPLE, List.of(copies), List.of()));
     }
 
     private static Archive archive(String failure, String testFailure) {
         return new Archive("shop", "red", "1f", 15, 0, 0, List.of(), 0, 0, failure, testFailure);
     }
 
-    private static List<Trouble> troubles(Health health, Room room, String... problems) {
+    private static List<Trouble> troubles(Health health, DiskPressure room, String... problems) {
         return DatabaseTroubles.of("shop", new DatabaseStatus("1f", health, 1, 1, "a", 0, 3, room, List.of(), List.of(problems)));
     }
 }

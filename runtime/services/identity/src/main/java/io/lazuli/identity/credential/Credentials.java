@@ -3,9 +3,9 @@ package io.lazuli.identity.credential;
 import io.lazuli.identity.directory.Directory;
 import io.lazuli.identity.directory.Draft;
 import io.lazuli.identity.directory.Fact.Factors;
-import io.lazuli.identity.directory.Fact.Standing;
+import io.lazuli.identity.directory.Fact.SessionValidity;
 import io.lazuli.identity.directory.Fact.User;
-import io.lazuli.identity.directory.Names;
+import io.lazuli.identity.directory.IdentityNames;
 import io.lazuli.identity.directory.Secret;
 import io.lazuli.identity.directory.StoredName;
 import io.lazuli.identity.directory.Tickets;
@@ -27,7 +27,7 @@ public record Credentials(Keys keys, Tickets tickets, Passwords passwords) {
     public sealed interface Verdict {}
 
     /** @param standing as it was when the secret was read */
-    public record Right(User user, Standing standing) implements Verdict {}
+    public record Right(User user, SessionValidity standing) implements Verdict {}
 
     /** @param user if the name is somebody's */
     public record Wrong(Optional<User> user) implements Verdict {}
@@ -47,7 +47,7 @@ public record Credentials(Keys keys, Tickets tickets, Passwords passwords) {
         Directory directory = lease().now().directory();
         Optional<User> user = directory.named(User.class, name).filter(found -> found.provider().equals(Principal.LOCAL));
         String counter = user.map(found -> "password " + found.id() + " " + directory.standingOf(found.id()).epoch() + " "
-                + browser.apply(found)).orElse("stranger " + Names.normal(name));
+                + browser.apply(found)).orElse("stranger " + IdentityNames.normal(name));
         return counted(counter, directory, user, () -> passwords.matches(password,
                 lease().rows().secret(Secret.PASSWORD, user.map(User::id).orElse("nobody"))));
     }
@@ -105,14 +105,14 @@ public record Credentials(Keys keys, Tickets tickets, Passwords passwords) {
      *
      * @param allowed is asked in the same change, so of two that use one link only one succeeds
      */
-    public Optional<Standing> setPassword(User user, String password, Predicate<Directory> allowed) {
+    public Optional<SessionValidity> setPassword(User user, String password, Predicate<Directory> allowed) {
         String hash = passwords.hash(password);
         return lease().change(draft -> allowed.test(draft.before()) ? Optional.of(replacePassword(draft, user.id(), hash))
                 : Optional.empty());
     }
 
     /** @param hash empty for no password */
-    public Standing replacePassword(Draft draft, String userId, String hash) {
+    public SessionValidity replacePassword(Draft draft, String userId, String hash) {
         Factors factors = draft.before().factorsOf(userId);
         draft.putSecret(Secret.PASSWORD, userId, hash);
         draft.deleteSecret(Secret.LINK, userId);
@@ -121,7 +121,7 @@ public record Credentials(Keys keys, Tickets tickets, Passwords passwords) {
     }
 
     /** As {@link #setPassword}. It ends all sessions, because somebody else may have had the former authenticator. */
-    public Optional<Standing> setTotp(User user, String seed, Predicate<Directory> allowed) {
+    public Optional<SessionValidity> setTotp(User user, String seed, Predicate<Directory> allowed) {
         return lease().change(draft -> {
             if (!allowed.test(draft.before())) {
                 return Optional.empty();
@@ -133,8 +133,8 @@ public record Credentials(Keys keys, Tickets tickets, Passwords passwords) {
         });
     }
 
-    private Standing renew(Draft draft, String userId) {
-        Standing standing = draft.before().standingOf(userId);
+    private SessionValidity renew(Draft draft, String userId) {
+        SessionValidity standing = draft.before().standingOf(userId);
         return draft.put(standing.renewed(standing.disabled(), keys.randoms().number(), keys.clock().epochMillis()));
     }
 

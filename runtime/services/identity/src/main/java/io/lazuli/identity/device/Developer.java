@@ -4,7 +4,7 @@ import io.lazuli.api.Caller;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Resource;
 import io.lazuli.identity.directory.Fact.Grant;
-import io.lazuli.identity.directory.Fact.Standing;
+import io.lazuli.identity.directory.Fact.SessionValidity;
 import io.lazuli.identity.directory.Fact.User;
 import io.lazuli.identity.token.Keys;
 import io.lazuli.kernel.Blocking;
@@ -32,7 +32,7 @@ public record Developer(boolean development, Keys keys, Projects projects) {
         keys.lease().apply(draft -> {
             if (draft.before().named(User.class, NAME).isEmpty()) {
                 User user = draft.create(new User(keys.randoms().guid(), NAME, Principal.LOCAL, "", "", nowMillis));
-                draft.put(Standing.first(user.id(), keys.randoms().number()));
+                draft.put(SessionValidity.first(user.id(), keys.randoms().number()));
                 project.ifPresent(owner -> draft.put(new Grant(user.id(), new RoleGrant("user/" + NAME,
                         DataRole.BLOB_DATA_CONTRIBUTOR.word(), account.toString(), owner, Caller.ADMIN.principal(), nowMillis))));
             }

@@ -3,10 +3,10 @@ package io.lazuli.identity.device;
 import io.lazuli.api.Resource;
 import io.lazuli.identity.directory.Fact.User;
 import io.lazuli.identity.directory.Randoms;
+import io.lazuli.identity.token.ClearingCache;
 import io.lazuli.identity.token.DirectoryLease;
-import io.lazuli.identity.token.Recent;
+import io.lazuli.identity.token.IdentityExecutor;
 import io.lazuli.identity.token.Snapshot;
-import io.lazuli.identity.token.Work;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.pacing.TokenBuckets;
 import io.lazuli.security.identity.DevicePasswords;
@@ -53,13 +53,13 @@ public final class DeviceChecks implements DevicePasswords {
     private final DeviceRows rows;
     private final Supplier<AuditTrail> audit;
     private final Clock clock;
-    private final Work work = new Work("checks of device passwords", MAX_READS);
+    private final IdentityExecutor work = new IdentityExecutor("checks of device passwords", MAX_READS);
     private final TokenBuckets guesses = new TokenBuckets(GUESSES, GUESS_INTERVAL_MILLIS, MAX_ADDRESSES);
-    private final Recent<OfUser> devices = new Recent<>(MAX_CACHED_CHARACTERS);
+    private final ClearingCache<OfUser> devices = new ClearingCache<>(MAX_CACHED_CHARACTERS);
     /** By the digest of address, user and password. */
-    private final Recent<DeviceLogin> accepted = new Recent<>(MAX_CACHED_CHARACTERS);
+    private final ClearingCache<DeviceLogin> accepted = new ClearingCache<>(MAX_CACHED_CHARACTERS);
     /** The same. A device that repeats its old password does not guess. */
-    private final Recent<Boolean> refused = new Recent<>(MAX_CACHED_CHARACTERS);
+    private final ClearingCache<Boolean> refused = new ClearingCache<>(MAX_CACHED_CHARACTERS);
     private final LongAdder refusals = new LongAdder();
 
     public DeviceChecks(DirectoryLease lease, DeviceRows rows, Supplier<AuditTrail> audit, Clock clock) {

@@ -9,9 +9,9 @@ import io.lazuli.api.Routes;
 import io.lazuli.api.identity.DeviceApi;
 import io.lazuli.identity.directory.Directory;
 import io.lazuli.identity.directory.Draft;
-import io.lazuli.identity.directory.Fact.Standing;
+import io.lazuli.identity.directory.Fact.SessionValidity;
 import io.lazuli.identity.directory.Fact.User;
-import io.lazuli.identity.directory.Names;
+import io.lazuli.identity.directory.IdentityNames;
 import io.lazuli.identity.directory.Principals;
 import io.lazuli.identity.directory.Randoms;
 import io.lazuli.identity.directory.Secret;
@@ -71,7 +71,7 @@ public record DeviceRoutes(
         if (!level.hasReached(FormatLevel.SYNC)) {
             throw ApiException.nodesTooOld("device passwords", FormatLevel.SYNC);
         }
-        return Names.label("a device", newName);
+        return IdentityNames.label("a device", newName);
     }
 
     private DeviceApi.Added addOwn(String name, Call call) {
@@ -98,7 +98,7 @@ public record DeviceRoutes(
         long nowMillis = keys.clock().epochMillis();
         return keys.lease().change(draft -> {
             User user = whose.apply(draft.before());
-            Standing standing = draft.before().standingOf(user.id());
+            SessionValidity standing = draft.before().standingOf(user.id());
             if (standing.disabled()) {
                 throw new ApiException(409, "UserDisabled", "the user is disabled; enable it first");
             }
@@ -137,7 +137,7 @@ public record DeviceRoutes(
     }
 
     private Empty revoke(String given, Function<Directory, User> whose) {
-        String name = Names.normal(given);
+        String name = IdentityNames.normal(given);
         rows.forgetUse(keys.lease().change(draft -> {
             User user = whose.apply(draft.before());
             List<Device> devices = rows.of(user.id());
@@ -155,7 +155,7 @@ public record DeviceRoutes(
                 warnings());
     }
 
-    private DeviceApi.Device shown(Device device, Standing standing, Optional<Long> lastUse) {
+    private DeviceApi.Device shown(Device device, SessionValidity standing, Optional<Long> lastUse) {
         return new DeviceApi.Device(device.name(), ApiJson.word(device.state(standing, keys.clock().epochMillis())),
                 device.createdAtMillis(), device.createdBy(), lastUse.orElse(null),
                 device.endMillis() == Device.NO_END ? null : device.endMillis());
@@ -170,7 +170,7 @@ public record DeviceRoutes(
     }
 
     private static ApiException notFound(String name) {
-        return new ApiException(404, "DeviceNotFound", "there is no device '" + Names.cleaned(name) + "'");
+        return new ApiException(404, "DeviceNotFound", "there is no device '" + IdentityNames.cleaned(name) + "'");
     }
 
     private static ApiException noUser() {

@@ -2,7 +2,7 @@ package io.lazuli.identity.device;
 
 import io.lazuli.identity.directory.Directory;
 import io.lazuli.identity.directory.Fact.User;
-import io.lazuli.identity.directory.Names;
+import io.lazuli.identity.directory.IdentityNames;
 import io.lazuli.security.identity.Principal;
 import java.util.List;
 import java.util.stream.Stream;
@@ -20,7 +20,7 @@ final class DeviceUsers {
 
     /** Several users may have one such name. The password tells them apart. Windows may put a domain before it. */
     static List<User> named(Directory directory, String typed) {
-        String name = Names.normal(typed.substring(typed.lastIndexOf('\\') + 1));
+        String name = IdentityNames.normal(typed.substring(typed.lastIndexOf('\\') + 1));
         Stream<User> byId = name.length() <= ID_CHARS ? Stream.empty()
                 : directory.withIdFrom(User.class, name.substring(name.length() - ID_CHARS));
         return Stream.concat(directory.named(User.class, name).stream(), byId).filter(user -> nameOf(user).equals(name))

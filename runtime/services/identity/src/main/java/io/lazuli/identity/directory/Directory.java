@@ -5,7 +5,7 @@ import io.lazuli.identity.directory.Fact.Factors;
 import io.lazuli.identity.directory.Fact.Grant;
 import io.lazuli.identity.directory.Fact.Group;
 import io.lazuli.identity.directory.Fact.Memberships;
-import io.lazuli.identity.directory.Fact.Standing;
+import io.lazuli.identity.directory.Fact.SessionValidity;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +44,7 @@ public final class Directory {
     }
 
     /** Where a fact is stored. */
-    record Place(Class<? extends Fact> kind, String id) {}
+    record FactKey(Class<? extends Fact> kind, String id) {}
 
     private final long revision;
     private final Map<Class<?>, Table> tables;
@@ -55,7 +55,7 @@ public final class Directory {
     }
 
     /** @param changes empty for a fact that is deleted */
-    Directory with(long otherRevision, Map<Place, Optional<Fact>> changes) {
+    Directory with(long otherRevision, Map<FactKey, Optional<Fact>> changes) {
         Map<Class<?>, Table> changed = new HashMap<>();
         changes.forEach((place, fact) -> changed.computeIfAbsent(place.kind(), kind -> table(kind).copy()).set(place.id(), fact));
         tables.forEach(changed::putIfAbsent);
@@ -73,14 +73,14 @@ public final class Directory {
 
     /** It takes the name in any letter case, or the id. */
     public <T extends Fact.Named> Optional<T> named(Class<T> kind, String name) {
-        String normal = Names.normal(name);
+        String normal = IdentityNames.normal(name);
         return Optional.ofNullable(kind.cast(table(kind).byName().get(normal))).or(() -> find(kind, normal));
     }
 
     /** @throws ApiException 404 if there is none */
     public <T extends Fact.Named> T require(Class<T> kind, String name) {
         return named(kind, name).orElseThrow(() -> new ApiException(404, StoredNames.of(kind) + "NotFound",
-                "there is no " + StoredNames.inLowerCase(kind) + " '" + Names.cleaned(name) + "'"));
+                "there is no " + StoredNames.inLowerCase(kind) + " '" + IdentityNames.cleaned(name) + "'"));
     }
 
     /** By name if they have one, else by id. */
@@ -102,8 +102,8 @@ public final class Directory {
         return table(Grant.class).byId().subMap(holderId + " ", holderId + "!").values().stream().map(Grant.class::cast);
     }
 
-    public Standing standingOf(String id) {
-        return find(Standing.class, id).orElseGet(() -> Standing.first(id, 0));
+    public SessionValidity standingOf(String id) {
+        return find(SessionValidity.class, id).orElseGet(() -> SessionValidity.first(id, 0));
     }
 
     public Factors factorsOf(String id) {

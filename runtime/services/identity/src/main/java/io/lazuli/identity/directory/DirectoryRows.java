@@ -81,7 +81,7 @@ public final class DirectoryRows {
         for (int load = 0; now.isEmpty() && load < MAX_LOADS; load++) {
             // Rows that change during the scan are set right by the log.
             long revision = rows.get(REVISION).map(FencedRows::text).map(Long::parseLong).orElse(0L);
-            Map<Directory.Place, Optional<Fact>> all = new HashMap<>();
+            Map<Directory.FactKey, Optional<Fact>> all = new HashMap<>();
             rows.scan("f/", "f0").forEach(row -> decode(FencedRows.text(row.key()), FencedRows.text(row.value()), all));
             now = followed(Directory.EMPTY.with(revision, all));
         }
@@ -90,7 +90,7 @@ public final class DirectoryRows {
 
     private Optional<Directory> followed(Directory known) {
         long revision = known.revision();
-        Map<Directory.Place, Optional<Fact>> changes = new HashMap<>();
+        Map<Directory.FactKey, Optional<Fact>> changes = new HashMap<>();
         for (Row row : rows.scan(logKey(revision + 1), "l0").toList()) {
             Logged logged = ApiJson.read(row.value(), Logged.class);
             if (logged.revision() != ++revision || !logged.complete()) {
@@ -101,10 +101,10 @@ public final class DirectoryRows {
         return Optional.of(revision == known.revision() ? known : known.with(revision, changes));
     }
 
-    private static void decode(String key, String json, Map<Directory.Place, Optional<Fact>> into) {
+    private static void decode(String key, String json, Map<Directory.FactKey, Optional<Fact>> into) {
         String[] parts = key.split("/", 3);
         Class<? extends Fact> kind = KINDS.get(parts[1]);
-        into.put(new Directory.Place(kind, parts[2]), json.isEmpty() ? Optional.empty() : Optional.of(ApiJson.read(json, kind)));
+        into.put(new Directory.FactKey(kind, parts[2]), json.isEmpty() ? Optional.empty() : Optional.of(ApiJson.read(json, kind)));
     }
 
     /** @param current reads the directory as it is now */

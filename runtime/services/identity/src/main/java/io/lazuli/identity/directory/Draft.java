@@ -25,7 +25,7 @@ public final class Draft {
             User.class, 20_000, Grant.class, 50_000, Key.class, 32, Fact.Revoked.class, 50_000);
 
     private final Directory directory;
-    private final Map<Directory.Place, Optional<Fact>> facts = new LinkedHashMap<>();
+    private final Map<Directory.FactKey, Optional<Fact>> facts = new LinkedHashMap<>();
     private final Map<String, Optional<String>> secrets = new LinkedHashMap<>();
 
     Draft(Directory directory) {
@@ -42,7 +42,7 @@ public final class Draft {
     }
 
     public <T extends Fact> T put(T fact) {
-        Directory.Place place = new Directory.Place(fact.getClass(), fact.id());
+        Directory.FactKey place = new Directory.FactKey(fact.getClass(), fact.id());
         if (directory.find(place.kind(), place.id()).filter(fact::equals).isPresent()) {
             facts.remove(place);
         } else {
@@ -63,7 +63,7 @@ public final class Draft {
 
     public void delete(Class<? extends Fact> kind, String id) {
         if (directory.find(kind, id).isPresent()) {
-            facts.put(new Directory.Place(kind, id), Optional.empty());
+            facts.put(new Directory.FactKey(kind, id), Optional.empty());
         }
     }
 
@@ -103,7 +103,7 @@ public final class Draft {
         return facts.isEmpty() && secrets.isEmpty();
     }
 
-    Map<Directory.Place, Optional<Fact>> facts() {
+    Map<Directory.FactKey, Optional<Fact>> facts() {
         return facts;
     }
 
@@ -114,7 +114,7 @@ public final class Draft {
     /** @throws ApiException 409 if the change makes a kind grow beyond its limit */
     void checkLimits() {
         Directory after = after();
-        facts.keySet().stream().map(Directory.Place::kind).distinct().forEach(kind -> {
+        facts.keySet().stream().map(Directory.FactKey::kind).distinct().forEach(kind -> {
             int limit = LIMITS.getOrDefault(kind, Integer.MAX_VALUE);
             if (after.count(kind) > Math.max(limit, directory.count(kind))) {
                 throw limitReached(limit, StoredNames.inLowerCase(kind) + "s in a cloud");

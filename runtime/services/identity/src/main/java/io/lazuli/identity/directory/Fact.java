@@ -14,7 +14,7 @@ public sealed interface Fact {
 
     /** All kinds. */
     List<Class<? extends Fact>> KINDS = List.of(Provider.class, Discovery.class, Group.class, Client.class, Workload.class,
-            User.class, Factors.class, Standing.class, Memberships.class, Asserted.class, Grant.class, Key.class, Salt.class,
+            User.class, Factors.class, SessionValidity.class, Memberships.class, Asserted.class, Grant.class, Key.class, Salt.class,
             Removed.class, Arriving.class, Revoked.class);
 
     /** Unique within its kind. What belongs to a principal or a provider has the id of that. */
@@ -116,17 +116,17 @@ public sealed interface Fact {
      * @param ended the numbers of further sessions that have ended, ascending
      */
     @StoredName("Standing")
-    record Standing(String id, boolean disabled, long epoch, long epochAtMillis, long endedUpTo, List<Long> ended)
+    record SessionValidity(String id, boolean disabled, long epoch, long epochAtMillis, long endedUpTo, List<Long> ended)
             implements Fact {
 
         private static final int MAX_ENDED = 32;
 
-        public static Standing first(String id, long epoch) {
-            return new Standing(id, false, epoch, 0, 0, List.of());
+        public static SessionValidity first(String id, long epoch) {
+            return new SessionValidity(id, false, epoch, 0, 0, List.of());
         }
 
-        public Standing renewed(boolean nowDisabled, long otherEpoch, long nowMillis) {
-            return new Standing(id, nowDisabled, otherEpoch, nowMillis, 0, List.of());
+        public SessionValidity renewed(boolean nowDisabled, long otherEpoch, long nowMillis) {
+            return new SessionValidity(id, nowDisabled, otherEpoch, nowMillis, 0, List.of());
         }
 
         public boolean hasEnded(long session) {
@@ -134,13 +134,13 @@ public sealed interface Fact {
         }
 
         /** The oldest of too many folds into {@code endedUpTo}, so none is forgotten. */
-        public Standing ending(long session) {
+        public SessionValidity ending(long session) {
             if (hasEnded(session)) {
                 return this;
             }
             List<Long> all = Stream.concat(ended.stream(), Stream.of(session)).sorted().toList();
-            return all.size() <= MAX_ENDED ? new Standing(id, disabled, epoch, epochAtMillis, endedUpTo, all)
-                    : new Standing(id, disabled, epoch, epochAtMillis, all.getFirst(), all.subList(1, all.size()));
+            return all.size() <= MAX_ENDED ? new SessionValidity(id, disabled, epoch, epochAtMillis, endedUpTo, all)
+                    : new SessionValidity(id, disabled, epoch, epochAtMillis, all.getFirst(), all.subList(1, all.size()));
         }
     }
 

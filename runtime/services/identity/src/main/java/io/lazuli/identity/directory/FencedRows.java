@@ -76,7 +76,7 @@ public final class FencedRows {
         if (!store.formatLevel().hasReached(FormatLevel.IDENTITIES)) {
             throw ApiException.nodesTooOld("identities", FormatLevel.IDENTITIES);
         }
-        return Turns.during(turn, MAX_WAIT_SECONDS, () -> {
+        return TimedLocks.during(turn, MAX_WAIT_SECONDS, () -> {
             for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
                 try {
                     Claim claim = Blocking.await(store.claim(partition));

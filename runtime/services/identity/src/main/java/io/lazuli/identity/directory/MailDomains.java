@@ -26,11 +26,11 @@ public final class MailDomains {
      * @throws ApiException 400 if it is no domain
      */
     public static String parse(String typed) {
-        ApiException wrong = ApiException.invalid("'" + Names.cleaned(typed) + "' is no domain such as example.org;"
+        ApiException wrong = ApiException.invalid("'" + IdentityNames.cleaned(typed) + "' is no domain such as example.org;"
                 + " name each subdomain by itself");
         try {
             return Optional.of(IDN.toASCII(typed.strip().replaceFirst("^@", "")).toLowerCase(Locale.ROOT))
-                    .filter(DOMAIN.asMatchPredicate()).filter(Names::isText).orElseThrow(() -> wrong);
+                    .filter(DOMAIN.asMatchPredicate()).filter(IdentityNames::isText).orElseThrow(() -> wrong);
         } catch (IllegalArgumentException e) {
             wrong.addSuppressed(e);
             throw wrong;

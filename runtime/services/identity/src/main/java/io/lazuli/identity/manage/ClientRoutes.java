@@ -11,8 +11,8 @@ import io.lazuli.identity.directory.Draft;
 import io.lazuli.identity.directory.Fact.Client;
 import io.lazuli.identity.directory.Fact.Group;
 import io.lazuli.identity.directory.Fact.Provider;
-import io.lazuli.identity.directory.Fact.Standing;
-import io.lazuli.identity.directory.Names;
+import io.lazuli.identity.directory.Fact.SessionValidity;
+import io.lazuli.identity.directory.IdentityNames;
 import io.lazuli.identity.directory.Secret;
 import io.lazuli.identity.directory.Urls;
 import io.lazuli.identity.token.Claims;
@@ -55,7 +55,7 @@ public record ClientRoutes(Management management, Keys keys, IssuerAddress addre
 
     private IssuerApi.ClientSecret create(IssuerApi.CreateClient request) {
         IssuerApi.NewClient wanted = request.client();
-        String name = Names.label("a client", request.name());
+        String name = IdentityNames.label("a client", request.name());
         if (name.equals(IssuerApi.COMMAND_LINE_CLIENT)) {
             throw new ApiException(409, "ClientExists", "the name '" + name + "' is that of the command line");
         }
@@ -67,7 +67,7 @@ public record ClientRoutes(Management management, Keys keys, IssuerAddress addre
                 allowedGroups(Objects.requireNonNullElse(wanted.allowedGroups(), List.of()), keys.lease().now().directory()));
         return keys.lease().change(draft -> {
             draft.create(client);
-            draft.put(Standing.first(client.id(), keys.randoms().number()));
+            draft.put(SessionValidity.first(client.id(), keys.randoms().number()));
             return withNewSecret(draft, client, List.of());
         });
     }
@@ -127,7 +127,7 @@ public record ClientRoutes(Management management, Keys keys, IssuerAddress addre
             keys.lease().rows().requireIsolation("the limit of a client to groups");
         }
         return checked(texts, "allowed groups", "a group is a local name, or PROVIDER:VALUE",
-                text -> Names.isText(text) && !text.isEmpty() && !text.endsWith(":")).stream().map(text -> text.split(":", 2))
+                text -> IdentityNames.isText(text) && !text.isEmpty() && !text.endsWith(":")).stream().map(text -> text.split(":", 2))
                 .map(parts -> parts.length == 1 ? directory.require(Group.class, parts[0]).name()
                         : directory.require(Provider.class, parts[0]).name() + ":" + parts[1]).distinct().toList();
     }

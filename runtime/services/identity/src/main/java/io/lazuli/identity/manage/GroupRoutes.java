@@ -9,7 +9,7 @@ import io.lazuli.identity.directory.Directory;
 import io.lazuli.identity.directory.Draft;
 import io.lazuli.identity.directory.Fact.Group;
 import io.lazuli.identity.directory.Fact.Memberships;
-import io.lazuli.identity.directory.Names;
+import io.lazuli.identity.directory.IdentityNames;
 import io.lazuli.identity.token.DirectoryLease;
 import io.lazuli.kernel.Clock;
 import java.util.List;
@@ -37,8 +37,8 @@ public record GroupRoutes(Management management, Holders holders) {
                     new Lookups(directory).all().filter(member -> member.groups().contains(group.name())).toList());
         });
         management.serve(routes, UserApi.CREATE_GROUP, (request, call) -> {
-            Group group = new Group(holders.keys().randoms().guid(), Names.label("a group", request.name()),
-                    Names.text("a description", request.group().description()), clock.epochMillis());
+            Group group = new Group(holders.keys().randoms().guid(), IdentityNames.label("a group", request.name()),
+                    IdentityNames.text("a description", request.group().description()), clock.epochMillis());
             return lease.change(draft -> shown(draft.create(group), Map.of()));
         });
         management.serve(routes, UserApi.REMOVE_GROUP, (request, call) -> lease.change(draft -> {
@@ -60,7 +60,7 @@ public record GroupRoutes(Management management, Holders holders) {
         if (Holders.parts(request.principal())[0].equals("group")) {
             throw ApiException.invalid("a group holds users, clients and deployments, but no groups");
         }
-        call.note(Names.cleaned(request.principal()));
+        call.note(IdentityNames.cleaned(request.principal()));
         return holders.keys().lease().change(draft -> {
             Group group = draft.before().require(Group.class, request.name());
             Holders.Holder holder = holders.require(draft, request.principal());

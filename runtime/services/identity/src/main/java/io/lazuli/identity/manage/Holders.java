@@ -9,7 +9,7 @@ import io.lazuli.identity.directory.Fact.Client;
 import io.lazuli.identity.directory.Fact.Group;
 import io.lazuli.identity.directory.Fact.Provider;
 import io.lazuli.identity.directory.Fact.User;
-import io.lazuli.identity.directory.Names;
+import io.lazuli.identity.directory.IdentityNames;
 import io.lazuli.identity.directory.Principals;
 import io.lazuli.identity.outside.OutsideUser;
 import io.lazuli.identity.token.Keys;
@@ -25,10 +25,10 @@ public record Holders(Keys keys, Workloads workloads) {
     /** The kind in lower case, and the name as names are compared. */
     static String[] parts(String principal) {
         String[] parts = principal.split("/", 2);
-        if (parts.length < 2 || !List.of("user", "group", "client", "deployment").contains(Names.normal(parts[0]))) {
+        if (parts.length < 2 || !List.of("user", "group", "client", "deployment").contains(IdentityNames.normal(parts[0]))) {
             throw ApiException.invalid("a principal is token/NAME, user/NAME, group/NAME, client/NAME or deployment/NAME");
         }
-        return new String[] {Names.normal(parts[0]), Names.normal(parts[1])};
+        return new String[] {IdentityNames.normal(parts[0]), IdentityNames.normal(parts[1])};
     }
 
     /**
@@ -64,8 +64,8 @@ public record Holders(Keys keys, Workloads workloads) {
 
     private static String outsidePart(String name) {
         String part = name.substring(name.indexOf(':') + 1);
-        if (part.isBlank() || !Names.isText(part)) {
-            throw ApiException.invalid("after the provider's name and the colon come 1 to " + Names.MAX_TEXT_LENGTH
+        if (part.isBlank() || !IdentityNames.isText(part)) {
+            throw ApiException.invalid("after the provider's name and the colon come 1 to " + IdentityNames.MAX_TEXT_LENGTH
                     + " characters, exactly as the provider sends them");
         }
         return part;

@@ -11,8 +11,8 @@ import io.lazuli.identity.directory.Fact.Grant;
 import io.lazuli.identity.directory.Fact.Provider;
 import io.lazuli.identity.directory.Fact.Salt;
 import io.lazuli.identity.directory.Fact.User;
+import io.lazuli.identity.directory.IdentityNames;
 import io.lazuli.identity.directory.MailDomains;
-import io.lazuli.identity.directory.Names;
 import io.lazuli.identity.directory.Secret;
 import io.lazuli.identity.directory.Urls;
 import io.lazuli.identity.outside.ProviderCalls;
@@ -77,7 +77,7 @@ public record IssuerRoutes(Management management, Keys keys, ProviderCalls calls
     }
 
     private IssuerApi.Provider setProvider(IssuerApi.SetProvider request, Call call) {
-        String name = Names.label("a provider", request.name());
+        String name = IdentityNames.label("a provider", request.name());
         if (RESERVED.contains(name)) {
             throw new ApiException(400, "InvalidName", "the name '" + name + "' is reserved");
         }
@@ -122,9 +122,9 @@ public record IssuerRoutes(Management management, Keys keys, ProviderCalls calls
             throw ApiException.invalid("a provider has at most " + MAX_SCOPES + " scopes, each of them one word");
         }
         Provider provider = new Provider(old.id(), old.name(),
-                Names.text("the display name", Objects.requireNonNullElse(wanted.displayName(), old.displayName())), old.issuer(),
-                Names.text("the client id", Objects.requireNonNullElse(wanted.clientId(), old.clientId())),
-                Names.text("the groups claim", Objects.requireNonNullElse(wanted.groupsClaim(), old.groupsClaim())), scopes,
+                IdentityNames.text("the display name", Objects.requireNonNullElse(wanted.displayName(), old.displayName())), old.issuer(),
+                IdentityNames.text("the client id", Objects.requireNonNullElse(wanted.clientId(), old.clientId())),
+                IdentityNames.text("the groups claim", Objects.requireNonNullElse(wanted.groupsClaim(), old.groupsClaim())), scopes,
                 Objects.requireNonNullElse(wanted.acceptTokens(), old.acceptTokens()),
                 wanted.domains() == null ? old.domains() : domains(wanted.domains()),
                 Objects.requireNonNullElse(wanted.mailsVerified(), old.mailsVerified()));

@@ -8,7 +8,7 @@ import io.lazuli.identity.directory.Fact.Client;
 import io.lazuli.identity.directory.Fact.Group;
 import io.lazuli.identity.directory.Fact.User;
 import io.lazuli.identity.directory.Fact.Workload;
-import io.lazuli.identity.directory.Names;
+import io.lazuli.identity.directory.IdentityNames;
 import io.lazuli.identity.directory.Principals;
 import io.lazuli.security.identity.Principal;
 import java.text.Normalizer;
@@ -33,7 +33,7 @@ record Lookups(Directory directory) {
     }
 
     UserApi.Principals find(UserApi.LookUp request) {
-        String kind = Names.normal(request.kind());
+        String kind = IdentityNames.normal(request.kind());
         if (!KINDS.contains(kind)) {
             throw ApiException.invalid("a kind is user, group, client or deployment");
         }
@@ -41,7 +41,7 @@ record Lookups(Directory directory) {
         // A deployment belongs to its project, so only its id or a group that it is in finds it.
         List<UserApi.Principal> page = all().filter(found -> found.principal().startsWith(kind))
                 .filter(found -> found.principal().compareTo(request.after()) > 0)
-                .filter(found -> request.group().isEmpty() || found.groups().contains(Names.normal(request.group())))
+                .filter(found -> request.group().isEmpty() || found.groups().contains(IdentityNames.normal(request.group())))
                 .filter(found -> found.id().equalsIgnoreCase(request.search())
                         || (!found.principal().startsWith("deployment/") || !request.group().isEmpty()) && Stream.of(
                                 found.principal().split("/", 2)[1], found.displayName(), found.mail()).anyMatch(matches))

@@ -5,7 +5,7 @@ import io.lazuli.api.Call;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.Routes;
 import io.lazuli.identity.outside.ProviderException;
-import io.lazuli.identity.token.Work;
+import io.lazuli.identity.token.IdentityExecutor;
 import io.lazuli.kernel.Failures;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -17,14 +17,14 @@ public final class Management {
     /** The server of the management API limits its requests too. */
     private static final int MAX_AT_ONCE = 1_024;
 
-    private final Work work = new Work("requests of identities", MAX_AT_ONCE);
+    private final IdentityExecutor work = new IdentityExecutor("requests of identities", MAX_AT_ONCE);
 
     public <T> CompletionStage<T> run(Supplier<T> blocking) {
         return work.start(blocking).exceptionally(failure -> {
             throw switch (Failures.cause(failure)) {
                 case ApiException known -> known;
                 case ProviderException away -> new ApiException(400, "ProviderUnusable", away.getMessage());
-                default -> new ApiException(503, "Unavailable", Work.explained(failure).getMessage());
+                default -> new ApiException(503, "Unavailable", IdentityExecutor.explained(failure).getMessage());
             };
         });
     }

@@ -11,9 +11,9 @@ import io.lazuli.identity.directory.Directory;
 import io.lazuli.identity.directory.Draft;
 import io.lazuli.identity.directory.Fact.Factors;
 import io.lazuli.identity.directory.Fact.Group;
-import io.lazuli.identity.directory.Fact.Standing;
+import io.lazuli.identity.directory.Fact.SessionValidity;
 import io.lazuli.identity.directory.Fact.User;
-import io.lazuli.identity.directory.Names;
+import io.lazuli.identity.directory.IdentityNames;
 import io.lazuli.identity.directory.Principals;
 import io.lazuli.identity.directory.Randoms;
 import io.lazuli.identity.directory.Secret;
@@ -69,10 +69,10 @@ public record UserRoutes(Management management, Holders holders, Credentials cre
 
     private UserApi.Invited create(UserApi.CreateUser request, Call call) {
         UserApi.NewUser wanted = request.user();
-        User user = new User(randoms().guid(), Names.user(request.name()), Principal.LOCAL,
-                Names.text("the display name", wanted.displayName()), mail(wanted.mail()), nowMillis());
+        User user = new User(randoms().guid(), IdentityNames.user(request.name()), Principal.LOCAL,
+                IdentityNames.text("the display name", wanted.displayName()), mail(wanted.mail()), nowMillis());
         if (!wanted.groups().isEmpty()) {
-            call.note("groups " + Names.cleaned(String.join(", ", wanted.groups())));
+            call.note("groups " + IdentityNames.cleaned(String.join(", ", wanted.groups())));
         }
         Optional<String> hash = hashOf(wanted.password(), user);
         return lease().change(draft -> {
@@ -82,7 +82,7 @@ public record UserRoutes(Management management, Holders holders, Credentials cre
             draft.create(user);
             GroupRoutes.setGroups(draft, user.id(),
                     wanted.groups().stream().map(group -> draft.before().require(Group.class, group).id()));
-            draft.put(Standing.first(user.id(), randoms().number()));
+            draft.put(SessionValidity.first(user.id(), randoms().number()));
             draft.put(new Factors(user.id(), hash.isPresent(), false, wanted.requireTotp()));
             hash.ifPresent(value -> draft.putSecret(Secret.PASSWORD, user.id(), value));
             return invited(draft, user, hash.isEmpty(), INVITATION_MILLIS);
@@ -133,10 +133,10 @@ public record UserRoutes(Management management, Holders holders, Credentials cre
         Optional.ofNullable(change.disabled()).ifPresent(disabled -> call.note(disabled ? "disabled" : "enabled"));
         Optional.ofNullable(change.requireTotp()).ifPresent(on -> call.note("second factor " + (on ? "required" : "optional")));
         return lease().change(draft -> {
-            User user = holders.user(draft, Names.normal(request.name()));
+            User user = holders.user(draft, IdentityNames.normal(request.name()));
             if (change.displayName() != null || change.mail() != null) {
                 user = draft.put(new User(user.id(), user.name(), local(user, "a name and a mail address").provider(),
-                        Names.text("the display name", Objects.requireNonNullElse(change.displayName(), user.displayName())),
+                        IdentityNames.text("the display name", Objects.requireNonNullElse(change.displayName(), user.displayName())),
                         mail(Objects.requireNonNullElse(change.mail(), user.mail())), user.createdAtMillis()));
             }
             Factors factors = draft.before().factorsOf(user.id());
@@ -167,7 +167,7 @@ public record UserRoutes(Management management, Holders holders, Credentials cre
     }
 
     private static String mail(String text) {
-        String mail = Names.text("a mail address", text);
+        String mail = IdentityNames.text("a mail address", text);
         if (!mail.isEmpty() && !mail.matches("[^\\s<>]+@[^\\s<>@]+")) {
             throw ApiException.invalid("a mail address has the form name@example.org");
         }

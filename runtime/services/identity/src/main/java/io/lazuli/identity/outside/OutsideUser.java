@@ -6,9 +6,9 @@ import io.lazuli.identity.directory.Draft;
 import io.lazuli.identity.directory.Fact.Asserted;
 import io.lazuli.identity.directory.Fact.Provider;
 import io.lazuli.identity.directory.Fact.Removed;
-import io.lazuli.identity.directory.Fact.Standing;
+import io.lazuli.identity.directory.Fact.SessionValidity;
 import io.lazuli.identity.directory.Fact.User;
-import io.lazuli.identity.directory.Names;
+import io.lazuli.identity.directory.IdentityNames;
 import io.lazuli.identity.directory.Principals;
 import io.lazuli.identity.directory.Randoms;
 import io.lazuli.identity.token.Session;
@@ -49,17 +49,17 @@ public record OutsideUser(Provider provider, String subject, String displayName,
     /** @throws IdentityException if the token names no usable subject */
     static OutsideUser of(Provider provider, JWTClaimsSet claims) {
         String subject = claims.getSubject();
-        if (subject == null || subject.isBlank() || !Names.isText(subject)) {
+        if (subject == null || subject.isBlank() || !IdentityNames.isText(subject)) {
             throw IdentityException.refused("the provider's token names no subject");
         }
         String name = Stream.of("name", "preferred_username").map(claims::getClaim).filter(String.class::isInstance)
                 .map(String.class::cast).findFirst().orElse("");
         String given = claims.getClaim("email") instanceof String text ? text : "";
-        String mail = Names.cleaned(given);
+        String mail = IdentityNames.cleaned(given);
         // Cognito sends the mark as a text. An address that was cut or cleaned is not the one that was verified.
         Optional<Boolean> verified = Optional.ofNullable(claims.getClaim("email_verified")).filter(any -> !mail.isEmpty())
                 .map(mark -> mark.toString().equalsIgnoreCase("true") && mail.equals(given));
-        return new OutsideUser(provider, subject, Names.cleaned(name), mail, verified, groups(provider, claims.getClaims()));
+        return new OutsideUser(provider, subject, IdentityNames.cleaned(name), mail, verified, groups(provider, claims.getClaims()));
     }
 
     /** Takes from the other what this lacks. A mark goes with its address, and one that is false wins. */
@@ -95,7 +95,7 @@ public record OutsideUser(Provider provider, String subject, String displayName,
         }
         Stream<?> values = found instanceof List<?> list ? list.stream() : Stream.ofNullable(found);
         return values.filter(String.class::isInstance).map(String.class::cast)
-                .filter(group -> !group.isBlank() && Names.isText(group)).distinct().sorted().toList();
+                .filter(group -> !group.isBlank() && IdentityNames.isText(group)).distinct().sorted().toList();
     }
 
     public String id() {
@@ -108,15 +108,15 @@ public record OutsideUser(Provider provider, String subject, String displayName,
     }
 
     /** Makes or updates the user. The groups that are stored stay, and keep their age. */
-    Standing storeWithoutGroups(Draft draft, Randoms randoms, long nowMillis) {
-        Standing standing = enter(draft, randoms, nowMillis);
+    SessionValidity storeWithoutGroups(Draft draft, Randoms randoms, long nowMillis) {
+        SessionValidity standing = enter(draft, randoms, nowMillis);
         draft.put(asUser(draft.before().find(User.class, id()).map(User::createdAtMillis).orElse(nowMillis)));
         return standing;
     }
 
     /** Makes or updates the user, with its groups. */
-    public Standing store(Draft draft, Randoms randoms, long nowMillis) {
-        Standing standing = storeWithoutGroups(draft, randoms, nowMillis);
+    public SessionValidity store(Draft draft, Randoms randoms, long nowMillis) {
+        SessionValidity standing = storeWithoutGroups(draft, randoms, nowMillis);
         draft.put(draft.before().find(Asserted.class, id())
                 .filter(known -> known.groups().equals(groups) && Math.abs(nowMillis - known.atMillis()) < RENEW_MILLIS)
                 .orElseGet(() -> new Asserted(id(), groups, nowMillis)));
@@ -138,7 +138,7 @@ public record OutsideUser(Provider provider, String subject, String displayName,
     }
 
     /** Makes the user unless it exists. In a full directory it takes the place of one that nothing refers to. */
-    public Standing enter(Draft draft, Randoms randoms, long nowMillis) {
+    public SessionValidity enter(Draft draft, Randoms randoms, long nowMillis) {
         Directory directory = draft.before();
         if (directory.find(Provider.class, provider.id()).isEmpty()) {
             throw IdentityException.refused("the provider '" + provider.name() + "' was removed");
@@ -155,7 +155,7 @@ public record OutsideUser(Provider provider, String subject, String displayName,
         }
         draft.put(asUser(nowMillis));
         draft.delete(Removed.class, id());
-        return draft.put(Standing.first(id(), 0).renewed(false, randoms.number(), removedAtMillis(directory)));
+        return draft.put(SessionValidity.first(id(), 0).renewed(false, randoms.number(), removedAtMillis(directory)));
     }
 
     private static boolean isDispensable(Directory directory, String id) {

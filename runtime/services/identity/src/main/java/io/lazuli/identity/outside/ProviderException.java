@@ -1,6 +1,6 @@
 package io.lazuli.identity.outside;
 
-import io.lazuli.identity.directory.Names;
+import io.lazuli.identity.directory.IdentityNames;
 
 /** An outside provider was not reached, or has answered something wrong. The message is one line for people. */
 public final class ProviderException extends RuntimeException {
@@ -8,6 +8,6 @@ public final class ProviderException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     ProviderException(String message) {
-        super(Names.cleaned(message), null, false, false);
+        super(IdentityNames.cleaned(message), null, false, false);
     }
 }

@@ -14,7 +14,7 @@ import io.lazuli.identity.directory.Directory;
 import io.lazuli.identity.directory.Fact.Client;
 import io.lazuli.identity.directory.Fact.Discovery;
 import io.lazuli.identity.directory.Fact.Provider;
-import io.lazuli.identity.directory.Fact.Standing;
+import io.lazuli.identity.directory.Fact.SessionValidity;
 import io.lazuli.identity.directory.Fact.User;
 import io.lazuli.identity.directory.Principals;
 import io.lazuli.identity.directory.Randoms;
@@ -22,10 +22,10 @@ import io.lazuli.identity.directory.Secret;
 import io.lazuli.identity.token.BearerTokens;
 import io.lazuli.identity.token.Claims;
 import io.lazuli.identity.token.DirectoryLease;
+import io.lazuli.identity.token.IdentityExecutor;
 import io.lazuli.identity.token.Keys;
 import io.lazuli.identity.token.LeasedLogin;
 import io.lazuli.identity.token.Session;
-import io.lazuli.identity.token.Work;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
@@ -63,7 +63,7 @@ public final class Providers implements BearerTokens.Outside {
     private final SignInGroups groupsOfRoles;
     private final Randoms randoms;
     private final Clock clock;
-    private final Work work = new Work("checks of outside tokens", MAX_CHECKS);
+    private final IdentityExecutor work = new IdentityExecutor("checks of outside tokens", MAX_CHECKS);
     private final Map<String, Fetch> fetches = new ConcurrentHashMap<>();
 
     public Providers(Keys keys, ProviderCalls calls, SignInGroups groupsOfRoles) {
@@ -95,7 +95,7 @@ public final class Providers implements BearerTokens.Outside {
         directory.find(Provider.class, user.provider().id()).filter(Provider::acceptTokens)
                 .orElseThrow(() -> IdentityException.refused("the token's issuer is not trusted any more"))
                 .requireAdmitted(addressed.mail(), addressed.mailVerified());
-        Standing standing = directory.standingOf(user.id());
+        SessionValidity standing = directory.standingOf(user.id());
         if (standing.disabled() || issuedAtMillis < Math.max(standing.epochAtMillis(), user.removedAtMillis(directory))) {
             throw IdentityException.refused("this user is disabled, or was signed out or removed");
         }
@@ -131,7 +131,7 @@ public final class Providers implements BearerTokens.Outside {
             provider.requireAdmitted(user.mail(), user.mailVerified());
         }
         long nowMillis = clock.epochMillis();
-        Standing standing = lease.change(draft -> complete.isEmpty() && user.groups().isEmpty()
+        SessionValidity standing = lease.change(draft -> complete.isEmpty() && user.groups().isEmpty()
                 ? user.storeWithoutGroups(draft, randoms, nowMillis) : user.store(draft, randoms, nowMillis));
         provider.requireAdmitted(user.mail(), user.mailVerified());
         return Session.begin(standing, nowMillis, randoms.number(), List.of("fed"));

@@ -27,7 +27,7 @@ import io.lazuli.identity.directory.Fact.Memberships;
 import io.lazuli.identity.directory.Fact.Provider;
 import io.lazuli.identity.directory.Fact.Removed;
 import io.lazuli.identity.directory.Fact.Salt;
-import io.lazuli.identity.directory.Fact.Standing;
+import io.lazuli.identity.directory.Fact.SessionValidity;
 import io.lazuli.identity.directory.Fact.User;
 import io.lazuli.identity.directory.Fact.Workload;
 import io.lazuli.identity.directory.FencedRows;
@@ -68,7 +68,7 @@ record DirectoryTransfer(DirectoryLease lease, Keyring keyring, RowStore store, 
     private static final List<Class<? extends Fact>> HEADS =
             List.of(Removed.class, Provider.class, Group.class, Client.class, Workload.class, User.class, Salt.class);
     private static final List<Class<? extends Fact>> PARTS =
-            List.of(Discovery.class, Standing.class, Factors.class, Memberships.class);
+            List.of(Discovery.class, SessionValidity.class, Factors.class, Memberships.class);
 
     /** @param projects when each was created, which tells it from another of its name */
     record Properties(List<Key> keys, Map<String, Long> projects) {}
@@ -179,7 +179,7 @@ record DirectoryTransfer(DirectoryLease lease, Keyring keyring, RowStore store, 
         if (head instanceof Fact.Named) {
             draft.put(new Arriving(head.id()));
             read(Discovery.class, value).ifPresent(draft::put);
-            read(Standing.class, value).ifPresent(draft::put);
+            read(SessionValidity.class, value).ifPresent(draft::put);
             read(Factors.class, value).ifPresent(saved -> draft.put(
                     new Factors(saved.id(), false, false, saved.totpRequired() || saved.totp())));
             read(Memberships.class, value).map(saved -> new Memberships(saved.id(),

@@ -1,7 +1,7 @@
 package io.lazuli.identity.service;
 
 import com.typesafe.config.Config;
-import io.lazuli.identity.directory.Names;
+import io.lazuli.identity.directory.IdentityNames;
 import io.lazuli.identity.directory.Randoms;
 import io.lazuli.identity.directory.Urls;
 import io.lazuli.identity.token.IssuerAddress;
@@ -25,7 +25,7 @@ record IdentitySettings(
     static IdentitySettings of(Config config, String host) {
         SettingsReader keys = new SettingsReader(config).under("lazuli.identity");
         String tenant = keys.string("tenant").strip().toLowerCase(Locale.ROOT);
-        if (!Names.isGuid(tenant)) {
+        if (!IdentityNames.isGuid(tenant)) {
             throw keys.wrong("tenant", "must be a GUID");
         }
         String url = keys.stringOrEmpty("url").strip().replaceFirst("/$", "").toLowerCase(Locale.ROOT)

@@ -30,8 +30,8 @@ import io.lazuli.identity.token.DelegationSecrets;
 import io.lazuli.identity.token.DirectoryLease;
 import io.lazuli.identity.token.IssuerAddress;
 import io.lazuli.identity.token.Keys;
-import io.lazuli.identity.token.Seals;
 import io.lazuli.identity.token.SiteSignIn;
+import io.lazuli.identity.token.TokenCipher;
 import io.lazuli.identity.token.Workloads;
 import io.lazuli.identity.web.Issuer;
 import io.lazuli.identity.web.Trail;
@@ -79,7 +79,7 @@ public final class NodeIdentity implements Service {
         Projects projects = node.require(Projects.class);
         DirectoryLease lease = new DirectoryLease(new DirectoryRows(node.rows(), keyring), node.clock());
         Keys keys = new Keys(lease, new Randoms(new SecureRandom()), node.clock());
-        Seals seals = new Seals(keys);
+        TokenCipher seals = new TokenCipher(keys);
         Tickets tickets = new Tickets(node.rows(), node.clock());
         ProviderCalls calls = new ProviderCalls(node.require(OutsideClient.class).trust());
         node.own(calls::close);
@@ -115,7 +115,7 @@ public final class NodeIdentity implements Service {
                     node.require(DriveAddress.class), node.formatLevel()).addTo(routes);
         });
 
-        Upkeep upkeep = new Upkeep(keys, tickets, workloads, providers, projects, keyring, settings.keyLifetimeMillis());
+        IdentityMaintenance upkeep = new IdentityMaintenance(keys, tickets, workloads, providers, projects, keyring, settings.keyLifetimeMillis());
         node.repeat(new Periodic.OnLeader("identity-owners", OWNERS_INTERVAL, FormatLevel.IDENTITIES, upkeep::followOwners));
         node.repeat(new Periodic.OnLeader("identity-tidy", TIDY_INTERVAL, FormatLevel.IDENTITIES, upkeep::tidy));
         node.repeat(new Periodic.OnLeader(

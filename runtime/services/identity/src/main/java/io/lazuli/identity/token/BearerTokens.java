@@ -39,14 +39,14 @@ public final class BearerTokens implements Authenticator {
 
     private record Parsed(SignedJWT token, JWTClaimsSet claims) {}
 
-    private final Seals seals;
+    private final TokenCipher seals;
     private final IssuerAddress address;
     private final Outside outside;
     private final Clock clock;
-    private final Work work = new Work("checks of tokens", MAX_CHECKS);
-    private final Recent<Genuine> genuine = new Recent<>(MAX_CACHED_CHARACTERS);
+    private final IdentityExecutor work = new IdentityExecutor("checks of tokens", MAX_CHECKS);
+    private final ClearingCache<Genuine> genuine = new ClearingCache<>(MAX_CACHED_CHARACTERS);
 
-    public BearerTokens(Seals seals, IssuerAddress address, Outside outside) {
+    public BearerTokens(TokenCipher seals, IssuerAddress address, Outside outside) {
         this.seals = seals;
         this.address = address;
         this.outside = outside;

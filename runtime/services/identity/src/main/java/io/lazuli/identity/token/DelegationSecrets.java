@@ -4,7 +4,7 @@ import io.lazuli.api.Resource;
 import io.lazuli.identity.directory.Directory;
 import io.lazuli.identity.directory.Draft;
 import io.lazuli.identity.directory.Fact.Salt;
-import io.lazuli.identity.directory.Names;
+import io.lazuli.identity.directory.IdentityNames;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.security.SigningKey;
 import io.lazuli.security.identity.Delegations;
@@ -32,8 +32,8 @@ public final class DelegationSecrets implements Delegations {
     private final Keys keys;
     private final DirectoryLease lease;
     private final Projects projects;
-    private final Work work = new Work("requests for delegation keys", MAX_AT_ONCE);
-    private final Recent<Derived> derived = new Recent<>(MAX_CACHED_CHARACTERS);
+    private final IdentityExecutor work = new IdentityExecutor("requests for delegation keys", MAX_AT_ONCE);
+    private final ClearingCache<Derived> derived = new ClearingCache<>(MAX_CACHED_CHARACTERS);
 
     public DelegationSecrets(Keys keys, Projects projects) {
         this.keys = keys;
@@ -90,7 +90,7 @@ public final class DelegationSecrets implements Delegations {
         }
         Salt salt = directory.find(Salt.class, account).filter(any -> !snapshot.keys().isEmpty())
                 .orElseThrow(() -> IdentityException.refused("the delegation keys of the account were revoked"));
-        boolean ofLink = Names.isGuid(ownerId) && ownerId.charAt(VERSION_INDEX) == LINK_VERSION;
+        boolean ofLink = IdentityNames.isGuid(ownerId) && ownerId.charAt(VERSION_INDEX) == LINK_VERSION;
         String principalId = ofLink ? withVersion(ownerId, '8') : ownerId;
         Principal owner = ownerId.equals(Principal.PLATFORM_ID) ? Principal.platform(account)
                 : ofLink ? linkOwner(ownerId, snapshot.active(principalId), salt) : snapshot.active(ownerId);

@@ -5,7 +5,7 @@ import io.lazuli.identity.directory.DirectoryRows;
 import io.lazuli.identity.directory.Draft;
 import io.lazuli.identity.directory.Fact.Key;
 import io.lazuli.identity.directory.Secret;
-import io.lazuli.identity.directory.Turns;
+import io.lazuli.identity.directory.TimedLocks;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
 import io.lazuli.security.identity.IdentityException;
@@ -45,7 +45,7 @@ public final class DirectoryLease {
 
     private final DirectoryRows rows;
     private final Clock clock;
-    private final Work work = new Work("reads of the directory", MAX_READS);
+    private final IdentityExecutor work = new IdentityExecutor("reads of the directory", MAX_READS);
     private final ReentrantLock reading = new ReentrantLock(true);
     private final AtomicBoolean failing = new AtomicBoolean();
     /** The last that has succeeded; null before the first. */
@@ -99,7 +99,7 @@ public final class DirectoryLease {
     /** The directory as it is stored now. It blocks. */
     public Snapshot now() {
         long askedNanos = clock.nanos();
-        return Turns.during(reading, READ_TIMEOUT_SECONDS, () -> {
+        return TimedLocks.during(reading, READ_TIMEOUT_SECONDS, () -> {
             Read known = held;
             Snapshot before = last();
             if (known != null && known.begunNanos() - askedNanos > 0) {

@@ -1,13 +1,13 @@
 package io.lazuli.identity.token;
 
-import io.lazuli.identity.directory.Fact.Standing;
+import io.lazuli.identity.directory.Fact.SessionValidity;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
  * One sign-in, which all its cookies, codes and tokens carry. Nothing is stored until it is ended.
  *
- * @param epoch of the principal's {@link Standing} when it began
+ * @param epoch of the principal's {@link SessionValidity} when it began
  * @param number tells it from the principal's other sessions; later ones have higher numbers
  * @param methods how the person has signed in, as the claim {@code amr} says it
  * @param clientId of the registered client that acts for the person; empty for none
@@ -26,18 +26,18 @@ public record Session(String subjectId, long epoch, long number, long beganAtMil
     }
 
     /** What a client gets of it ends with the client too. */
-    public Session through(Standing client) {
+    public Session through(SessionValidity client) {
         return new Session(subjectId, epoch, number, beganAtMillis, methods, client.id(), client.epoch());
     }
 
-    public static Session begin(Standing standing, long nowMillis, long random, List<String> methods) {
+    public static Session begin(SessionValidity standing, long nowMillis, long random, List<String> methods) {
         long number = Math.max(nowMillis * NUMBERS_PER_MILLI, standing.endedUpTo() + 1)
                 + Math.floorMod(random, NUMBERS_PER_MILLI);
         return new Session(standing.id(), standing.epoch(), number, nowMillis, methods);
     }
 
     /** That of a client or a deployment, which nobody signs out of. */
-    public static Session ofProgram(Standing standing, long nowMillis) {
+    public static Session ofProgram(SessionValidity standing, long nowMillis) {
         return new Session(standing.id(), standing.epoch(), Long.MAX_VALUE, nowMillis, List.of());
     }
 

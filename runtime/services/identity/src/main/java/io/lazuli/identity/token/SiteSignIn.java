@@ -1,7 +1,7 @@
 package io.lazuli.identity.token;
 
 import io.lazuli.identity.directory.Fact.User;
-import io.lazuli.identity.directory.Names;
+import io.lazuli.identity.directory.IdentityNames;
 import io.lazuli.identity.directory.Randoms;
 import io.lazuli.identity.directory.StoredName;
 import io.lazuli.identity.directory.Tickets;
@@ -43,16 +43,16 @@ public final class SiteSignIn implements BrowserSignIn {
 
     private record Signed(Principal principal, List<OpenKey> keys, long atMillis, CompletableFuture<String> text) {}
 
-    private final Seals seals;
+    private final TokenCipher seals;
     private final IssuerAddress address;
     private final DirectoryLease lease;
     private final Clock clock;
-    private final Work work = new Work("checks of cookies", MAX_AT_ONCE);
-    private final Work beginning = new Work("sign-ins", MAX_BEGINNING);
-    private final Recent<Resumed> cookies = new Recent<>(MAX_CACHED_CHARACTERS);
-    private final Recent<Signed> assertions = new Recent<>(MAX_CACHED_CHARACTERS);
+    private final IdentityExecutor work = new IdentityExecutor("checks of cookies", MAX_AT_ONCE);
+    private final IdentityExecutor beginning = new IdentityExecutor("sign-ins", MAX_BEGINNING);
+    private final ClearingCache<Resumed> cookies = new ClearingCache<>(MAX_CACHED_CHARACTERS);
+    private final ClearingCache<Signed> assertions = new ClearingCache<>(MAX_CACHED_CHARACTERS);
 
-    public SiteSignIn(Seals seals, IssuerAddress address) {
+    public SiteSignIn(TokenCipher seals, IssuerAddress address) {
         this.seals = seals;
         this.address = address;
         this.lease = seals.keys().lease();
@@ -63,7 +63,7 @@ public final class SiteSignIn implements BrowserSignIn {
     public CompletableFuture<String> begin(Request request) {
         String returnTo = request.returnTo().length() <= MAX_RETURN_LENGTH ? request.returnTo() : "/";
         Request bound = new Request(request.site(), request.callbackPath(), Randoms.digest(request.binding()), returnTo,
-                Names.cleaned(request.provider()), request.askAgain());
+                IdentityNames.cleaned(request.provider()), request.askAgain());
         return beginning.run(() ->
                 address.url() + PATH + "?request=" + seals.seal(new SiteRequest(bound, clock.epochMillis() + REQUEST_MILLIS)));
     }
@@ -97,7 +97,7 @@ public final class SiteSignIn implements BrowserSignIn {
     }
 
     private Login check(Site site, String cookie) {
-        Seals.Opened<SiteCookie> opened = seals.openWithKey(SiteCookie.class, cookie)
+        TokenCipher.Opened<SiteCookie> opened = seals.openWithKey(SiteCookie.class, cookie)
                 .filter(any -> any.value().site().equals(digest(site)))
                 .orElseThrow(() -> IdentityException.refused("this session has ended; sign in again"));
         Session session = opened.value().session();

@@ -4,7 +4,7 @@ import io.lazuli.identity.directory.Directory;
 import io.lazuli.identity.directory.Fact.Client;
 import io.lazuli.identity.directory.Fact.Provider;
 import io.lazuli.identity.directory.Fact.Revoked;
-import io.lazuli.identity.directory.Fact.Standing;
+import io.lazuli.identity.directory.Fact.SessionValidity;
 import io.lazuli.identity.directory.Principals;
 import io.lazuli.security.identity.Audiences;
 import io.lazuli.security.identity.IdentityException;
@@ -96,11 +96,11 @@ public final class Snapshot {
     /** @throws IdentityException if the session has ended, or its principal is unknown or disabled */
     public Principal active(Session session) {
         Principal principal = active(session.subjectId());
-        Standing standing = directory.standingOf(session.subjectId());
+        SessionValidity standing = directory.standingOf(session.subjectId());
         if (standing.epoch() != session.epoch() || standing.hasEnded(session.number())) {
             throw IdentityException.refused("this session has ended; sign in again");
         }
-        if (!session.clientId().isEmpty() && directory.find(Standing.class, session.clientId())
+        if (!session.clientId().isEmpty() && directory.find(SessionValidity.class, session.clientId())
                 .filter(client -> client.epoch() == session.clientEpoch()).isEmpty()) {
             throw IdentityException.refused("the client of this session was disabled or removed; sign in again");
         }

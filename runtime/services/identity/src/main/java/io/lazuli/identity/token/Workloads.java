@@ -3,7 +3,7 @@ package io.lazuli.identity.token;
 import com.nimbusds.jwt.JWTClaimsSet;
 import io.lazuli.api.ApiException;
 import io.lazuli.identity.directory.Draft;
-import io.lazuli.identity.directory.Fact.Standing;
+import io.lazuli.identity.directory.Fact.SessionValidity;
 import io.lazuli.identity.directory.Fact.Workload;
 import io.lazuli.identity.directory.Randoms;
 import io.lazuli.kernel.Blocking;
@@ -38,8 +38,8 @@ public final class Workloads implements ManagedIdentities {
     private final IssuerAddress address;
     private final LivingDeployments deployments;
     private final Projects projects;
-    private final Work work = new Work("requests of managed identities", MAX_AT_ONCE);
-    private final Recent<Issued> tokens = new Recent<>(MAX_CACHED_CHARACTERS);
+    private final IdentityExecutor work = new IdentityExecutor("requests of managed identities", MAX_AT_ONCE);
+    private final ClearingCache<Issued> tokens = new ClearingCache<>(MAX_CACHED_CHARACTERS);
 
     public Workloads(Keys keys, IssuerAddress address, LivingDeployments deployments, Projects projects) {
         this.keys = keys;
@@ -73,7 +73,7 @@ public final class Workloads implements ManagedIdentities {
             JWTClaimsSet.Builder claims = Claims.of(principal, address.tenant()).claim("azp", own.id()).claim("appid", own.id());
             long endMillis = nowMillis + Claims.LIFETIME_MILLIS;
             Claims.issued(claims, Claims.Use.ACCESS, address.issuer(), Claims.audience(resource), nowMillis, endMillis);
-            String text = signer.sign(Claims.in(claims, Session.ofProgram(Standing.first(own.id(), 0), nowMillis)).build());
+            String text = signer.sign(Claims.in(claims, Session.ofProgram(SessionValidity.first(own.id(), 0), nowMillis)).build());
             return tokens.put(own.id() + resource, new Issued(new Token(text, endMillis, own.id()), signer.fact().id()),
                     text.length()).token();
         });

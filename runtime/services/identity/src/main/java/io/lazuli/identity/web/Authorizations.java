@@ -2,7 +2,7 @@ package io.lazuli.identity.web;
 
 import io.lazuli.identity.directory.Fact.Client;
 import io.lazuli.identity.directory.Fact.Provider;
-import io.lazuli.identity.directory.Names;
+import io.lazuli.identity.directory.IdentityNames;
 import io.lazuli.identity.directory.Urls;
 import io.lazuli.identity.token.Session;
 import io.lazuli.identity.token.SiteSignIn;
@@ -120,7 +120,7 @@ final class Authorizations {
     private Page devicePage(Browser browser, String problem) {
         return page("Connect a device").text("Enter the code that your terminal or device shows.").problem(problem)
                 .ownForm(DeviceCodes.PATH, browser, Map.of())
-                .field("Code", "code", "off", Names.cleaned(browser.request().get("code"))).submit("Continue");
+                .field("Code", "code", "off", IdentityNames.cleaned(browser.request().get("code"))).submit("Continue");
     }
 
     WebReply confirmDevice(Browser browser) {
@@ -154,7 +154,7 @@ final class Authorizations {
         String sealed = issuer.seals().seal(flow);
         Page page = page("Sign in").text("to continue to " + flow.target()).problem(problem)
                 .ownForm(SiteSignIn.PATH, browser, Map.of("flow", sealed))
-                .field("User name", "username", "username", Names.cleaned(userName))
+                .field("User name", "username", "username", IdentityNames.cleaned(userName))
                 .field("Password", "password", "current-password", "").submit("Sign in");
         List<Provider> providers = flow.task() != Flow.Task.NONE ? List.of()
                 : Blocking.await(issuer.lease().leased()).directory().all(Provider.class).toList();

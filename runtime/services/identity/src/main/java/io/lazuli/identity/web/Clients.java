@@ -4,7 +4,7 @@ import io.lazuli.api.identity.IssuerApi;
 import io.lazuli.identity.credential.StoredDigest;
 import io.lazuli.identity.directory.Directory;
 import io.lazuli.identity.directory.Fact.Client;
-import io.lazuli.identity.directory.Fact.Standing;
+import io.lazuli.identity.directory.Fact.SessionValidity;
 import io.lazuli.identity.directory.FencedRows;
 import io.lazuli.identity.directory.Secret;
 import io.lazuli.identity.directory.Urls;
@@ -23,12 +23,12 @@ record Clients(DirectoryLease lease, Clock clock) {
             List.of(Audiences.MANAGEMENT, Audiences.STORAGE, Audiences.WORKFLOWS), 0, List.of());
 
     /** @param standing as it was before the secret was read */
-    record Known(Client client, Standing standing) {}
+    record Known(Client client, SessionValidity standing) {}
 
     /** @throws OAuthException if there is none, or if it is disabled */
     Known find(String id) {
         if (id.equals(COMMAND_LINE.id())) {
-            return new Known(COMMAND_LINE, Standing.first(id, 0));
+            return new Known(COMMAND_LINE, SessionValidity.first(id, 0));
         }
         Directory directory = Blocking.await(lease.newest()).directory();
         return directory.named(Client.class, id).map(client -> new Known(client, directory.standingOf(client.id())))

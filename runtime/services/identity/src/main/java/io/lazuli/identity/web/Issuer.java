@@ -8,9 +8,9 @@ import io.lazuli.identity.token.BearerTokens;
 import io.lazuli.identity.token.DirectoryLease;
 import io.lazuli.identity.token.IssuerAddress;
 import io.lazuli.identity.token.Keys;
-import io.lazuli.identity.token.Seals;
 import io.lazuli.identity.token.Session;
 import io.lazuli.identity.token.SiteSignIn;
+import io.lazuli.identity.token.TokenCipher;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Clock;
 import io.lazuli.security.identity.IdentityException;
@@ -22,7 +22,7 @@ import io.lazuli.security.identity.Principal;
  * @param cloudName which the pages show
  * @param cookieSuffix keeps the cookies of clouds on one host apart
  */
-public record Issuer(IssuerAddress address, String cloudName, String cookieSuffix, Seals seals, BearerTokens tokens,
+public record Issuer(IssuerAddress address, String cloudName, String cookieSuffix, TokenCipher seals, BearerTokens tokens,
         SiteSignIn sites, Credentials credentials, Providers providers, Trail trail) {
 
     Keys keys() {

@@ -3,9 +3,9 @@ package io.lazuli.identity.web;
 import io.lazuli.identity.credential.Credentials;
 import io.lazuli.identity.directory.FencedRows;
 import io.lazuli.identity.directory.Urls;
+import io.lazuli.identity.token.IdentityExecutor;
 import io.lazuli.identity.token.IssuerAddress;
 import io.lazuli.identity.token.SiteSignIn;
-import io.lazuli.identity.token.Work;
 import io.lazuli.kernel.Failures;
 import io.lazuli.security.identity.IdentityException;
 import java.io.IOException;
@@ -159,7 +159,7 @@ final class IssuerRouter {
             case OAuthException known -> known;
             case IdentityException refused when refused.reason() == IdentityException.Reason.REFUSED ->
                     OAuthException.invalidGrant(refused.getMessage());
-            default -> new OAuthException(503, "temporarily_unavailable", Work.explained(failure).getMessage());
+            default -> new OAuthException(503, "temporarily_unavailable", IdentityExecutor.explained(failure).getMessage());
         };
         WebReply reply = !isOfBrowser(accept) ? WebReply.json(error.status(), error.fields())
                 : visits.page(error.status() == 503 ? "Try again in a moment" : "That did not work").problem(error.getMessage())

@@ -1,6 +1,6 @@
 package io.lazuli.identity.web;
 
-import io.lazuli.identity.token.Work;
+import io.lazuli.identity.token.IdentityExecutor;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.net.listen.ClientAcceptor;
 import io.lazuli.net.listen.Listeners;
@@ -49,7 +49,7 @@ public final class IssuerServer {
     private final TrustedProxies proxies;
     private final ClientAcceptor acceptor;
     private final String owner;
-    private final Work work = new Work("sign-ins", MAX_REQUESTS);
+    private final IdentityExecutor work = new IdentityExecutor("sign-ins", MAX_REQUESTS);
     private final List<HttpServer> servers = new CopyOnWriteArrayList<>();
     private IssuerRouter router;
 

@@ -6,7 +6,7 @@ import io.lazuli.identity.credential.Passwords;
 import io.lazuli.identity.credential.Totp;
 import io.lazuli.identity.directory.Directory;
 import io.lazuli.identity.directory.Fact.Factors;
-import io.lazuli.identity.directory.Fact.Standing;
+import io.lazuli.identity.directory.Fact.SessionValidity;
 import io.lazuli.identity.directory.Fact.User;
 import io.lazuli.identity.directory.StoredName;
 import io.lazuli.identity.directory.Tickets;
@@ -60,7 +60,7 @@ final class LocalSignIn {
                 right -> afterPassword(browser, flow, right.user(), right.standing()));
     }
 
-    private WebReply afterPassword(Browser browser, Flow flow, User user, Standing standing) {
+    private WebReply afterPassword(Browser browser, Flow flow, User user, SessionValidity standing) {
         Factors factors = issuer.lease().now().directory().factorsOf(user.id());
         if (factors.totp()) {
             return codePage(browser, codeStep(flow, user, standing, ""), user, "").reply(200);
@@ -69,11 +69,11 @@ final class LocalSignIn {
                 : proven(browser, flow, user, standing, List.of("pwd"));
     }
 
-    private WebReply setUpTotp(Browser browser, Flow flow, User user, Standing standing) {
+    private WebReply setUpTotp(Browser browser, Flow flow, User user, SessionValidity standing) {
         return codePage(browser, codeStep(flow, user, standing, Totp.newSeed(issuer.randoms())), user, "").reply(200);
     }
 
-    private CodeStep codeStep(Flow flow, User user, Standing standing, String newSeed) {
+    private CodeStep codeStep(Flow flow, User user, SessionValidity standing, String newSeed) {
         return new CodeStep(flow, user.id(), standing.epoch(), newSeed, nowMillis() + STEP_MILLIS);
     }
 
@@ -83,7 +83,7 @@ final class LocalSignIn {
         Optional<String> newSeed = Optional.of(step.newSeed()).filter(seed -> !seed.isEmpty());
         return judge(browser, () -> credentials.checkCode(user, newSeed, browser.request().get("code")),
                 "this code is wrong, or was used already", problem -> codePage(browser, step, user, problem), right -> {
-                    Standing standing = right.standing();
+                    SessionValidity standing = right.standing();
                     if (standing.epoch() != step.epoch()) {
                         throw Authorizations.expired();
                     }
@@ -134,7 +134,7 @@ final class LocalSignIn {
         return page.reply(status == 401 ? 403 : status);
     }
 
-    private WebReply proven(Browser browser, Flow flow, User user, Standing standing, List<String> methods) {
+    private WebReply proven(Browser browser, Flow flow, User user, SessionValidity standing, List<String> methods) {
         if (flow.task() != Flow.Task.PASSWORD) {
             return visits.signIn(browser, flow, Session.begin(standing, nowMillis(), issuer.randoms().number(), methods));
         }
@@ -174,14 +174,14 @@ final class LocalSignIn {
     }
 
     private WebReply setPassword(
-            Browser browser, User user, String action, Predicate<Directory> allowed, Function<Standing, WebReply> next) {
+            Browser browser, User user, String action, Predicate<Directory> allowed, Function<SessionValidity, WebReply> next) {
         WebRequest request = browser.request();
         Optional<String> objection = request.get("password").equals(request.get("again"))
                 ? Passwords.objection(request.get("password"), user.name()) : Optional.of("the two passwords differ");
         if (objection.isPresent()) {
             return passwordPage(browser, user, action, request.get("token"), objection.get()).reply(400);
         }
-        Standing standing = credentials.setPassword(user, request.get("password"), allowed).orElseThrow(Authorizations::expired);
+        SessionValidity standing = credentials.setPassword(user, request.get("password"), allowed).orElseThrow(Authorizations::expired);
         issuer.trail().changed(request, "user/" + user.name(), "password set");
         return next.apply(standing);
     }
@@ -202,7 +202,7 @@ final class LocalSignIn {
 
     /** A step ends with a reset, and when its user is disabled or removed. */
     private static Predicate<Directory> stands(String userId, long epoch) {
-        return directory -> directory.find(Standing.class, userId).filter(standing -> standing.epoch() == epoch).isPresent();
+        return directory -> directory.find(SessionValidity.class, userId).filter(standing -> standing.epoch() == epoch).isPresent();
     }
 
     private long nowMillis() {

@@ -1,7 +1,7 @@
 package io.lazuli.identity.web;
 
 import io.lazuli.identity.directory.Fact.Provider;
-import io.lazuli.identity.directory.Names;
+import io.lazuli.identity.directory.IdentityNames;
 import io.lazuli.identity.directory.Randoms;
 import io.lazuli.identity.directory.StoredName;
 import io.lazuli.identity.directory.Tickets;
@@ -71,7 +71,7 @@ final class OutsideSignIn {
             }
             if (request.get("code").isEmpty()) {
                 throw IdentityException.refused(
-                        "it has answered " + Names.cleaned(request.get("error") + " " + request.get("error_description")));
+                        "it has answered " + IdentityNames.cleaned(request.get("error") + " " + request.get("error_description")));
             }
             return visits.signIn(browser, absence.flow(), issuer.providers().signIn(provider, Map.of(
                     "grant_type", "authorization_code", "code", request.get("code"), "code_verifier", absence.verifier(),

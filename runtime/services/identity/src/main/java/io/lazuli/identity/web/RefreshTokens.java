@@ -4,8 +4,8 @@ import io.lazuli.identity.directory.Fact.Client;
 import io.lazuli.identity.directory.StoredName;
 import io.lazuli.identity.directory.Tickets;
 import io.lazuli.identity.token.Keys;
-import io.lazuli.identity.token.Seals;
 import io.lazuli.identity.token.Session;
+import io.lazuli.identity.token.TokenCipher;
 import io.lazuli.security.identity.Principal;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
  * Refresh tokens. Each use gives the next of its chain. If an earlier one of a public client comes back, somebody has a copy, and
  * the chain ends. It blocks.
  */
-record RefreshTokens(Seals seals, Tickets tickets) {
+record RefreshTokens(TokenCipher seals, Tickets tickets) {
 
     static final long MAX_SESSION_MILLIS = TimeUnit.DAYS.toMillis(90);
     /** For so long the token before the newest still works, because an answer may have been lost. */

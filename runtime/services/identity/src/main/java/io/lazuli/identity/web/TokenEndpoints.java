@@ -6,7 +6,7 @@ import io.lazuli.api.ApiException;
 import io.lazuli.api.ApiJson;
 import io.lazuli.identity.directory.Fact.Client;
 import io.lazuli.identity.directory.Fact.Revoked;
-import io.lazuli.identity.directory.Fact.Standing;
+import io.lazuli.identity.directory.Fact.SessionValidity;
 import io.lazuli.identity.directory.FencedRows;
 import io.lazuli.identity.directory.Randoms;
 import io.lazuli.identity.directory.StoredName;
@@ -173,7 +173,7 @@ final class TokenEndpoints {
         private final WebRequest request;
         private final String issuerName;
         private final Client client;
-        private final Standing standing;
+        private final SessionValidity standing;
         private final long nowMillis = issuer.clock().epochMillis();
 
         Issue(WebRequest request, String issuerName, Clients.Known known) {

@@ -1,7 +1,7 @@
 package io.lazuli.identity.web;
 
 import io.lazuli.api.Resource;
-import io.lazuli.identity.directory.Names;
+import io.lazuli.identity.directory.IdentityNames;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.security.identity.Principal;
 import io.lazuli.service.Samples;
@@ -46,7 +46,7 @@ public final class Trail {
     private void record(AuditEntry.Kind kind, WebRequest request, String principal, String detail, int status, String code) {
         Blocking.await(audit.get()
                 .record(new AuditEntry(kind, principal, request.client(), request.method() + " " + request.path(),
-                request.path(), Resource.CLOUD.toString(), "", Names.cleaned(detail), status, code)));
+                request.path(), Resource.CLOUD.toString(), "", IdentityNames.cleaned(detail), status, code)));
     }
 
     public void addTo(Samples samples) {

@@ -1,6 +1,6 @@
 package io.lazuli.identity.web;
 
-import io.lazuli.identity.directory.Names;
+import io.lazuli.identity.directory.IdentityNames;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -27,7 +27,7 @@ record WebRequest(String method, String path, Map<String, String> parameters, Ma
             String name = decoded(parts[0]);
             String value = parts.length < 2 ? "" : decoded(parts[1]);
             if (!value.isEmpty() && values.put(name, value) instanceof String before && !before.equals(value)) {
-                throw OAuthException.invalidRequest("the parameter '" + Names.cleaned(name) + "' is given more than once");
+                throw OAuthException.invalidRequest("the parameter '" + IdentityNames.cleaned(name) + "' is given more than once");
             }
         }
         return values;

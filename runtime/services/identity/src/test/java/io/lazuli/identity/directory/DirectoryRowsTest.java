@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.api.ApiException;
 import io.lazuli.identity.directory.Fact.Group;
-import io.lazuli.identity.directory.Fact.Standing;
+import io.lazuli.identity.directory.Fact.SessionValidity;
 import io.lazuli.service.keys.Keyring;
 import io.lazuli.storage.store.MemoryRowStore;
 import io.lazuli.testsupport.TestSeed;
@@ -67,7 +67,7 @@ class DirectoryRowsTest {
 
     @Test
     void noSignOutIsForgottenWhenThereAreTooMany() {
-        Standing standing = Standing.first("id", 0);
+        SessionValidity standing = SessionValidity.first("id", 0);
         for (long session = 200; session > 0; session -= 2) {
             standing = standing.ending(session);
         }

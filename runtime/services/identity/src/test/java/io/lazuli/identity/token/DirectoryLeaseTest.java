@@ -9,7 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.identity.directory.DirectoryRows;
 import io.lazuli.identity.directory.Fact.Client;
 import io.lazuli.identity.directory.Fact.Key;
-import io.lazuli.identity.directory.Fact.Standing;
+import io.lazuli.identity.directory.Fact.SessionValidity;
 import io.lazuli.identity.directory.Randoms;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.ManualClock;
@@ -59,7 +59,7 @@ class DirectoryLeaseTest {
     private Login loginThere() {
         here.lease().apply(draft -> draft.put(new Client("id", "ci", true, List.of(), List.of(), 0, List.of())));
         Login login =
-                LeasedLogin.of(there.lease(), here.signer().fact().id(), Session.ofProgram(Standing.first("id", 0), 0), "", 0, 0);
+                LeasedLogin.of(there.lease(), here.signer().fact().id(), Session.ofProgram(SessionValidity.first("id", 0), 0), "", 0, 0);
         assertEquals("client/ci", Blocking.await(login.current()).text());
         return login;
     }
@@ -68,7 +68,7 @@ class DirectoryLeaseTest {
     void anotherNodeRefusesADisabledPrincipalAfterTheLease() {
         Login login = loginThere();
         assertSame(login.current().join(), login.current().join());
-        here.lease().apply(draft -> draft.put(Standing.first("id", 0).renewed(true, 1, 0)));
+        here.lease().apply(draft -> draft.put(SessionValidity.first("id", 0).renewed(true, 1, 0)));
         // A late answer leaves the former copy in use.
         clock.advanceMillis(DirectoryLease.LEASE_MILLIS);
         Blocking.await(there.lease().newest());

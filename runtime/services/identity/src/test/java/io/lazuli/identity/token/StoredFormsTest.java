@@ -94,7 +94,7 @@ class StoredFormsTest {
     void aSealsKeyIsDerivedFromTheStoredName() throws Exception {
         Keys keys = new Keys(lease, new Randoms(new SecureRandom()), clock);
 
-        JWEObject sealed = JWEObject.parse(new Seals(keys).seal(new Tickets.Mark(2_000)));
+        JWEObject sealed = JWEObject.parse(new TokenCipher(keys).seal(new Tickets.Mark(2_000)));
 
         sealed.decrypt(new DirectDecrypter(keys.signer().sealingKey("Mark")));
         assertEquals("{\"expiresAtMillis\":2000}", sealed.getPayload().toString());

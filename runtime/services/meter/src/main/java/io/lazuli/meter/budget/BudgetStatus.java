@@ -23,12 +23,12 @@ public record BudgetStatus(
         List<Integer> warnAt, int reachedPercent, String webhookHost, boolean stop, boolean stopping, boolean resumed,
         String text, String project) {
 
-    static List<BudgetStatus> of(BudgetBook book, Charges charges, Payers payers) {
+    static List<BudgetStatus> of(BudgetCatalog book, Charges charges, Payers payers) {
         return book.budgets().entrySet().stream()
                 .map(named -> of(named.getKey(), named.getValue().in(charges.month()), charges, payers)).toList();
     }
 
-    private static BudgetStatus of(String name, BudgetBook.Entry entry, Charges charges, Payers payers) {
+    private static BudgetStatus of(String name, BudgetCatalog.Entry entry, Charges charges, Payers payers) {
         Budget budget = entry.budget();
         Bill bill = charges.bill(budget.audience(payers), budget.scope(), new Grouping("", false));
         String project = budget.project() == null ? null : payers.nameOf(budget.project());

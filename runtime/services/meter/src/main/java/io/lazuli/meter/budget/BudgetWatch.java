@@ -42,7 +42,7 @@ public final class BudgetWatch {
 
     /** Without budgets it reads one row, and now and then the list of deployments. */
     public void check() {
-        BudgetBook book = inCharge.getAsBoolean() ? budgets.book().read() : BudgetBook.empty();
+        BudgetCatalog book = inCharge.getAsBoolean() ? budgets.book().read() : BudgetCatalog.empty();
         if (++checks % CHECKS_PER_HOLD_SWEEP == 0) {
             releaseStrayHolds();
         }
@@ -87,7 +87,7 @@ public final class BudgetWatch {
         problems.forEach(LOG::warn);
     }
 
-    private void reconcile(BudgetBook book, Predicate<String> mustStop, List<String> problems) {
+    private void reconcile(BudgetCatalog book, Predicate<String> mustStop, List<String> problems) {
         Map<String, Deployments.Scale> all = deployments.all();
         Map<String, Boolean> holds = deployments.holds();
         all.forEach((name, now) -> {
@@ -121,7 +121,7 @@ public final class BudgetWatch {
         deployments.stopRuns(name);
     }
 
-    private void start(String name, BudgetBook known, Map<String, Deployments.Scale> all) {
+    private void start(String name, BudgetCatalog known, Map<String, Deployments.Scale> all) {
         Map<String, Integer> counts = all.containsKey(name) ? all.get(name).missingFrom(known.stopped().get(name)) : Map.of();
         if (!counts.isEmpty()) {
             deployments.scale(name, counts);

@@ -17,11 +17,11 @@ import java.util.function.Function;
 /** Shows and changes budgets; {@link BudgetWatch} acts on them. Any thread that may block. */
 public final class Budgets {
     private final Billing billing;
-    private final JsonDocument<BudgetBook> book;
+    private final JsonDocument<BudgetCatalog> book;
 
     public Budgets(Billing billing, Documents documents) {
         this.billing = billing;
-        this.book = new JsonDocument<>(documents, "budgets", BudgetBook.class, BudgetBook::empty);
+        this.book = new JsonDocument<>(documents, "budgets", BudgetCatalog.class, BudgetCatalog::empty);
     }
 
     public List<BudgetStatus> list() {
@@ -37,21 +37,21 @@ public final class Budgets {
     /** Replaces the budget of that name by what {@code change} makes of it, or creates it. */
     public void set(String name, Function<Optional<Budget>, Budget> change) {
         book.update(all -> all.with(name,
-                change.apply(Optional.ofNullable(all.budgets().get(name)).map(BudgetBook.Entry::budget))));
+                change.apply(Optional.ofNullable(all.budgets().get(name)).map(BudgetCatalog.Entry::budget))));
     }
 
     public Optional<Budget> find(String name) {
-        return Optional.ofNullable(book.read().budgets().get(name)).map(BudgetBook.Entry::budget);
+        return Optional.ofNullable(book.read().budgets().get(name)).map(BudgetCatalog.Entry::budget);
     }
 
     public boolean hasWebhook(String name, String webhook) {
-        BudgetBook.Entry entry = book.read().budgets().get(name);
+        BudgetCatalog.Entry entry = book.read().budgets().get(name);
         return entry != null && entry.budget().webhook().equals(webhook);
     }
 
     /** Whether other tags would take a holding into or out of a budget of the cloud. */
     public BiPredicate<Map<String, String>, Map<String, String>> crossesBudgetOfCloud() {
-        List<Scope> scopes = book.read().budgets().values().stream().map(BudgetBook.Entry::budget)
+        List<Scope> scopes = book.read().budgets().values().stream().map(BudgetCatalog.Entry::budget)
                 .filter(budget -> budget.project() == null).map(Budget::scope).toList();
         return (before, after) -> scopes.stream().anyMatch(scope -> scope.covers("", "", before) != scope.covers("", "", after));
     }
@@ -70,7 +70,7 @@ public final class Budgets {
 
     /** Removes the budgets that go with a project, or with what leaves its project. It writes nothing if there are none. */
     public void forget(Scope gone) {
-        BudgetBook present = book.read();
+        BudgetCatalog present = book.read();
         if (!present.forgetting(gone).equals(present)) {
             book.update(all -> all.forgetting(gone));
         }
@@ -89,12 +89,12 @@ public final class Budgets {
         });
     }
 
-    JsonDocument<BudgetBook> book() {
+    JsonDocument<BudgetCatalog> book() {
         return book;
     }
 
     /** The stopped deployments that no budget would stop, whatever is spent. Reads no usage. */
-    List<String> released(BudgetBook all) {
+    List<String> released(BudgetCatalog all) {
         String month = billing.openMonth().toString();
         Map<String, Map<String, String>> tags = billing.tags();
         Payers payers = billing.payers().noted();

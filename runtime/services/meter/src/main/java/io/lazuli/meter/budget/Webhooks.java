@@ -20,23 +20,23 @@ final class Webhooks {
 
     private record Failure(Budget budget, long atNanos, String warning) {}
 
-    private final JsonDocument<BudgetBook> document;
+    private final JsonDocument<BudgetCatalog> document;
     private final WebhookClient client;
     private final Clock clock;
     private final Map<String, Failure> failures = new TreeMap<>();
 
-    Webhooks(JsonDocument<BudgetBook> document, WebhookClient client, Clock clock) {
+    Webhooks(JsonDocument<BudgetCatalog> document, WebhookClient client, Clock clock) {
         this.client = client;
         this.document = document;
         this.clock = clock;
     }
 
     /** Returns a warning for each notice that is not delivered yet. */
-    List<String> deliver(BudgetBook book, List<BudgetStatus> statuses) {
+    List<String> deliver(BudgetCatalog book, List<BudgetStatus> statuses) {
         Map<BudgetStatus, Budget> due = new HashMap<>();
         Set<String> undelivered = new HashSet<>();
         for (BudgetStatus status : statuses) {
-            BudgetBook.Entry entry = book.budgets().get(status.name()).in(status.month());
+            BudgetCatalog.Entry entry = book.budgets().get(status.name()).in(status.month());
             if (!entry.budget().webhook().isEmpty() && status.reachedPercent() > entry.notifiedPercent()) {
                 undelivered.add(status.name());
                 Failure last = failures.get(status.name());

@@ -10,8 +10,8 @@ import io.lazuli.meter.bill.Billing;
 import io.lazuli.meter.budget.BudgetWatch;
 import io.lazuli.meter.budget.Budgets;
 import io.lazuli.meter.budget.WebhookClient;
+import io.lazuli.meter.project.OwnershipHistory;
 import io.lazuli.meter.project.StoredTenures;
-import io.lazuli.meter.project.TenureBook;
 import io.lazuli.meter.routes.BillingRoutes;
 import io.lazuli.meter.routes.BudgetRoutes;
 import io.lazuli.meter.routes.KnownOwners;
@@ -47,8 +47,8 @@ public final class NodeBilling implements Service {
     @Override
     public void start(ServiceContext node) {
         HourlyRows usage = new HourlyRows(node.rows());
-        TenureBook tenures =
-                new TenureBook(new StoredTenures(node.rows()), () -> node.require(Projects.class), usage, node.clock());
+        OwnershipHistory tenures =
+                new OwnershipHistory(new StoredTenures(node.rows()), () -> node.require(Projects.class), usage, node.clock());
         Billing billing = new Billing(usage, node.documents(), tenures, node.clock());
         Budgets budgets = new Budgets(billing, node.documents());
         FabricService fabric = node.require(FabricService.class);

@@ -11,10 +11,10 @@ import io.lazuli.meter.bill.Bill;
 import io.lazuli.meter.bill.Billing;
 import io.lazuli.meter.bill.Grouping;
 import io.lazuli.meter.bill.Scope;
+import io.lazuli.meter.project.OwnershipHistory;
 import io.lazuli.meter.project.Payer;
 import io.lazuli.meter.project.Payers;
 import io.lazuli.meter.project.Tenure;
-import io.lazuli.meter.project.TenureBook;
 import io.lazuli.meter.project.TenureStore;
 import io.lazuli.service.projects.Ownership;
 import io.lazuli.service.projects.Project;
@@ -55,7 +55,7 @@ class ProjectBillsTest implements Projects, Deployments {
     private final Map<Resource, String> owners = new HashMap<>();
     private final List<String> stopped = new ArrayList<>();
     private final TenureStore stored = new MemoryTenures();
-    private final TenureBook tenures = new TenureBook(stored, () -> this, cloud, cloud.clock);
+    private final OwnershipHistory tenures = new OwnershipHistory(stored, () -> this, cloud, cloud.clock);
     private final Billing billing = new Billing(cloud, cloud, tenures, cloud.clock);
     private final Budgets budgets = new Budgets(billing, cloud);
 
@@ -173,7 +173,7 @@ class ProjectBillsTest implements Projects, Deployments {
         var saved = stored.all().get("deployment/cart");
         cloud.clock.advanceMillis(86_400_000);
         TenureStore restored = new MemoryTenures();
-        new TenureBook(restored, () -> this, cloud, cloud.clock).current();
+        new OwnershipHistory(restored, () -> this, cloud, cloud.clock).current();
 
         restored.merge("deployment/cart", saved);
         restored.merge("deployment/cart", saved);

@@ -37,7 +37,7 @@ public final class NodeReport {
     private final Function<Path, LoadCounters> load;
     private final Map<String, Supplier<Object>> topics = new ConcurrentHashMap<>();
     private final LogFiles logs;
-    private final RoomHistory room = new RoomHistory();
+    private final FreeSpaceHistory room = new FreeSpaceHistory();
     private final Snapshots snapshots;
     private CompletableFuture<List<DiskProbe.Disk>> diskProbe = CompletableFuture.completedFuture(List.of());
     private Optional<String> build = Optional.empty();

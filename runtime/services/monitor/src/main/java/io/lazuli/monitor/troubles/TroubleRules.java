@@ -51,7 +51,7 @@ final class TroubleRules {
 
     private TroubleRules() {}
 
-    static Trouble of(String deployment, Work.Setback setback) {
+    static Trouble of(String deployment, Work.Problem setback) {
         String job = deployment + "/" + setback.role();
         String run = job + "/" + setback.number();
         String version = "version " + setback.number() + " of " + deployment;
@@ -78,7 +78,7 @@ final class TroubleRules {
     }
 
     private static Trouble of(
-            Kind kind, String deployment, Work.Setback setback, String problem, String consequence, String remedy) {
+            Kind kind, String deployment, Work.Problem setback, String problem, String consequence, String remedy) {
         return new Trouble(ApiJson.word(kind), deployment, setback.role().isEmpty() ? null : setback.role(), null, null,
                 setback.count(), setback.sinceMillis(), problem, setback.error(), consequence, remedy);
     }

@@ -86,7 +86,7 @@ class TroubleRulesTest {
     @Test
     void repliesAndSeriesAreBoundedAndOneDeploymentIsFoundBehindMany() {
         List<Trouble> many = IntStream.range(0, TroubleApi.MAX_TROUBLES + 5)
-                .mapToObj(i -> TroubleRules.of("app" + i, new Work.Setback(Work.Kind.JOB_FAILS, "job", 1, 1, 0, ""))).toList();
+                .mapToObj(i -> TroubleRules.of("app" + i, new Work.Problem(Work.Kind.JOB_FAILS, "job", 1, 1, 0, ""))).toList();
         Troubles all = new Troubles(many, 0, List.of());
         assertEquals(5, TroubleRoutes.page(all, null).more());
         assertEquals(List.of(many.getLast()), TroubleRoutes.page(all, many.getLast().deployment()).troubles());

@@ -44,7 +44,7 @@ public final class NodeSecrets implements Service {
                 : CompletableFuture.completedStage(null));
         node.backup(ItemKind.SECRET, new SecretTransfer(writer, projectExists, node.clock()));
         node.routes(new SecretRoutes(new ProjectSecrets(writer, users, projectExists, node.clock()), waiting)::addTo);
-        SecretUpkeep upkeep = new SecretUpkeep(writer, project -> users.follow(users.deployments(project)));
+        SecretRollout upkeep = new SecretRollout(writer, project -> users.follow(users.deployments(project)));
         node.repeat(new Periodic.OnLeader("follow-secrets", UPKEEP_INTERVAL, FormatLevel.TEAMS, upkeep, upkeep::resign));
         node.metrics("secrets", upkeep::sample);
     }

@@ -36,7 +36,7 @@ record ProjectSecrets(SecretWriter writer, SecretUsers users, Predicate<String> 
                 : entry.versions().stream().map(one -> new SecretApi.SecretVersion(one.number(), one.atMillis())).toList();
     }
 
-    /** If the node dies between the write and the updates, {@link SecretUpkeep} begins them. */
+    /** If the node dies between the write and the updates, {@link SecretRollout} begins them. */
     @Override
     public SecretApi.Stored set(String project, String name, String value) {
         requireProject(project);

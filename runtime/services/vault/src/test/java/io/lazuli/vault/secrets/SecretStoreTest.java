@@ -163,7 +163,7 @@ class SecretStoreTest {
         set("db", "a");
         set("db", "b");
         List<Roll.State> answers = new ArrayList<>(List.of(Roll.State.WAITING, Roll.State.UPDATING, Roll.State.UPDATING));
-        SecretUpkeep upkeep = new SecretUpkeep(writer, project -> Map.of("cart", new Roll(answers.removeFirst(), 0, "")));
+        SecretRollout upkeep = new SecretRollout(writer, project -> Map.of("cart", new Roll(answers.removeFirst(), 0, "")));
         IntStream.range(0, 3).forEach(round -> upkeep.run());
         assertEquals(1, answers.size());
         set("db", "c");
@@ -176,7 +176,7 @@ class SecretStoreTest {
         set("db", "a");
         set("db", "b");
         List<Roll.State> answers = new ArrayList<>(List.of(Roll.State.HELD, Roll.State.UPDATING));
-        SecretUpkeep upkeep = new SecretUpkeep(writer, project -> Map.of("cart", new Roll(answers.removeFirst(), 0, "")));
+        SecretRollout upkeep = new SecretRollout(writer, project -> Map.of("cart", new Roll(answers.removeFirst(), 0, "")));
         upkeep.run();
         upkeep.run();
         assertEquals(List.of("lazuli.secrets shop 1.0", "lazuli.secrets.outdated cart 1.0"), sampled(upkeep));
@@ -187,7 +187,7 @@ class SecretStoreTest {
         assertEquals(List.of(), sampled(upkeep));
     }
 
-    private static List<String> sampled(SecretUpkeep upkeep) {
+    private static List<String> sampled(SecretRollout upkeep) {
         List<String> seen = new ArrayList<>();
         upkeep.sample(new Samples() {
             @Override
@@ -219,7 +219,7 @@ class SecretStoreTest {
     void clearValuesAreSealedOnceThereIsAKeyAndLostOnesCanBeSetAnew() {
         set("db", "a");
         ring.generation = 1;
-        new SecretUpkeep(writer, project -> Map.of()).run();
+        new SecretRollout(writer, project -> Map.of()).run();
         assertEquals(List.of(new Version(1, 5, true)), versions("db"));
         assertEquals(Optional.of("a"), value("db", 1));
         ring.generation = 2;

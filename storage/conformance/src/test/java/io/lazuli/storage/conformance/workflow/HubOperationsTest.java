@@ -23,7 +23,7 @@ import io.lazuli.storage.workflow.HubName;
 import io.lazuli.storage.workflow.client.HubClient;
 import io.lazuli.storage.workflow.client.Hubs;
 import io.lazuli.storage.workflow.client.Selection;
-import io.lazuli.storage.workflow.directory.HubPlace;
+import io.lazuli.storage.workflow.directory.HubLocation;
 import io.lazuli.storage.workflow.proto.Action;
 import io.lazuli.storage.workflow.proto.Event;
 import io.lazuli.storage.workflow.proto.Started;
@@ -383,7 +383,7 @@ class HubOperationsTest {
 
     /** A run ends by sweeping partitions without an entry. So a whole run lies between the first and the third that it finds. */
     private static void awaitUpkeep() {
-        PartitionId stray = new HubPlace(new HubName(Cloud.ACCOUNT, "stray"), 0, 1).partition();
+        PartitionId stray = new HubLocation(new HubName(Cloud.ACCOUNT, "stray"), 0, 1).partition();
         for (int run = 0; run < 3; run++) {
             long epoch = Blocking.await(node.rows().claim(stray)).epoch();
             Blocking.await(node.rows().commit(new RowBatch(stray, epoch, List.of(new RowOp.Put(HubRows.header(), new byte[0])))));

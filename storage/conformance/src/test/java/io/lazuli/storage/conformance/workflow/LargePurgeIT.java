@@ -9,7 +9,7 @@ import io.lazuli.storage.workflow.Events;
 import io.lazuli.storage.workflow.HubName;
 import io.lazuli.storage.workflow.client.HubClient;
 import io.lazuli.storage.workflow.client.Hubs;
-import io.lazuli.storage.workflow.directory.HubPlace;
+import io.lazuli.storage.workflow.directory.HubLocation;
 import io.lazuli.storage.workflow.proto.PurgeFilter;
 import io.lazuli.storage.workflow.proto.PurgeReply;
 import io.lazuli.storage.workflow.proto.PurgeRequest;
@@ -82,7 +82,7 @@ class LargePurgeIT {
 
     private Set<Character> kindsOfRows() {
         Set<Character> kinds = ConcurrentHashMap.newKeySet();
-        hubs.join().directory().find(HUB).thenCompose(entry -> hubs.join().rows(HubPlace.of(HUB.account(), entry.orElseThrow()))
+        hubs.join().directory().find(HUB).thenCompose(entry -> hubs.join().rows(HubLocation.of(HUB.account(), entry.orElseThrow()))
                 .each(new byte[] {0}, new byte[] {-1}, row -> kinds.add((char) row.key()[0]))).toCompletableFuture().join();
         return kinds;
     }

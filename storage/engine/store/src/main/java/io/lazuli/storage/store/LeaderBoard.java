@@ -21,7 +21,7 @@ public interface LeaderBoard {
     Optional<Replicas> replicasOf(int group);
 
     /**
-     * Whether the group takes what makes its data grow: if a majority of its voters has room on its disk ({@link StoreRoom}), as last heard. With
+     * Whether the group takes what makes its data grow: if a majority of its voters has room on its disk ({@link DiskCapacity}), as last heard. With
      * less, the room that is left is kept for what deletes and cleans.
      */
     default boolean takesGrowth(int group) {

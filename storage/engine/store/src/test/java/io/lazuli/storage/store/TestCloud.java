@@ -9,7 +9,7 @@ import io.lazuli.kernel.FormatRange;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.files.DurableFiles;
-import io.lazuli.storage.store.disk.StoreRoom;
+import io.lazuli.storage.store.disk.DiskCapacity;
 import io.lazuli.storage.store.local.StoreDirectory;
 import io.lazuli.storage.store.local.StoreNode;
 import io.lazuli.storage.store.raft.RaftHost;
@@ -214,7 +214,7 @@ public final class TestCloud implements AutoCloseable {
         Optional<StoreNode> storeNode = Optional.empty();
         if (storage) {
             DurableFiles.ensureDirectory(directory(number));
-            Starts starts = new StoreDirectory(directory(number)).countStart(StoreRoom.unlimited(), level, false);
+            Starts starts = new StoreDirectory(directory(number)).countStart(DiskCapacity.unlimited(), level, false);
             RaftHost host = RaftPorts.start(RaftSettings.of(raftConfig, "test", "127.0.0.1", raftPort), starts);
             raft = Optional.of(host);
             storeNode = Optional.of(StoreNode.start(settings, id, host.self().address(), directory(number), nodes.isEmpty(), host::open));

@@ -43,18 +43,18 @@ public final class CloudBlobFeeds implements BlobFeeds {
     private static final Logger LOG = LoggerFactory.getLogger(CloudBlobFeeds.class);
 
     private final ServiceContext node;
-    private final FeedNeeds needs;
+    private final FeedContext needs;
 
     public CloudBlobFeeds(ServiceContext node) {
         Partitions.Services storage = node.require(Partitions.Services.class);
         this.node = node;
-        this.needs = new FeedNeeds(FeedSettings.of(node.config()), node.rows(), storage.blobs(), storage.queues(),
+        this.needs = new FeedContext(FeedSettings.of(node.config()), node.rows(), storage.blobs(), storage.queues(),
                 node.require(ConfiguredAccounts.class).home().account(), node.clock());
     }
 
     @Override
     public Behavior<Wanted> keeper() {
-        return FeedKeeper.create(new FeedSweep(needs, this::feedsOf), new PeriodicActor.Needs(
+        return FeedSupervisor.create(new FeedSweep(needs, this::feedsOf), new PeriodicActor.Needs(
                 node::leadsStore, node.formatLevel(), Executors.newVirtualThreadPerTaskExecutor(), node.clock()));
     }
 

@@ -22,7 +22,7 @@ final class FeedReader implements Runnable {
     private static final Duration PAUSE_WHILE_FULL = Duration.ofMillis(100);
     private static final Logger LOG = LoggerFactory.getLogger(FeedReader.class);
 
-    private final FeedNeeds needs;
+    private final FeedContext needs;
     private final BlobFeed feed;
     private final FeedId id;
     private final FeedQueue queue;
@@ -37,7 +37,7 @@ final class FeedReader implements Runnable {
     private FeedRows rows;
     private String mark;
 
-    FeedReader(FeedNeeds needs, BlobFeed feed) {
+    FeedReader(FeedContext needs, BlobFeed feed) {
         this.needs = needs;
         this.feed = feed;
         this.id = FeedId.of(feed, needs.homeAccount());

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param entities asks a deployment itself for its feeds, because the controller may have missed a change
  */
-record FeedSweep(FeedNeeds needs, Function<String, CompletionStage<List<BlobFeed>>> entities) {
+record FeedSweep(FeedContext needs, Function<String, CompletionStage<List<BlobFeed>>> entities) {
 
     private static final Logger LOG = LoggerFactory.getLogger(FeedSweep.class);
 

@@ -59,7 +59,7 @@ record CloudProjects(StoredProjects stored, FabricService fabric, AccountOwners 
     public CompletionStage<Ownership> ownership() {
         return fabric.holdings().thenCombine(accounts.all(), (holdings, ofAccounts) -> {
             Map<Resource, String> owners = new HashMap<>();
-            holdings.stream().filter(holding -> holding.standing() != Holding.Standing.ARRIVING)
+            holdings.stream().filter(holding -> holding.standing() != Holding.ClaimState.ARRIVING)
                     .forEach(holding -> owners.put(Resource.deployment(holding.name()), holding.project()));
             ofAccounts.forEach((account, project) -> owners.put(Resource.account(account), project));
             return owners;

@@ -6,7 +6,7 @@ import io.lazuli.api.project.ProjectApi;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.Holding;
-import io.lazuli.fabric.api.Holding.Standing;
+import io.lazuli.fabric.api.Holding.ClaimState;
 import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectTable;
 import java.util.List;
@@ -39,8 +39,8 @@ record Inventory(ProjectTable table, List<Holding> holdings, Map<String, String>
     /** Empty if the caller sees neither the project nor anything in it. */
     Optional<ProjectApi.Project> describe(ProjectEntry entry, String account, View view) {
         String name = entry.name();
-        List<String> deployments = seen(deployments(name, Standing.DEPLOYED), Resource::deployment, name, view);
-        List<String> removed = seen(deployments(name, Standing.REMOVED), Resource::deployment, name, view);
+        List<String> deployments = seen(deployments(name, ClaimState.DEPLOYED), Resource::deployment, name, view);
+        List<String> removed = seen(deployments(name, ClaimState.REMOVED), Resource::deployment, name, view);
         List<String> ownAccounts = seen(accountsOf(name), Resource::account, name, view);
         List<String> ownDatabases = seen(databasesOf(name), Resource::database, name, view);
         boolean whole = view.sees(Resource.project(name), name);
@@ -59,7 +59,7 @@ record Inventory(ProjectTable table, List<Holding> holdings, Map<String, String>
     Optional<String> obstacleToRemoval(ProjectEntry entry) {
         String name = entry.name();
         List<String> owned = Stream.concat(
-                holdingsOf(name).map(holding -> (holding.standing() == Standing.REMOVED ? "the name of the removed " : "")
+                holdingsOf(name).map(holding -> (holding.standing() == ClaimState.REMOVED ? "the name of the removed " : "")
                         + "deployment " + holding.name()),
                 accountsOf(name).filter(account -> !account.equals(entry.account())).map(account -> "account " + account))
                 .sorted().toList();
@@ -86,7 +86,7 @@ record Inventory(ProjectTable table, List<Holding> holdings, Map<String, String>
                 + (things.size() > MAX_NAMED ? " and " + (things.size() - MAX_NAMED) + " more" : "");
     }
 
-    private Stream<String> deployments(String project, Standing standing) {
+    private Stream<String> deployments(String project, ClaimState standing) {
         return holdingsOf(project).filter(holding -> holding.standing() == standing).map(Holding::name);
     }
 

@@ -31,7 +31,7 @@ record Moves(CloudProjects projects, Supplier<List<Departure>> departures) {
     private CompletionStage<Moved> move(String name, String from, ProjectEntry to, Inventory inventory) {
         FabricService fabric = projects.fabric().as(Requester.within(from));
         Optional<Holding> deployed = inventory.holdingsOf(from)
-                .filter(holding -> holding.name().equals(name) && holding.standing() == Holding.Standing.DEPLOYED).findAny();
+                .filter(holding -> holding.name().equals(name) && holding.standing() == Holding.ClaimState.DEPLOYED).findAny();
         CompletionStage<?> ready = fabric.checkTenancy(name, to.tenancy());
         if (deployed.isPresent()) {
             ready = ready.thenCompose(possible -> fabric.jobs().list(name)).thenAccept(jobs -> refuse(jobs.runs().stream()

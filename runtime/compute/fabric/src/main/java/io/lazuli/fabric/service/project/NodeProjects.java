@@ -44,7 +44,7 @@ public final class NodeProjects implements Service {
                 node.require(DatabaseOwners.class), node.require(ConfiguredAccounts.class).home().account());
         ProjectChanges changes = new ProjectChanges(projects, new ComputeNodes(node.system()), new AccountContents(node),
                 IsolationGaps.of(node));
-        ProjectUpkeep upkeep = new ProjectUpkeep(changes);
+        ProjectReconciler upkeep = new ProjectReconciler(changes);
         node.provide(Projects.class, projects);
         node.provide(DeploymentAccounts.class, new EntityAccounts(fabric));
         node.provide(LivingDeployments.class, fabric::living);

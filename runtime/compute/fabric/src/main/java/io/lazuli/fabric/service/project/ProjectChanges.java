@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Creates, changes and removes projects. It keeps no state: a step that a crash has left out is made by repeating the request,
- * or by {@link ProjectUpkeep}. Results are warnings for people.
+ * or by {@link ProjectReconciler}. Results are warnings for people.
  *
  * <pre>
  * create   make the account ▶ store the project
@@ -116,7 +116,7 @@ record ProjectChanges(CloudProjects projects, ComputeNodes nodes, AccountContent
     /** Gives each deployment the sandbox and the account that its project has now. One that fails stops no other. */
     CompletionStage<Void> align(Inventory inventory) {
         return CompletableFuture.allOf(inventory.table().listed().stream().flatMap(entry -> inventory.holdingsOf(entry.name())
-                        .filter(one -> one.standing() == Holding.Standing.DEPLOYED && !one.tenancy().equals(entry.tenancy()))
+                        .filter(one -> one.standing() == Holding.ClaimState.DEPLOYED && !one.tenancy().equals(entry.tenancy()))
                         .map(one -> projects.fabric().as(Requester.within(entry.name())).setTenancy(one.name(), entry.tenancy())))
                 .map(CompletionStage::toCompletableFuture).toArray(CompletableFuture<?>[]::new));
     }

@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks partitions, and asks again while they may be moving ({@link Places}), until there is an answer or the request's time
+ * Asks partitions, and asks again while they may be moving ({@link PlacementStability}), until there is an answer or the request's time
  * is over. So whoever waits for a node that is gone gets a late answer, not an error. Changes carry a
  * {@linkplain #newCall name}, by which partitions recognise them ({@link Calls}).
  *
@@ -46,7 +46,7 @@ public final class PartitionCaller {
 
     private final ActorSystem<?> system;
     private final FormatLevel level;
-    private final Places places = new Places();
+    private final PlacementStability places = new PlacementStability();
     private final AtomicLong nextCall;
     private final Set<Asked<?, ?>> underWay = ConcurrentHashMap.newKeySet();
     private final Semaphore repeatable = new Semaphore(MAX_REPEATED);
@@ -72,7 +72,7 @@ public final class PartitionCaller {
             underWay.forEach(Asked::giveUp);
             return CompletableFuture.completedFuture(Done.getInstance());
         });
-        Standstill standstill = new Standstill(System.nanoTime());
+        ProcessPauseDetector standstill = new ProcessPauseDetector(System.nanoTime());
         system.scheduler().scheduleWithFixedDelay(Duration.ZERO, LOOK_INTERVAL, () -> {
             boolean observed = succeeds(() -> places.observe(leaders.get(), storageNodes.get(), System.nanoTime()));
             boolean sent = standstill.isCatchingUp(System.nanoTime()) || succeeds(() -> underWay.forEach(Asked::look));
@@ -139,7 +139,7 @@ public final class PartitionCaller {
         /** What was sent last; null while it pauses. */
         private C sent;
         private final int group;
-        private final Repetition repetition;
+        private final ResendPolicy repetition;
         /** Whether silence means anything. */
         private final boolean counts;
         /** Whether it is one of those that are {@link #repeatable}. */
@@ -153,7 +153,7 @@ public final class PartitionCaller {
             C sample = request.apply(system.deadLetters());
             String entityId = sample.entityId();
             this.group = Integer.parseInt(entityId, 0, entityId.indexOf('.'), 10);
-            this.repetition = new Repetition(sample.repeatable(), sample.waits(), sample.changes());
+            this.repetition = new ResendPolicy(sample.repeatable(), sample.waits(), sample.changes());
             this.counts = !sample.waits();
         }
 
@@ -181,7 +181,7 @@ public final class PartitionCaller {
             C again;
             synchronized (this) {
                 long now = System.nanoTime();
-                Places.Place place = places.of(group, now);
+                PlacementStability.Place place = places.of(group, now);
                 if (sent == null || !repetition.isOverdue(place, now) || !mayRepeat()) {
                     return;
                 }

@@ -34,16 +34,16 @@ public final class DiskHealth implements AutoCloseable {
     }
 
     private final Probe probe;
-    private final StoreRoom room;
+    private final DiskCapacity room;
     private final LeadershipBan ban;
     private final Clock clock;
-    private final DiskJudge judge = new DiskJudge();
+    private final DiskFailureDetector judge = new DiskFailureDetector();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService writing = thread("lazuli-disk-probe");
     private final ScheduledExecutorService judging = thread("lazuli-disk-health");
     private volatile Optional<DiskTrouble> trouble = Optional.empty();
 
-    public DiskHealth(Probe probe, StoreRoom room, LeadershipBan ban, Clock clock) {
+    public DiskHealth(Probe probe, DiskCapacity room, LeadershipBan ban, Clock clock) {
         this.probe = probe;
         this.room = room;
         this.ban = ban;
@@ -67,7 +67,7 @@ public final class DiskHealth implements AutoCloseable {
 
     public void start() {
         writing.scheduleWithFixedDelay(this::write, 0, WRITE_MILLIS, TimeUnit.MILLISECONDS);
-        judging.scheduleWithFixedDelay(this::look, DiskJudge.LOOK_MILLIS, DiskJudge.LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        judging.scheduleWithFixedDelay(this::look, DiskFailureDetector.LOOK_MILLIS, DiskFailureDetector.LOOK_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -97,8 +97,8 @@ public final class DiskHealth implements AutoCloseable {
             }
         } catch (IOException | RuntimeException e) {
             synchronized (judge) {
-                // A full disk is not sick, and looked after by RoomKeeper.
-                if (room.level() == StoreRoom.Level.FULL) {
+                // A full disk is not sick, and looked after by DiskSpaceMonitor.
+                if (room.level() == DiskCapacity.Level.FULL) {
                     judge.ended();
                 } else {
                     judge.failed(reason(e), clock.epochMillis());

@@ -4,7 +4,7 @@ import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.files.DamagedFileException;
 import io.lazuli.storage.store.RowStore;
-import io.lazuli.storage.store.disk.StoreRoom;
+import io.lazuli.storage.store.disk.DiskCapacity;
 import io.lazuli.storage.store.keeper.KeeperPlan;
 import io.lazuli.storage.store.local.SetAsideReplicas;
 import io.lazuli.storage.store.local.StoreDamage;
@@ -31,7 +31,7 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Scrubs and compares replicas that seem sound, for {@link IntegrityKeeper}. Each method blocks. */
+/** Scrubs and compares replicas that seem sound, for {@link ScrubScheduler}. Each method blocks. */
 final class ReplicaChecks {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaChecks.class);
@@ -113,7 +113,7 @@ final class ReplicaChecks {
         for (int group : node.setAside().awaitingSuccessor()) {
             Optional<Replica> successor = node.replica(group).filter(replica -> !replica.machine().isDamaged());
             if (successor.isPresent() && (hasCaughtUp(successor.get().raft())
-                    || node.room().level() != StoreRoom.Level.AMPLE && areTwoCopiesVerified(successor.get().raft()))) {
+                    || node.room().level() != DiskCapacity.Level.AMPLE && areTwoCopiesVerified(successor.get().raft()))) {
                 node.setAside().drop(group);
             }
         }

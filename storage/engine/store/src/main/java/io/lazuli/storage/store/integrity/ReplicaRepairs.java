@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Repairs replicas that are known to be damaged, for {@link IntegrityKeeper}. All but {@link #publish} block. */
+/** Repairs replicas that are known to be damaged, for {@link ScrubScheduler}. All but {@link #publish} block. */
 final class ReplicaRepairs {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaRepairs.class);

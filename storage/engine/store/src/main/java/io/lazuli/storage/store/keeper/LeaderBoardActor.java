@@ -7,7 +7,7 @@ import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.wire.WireMessage;
 import io.lazuli.storage.store.LeaderBoard;
 import io.lazuli.storage.store.StoreSettings;
-import io.lazuli.storage.store.disk.StoreRoom;
+import io.lazuli.storage.store.disk.DiskCapacity;
 import io.lazuli.storage.store.local.StoreNode;
 import io.lazuli.storage.store.raft.RaftGroup.RaftPeer;
 import io.lazuli.storage.store.routing.RemoteGroup;
@@ -54,7 +54,7 @@ public final class LeaderBoardActor extends AbstractBehavior<LeaderBoardActor.Co
      * @param groups all groups that it knows of
      * @param leadsNothing whether it should lead nothing, see {@link LeadershipBan}
      * @param kept groups of which it keeps a replica
-     * @param full whether its disk is, see {@link StoreRoom}
+     * @param full whether its disk is, see {@link DiskCapacity}
      * @param changing groups whose voters it is changing
      * @param planTerm of group 0, from whose leader the plan comes that this node knows; 0 if it knows none. See {@link CloudPlan}
      * @param leaving Raft addresses of nodes that are to hold nothing
@@ -167,7 +167,7 @@ public final class LeaderBoardActor extends AbstractBehavior<LeaderBoardActor.Co
             Announcement announcement = new Announcement(
                     own.node().node().value(), self.address().toString(), self.longUid(), own.gate(), own.keeper(), led, whole,
                     List.copyOf(board.groups()), own.node().leadershipBan().isImposed(), List.copyOf(own.node().kept()),
-                    own.node().room().level() == StoreRoom.Level.FULL, List.copyOf(board.changingHere()), plan.term(),
+                    own.node().room().level() == DiskCapacity.Level.FULL, List.copyOf(board.changingHere()), plan.term(),
                     List.copyOf(plan.leaving()), List.copyOf(plan.dispensable()), plan.move().map(CloudPlan.NewReplica::group).orElse(0),
                     plan.move().map(move -> move.node().value()).orElse(""));
             onAnnouncement(announcement);

@@ -98,7 +98,7 @@ public final class StoreKeeper extends AbstractBehavior<StoreKeeper.Command> {
     private final Clock clock;
     private final TimerScheduler<Command> timers;
     private final Surroundings surroundings;
-    private final OtherKeepers keepers;
+    private final StorePeerClient keepers;
     private final OwnReplicas replicas;
     private final GroupTable table;
     private final CloudPlanner planner;
@@ -128,7 +128,7 @@ public final class StoreKeeper extends AbstractBehavior<StoreKeeper.Command> {
         this.clock = clock;
         this.timers = timers;
         this.surroundings = new Surroundings(node, board, settings, clock, Cluster.get(context.getSystem()));
-        this.keepers = new OtherKeepers(board, context.getSystem());
+        this.keepers = new StorePeerClient(board, context.getSystem());
         this.replicas = new OwnReplicas(node, board, context.getSystem().dispatchers().lookup(DispatcherSelector.blocking()));
         this.table = new GroupTable(store, board);
         this.planner = new CloudPlanner(board, new Retirements(store), store.formatLevel());

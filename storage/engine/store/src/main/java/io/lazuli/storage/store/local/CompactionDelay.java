@@ -1,6 +1,6 @@
 package io.lazuli.storage.store.local;
 
-import io.lazuli.storage.store.disk.StoreRoom.Level;
+import io.lazuli.storage.store.disk.DiskCapacity.Level;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 

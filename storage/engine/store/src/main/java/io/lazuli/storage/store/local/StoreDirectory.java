@@ -4,7 +4,7 @@ import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.files.DamagedFileException;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.storage.store.disk.Ballast;
-import io.lazuli.storage.store.disk.StoreRoom;
+import io.lazuli.storage.store.disk.DiskCapacity;
 import io.lazuli.storage.store.local.SetAsideReplicas.Cause;
 import io.lazuli.storage.store.raft.RaftGroup.RaftPeer;
 import io.lazuli.storage.store.raft.StoredSnapshot;
@@ -43,8 +43,8 @@ public record StoreDirectory(Path path) {
      * @param alone whether this node knows no other that could have a copy. If it knows one, damage to the file of starts sets
      *     all replicas aside, because they may be an older copy
      */
-    public Starts countStart(StoreRoom room, FormatLevel level, boolean alone) throws IOException {
-        RoomKeeper.makeRoom(room, ballast(room));
+    public Starts countStart(DiskCapacity room, FormatLevel level, boolean alone) throws IOException {
+        DiskSpaceMonitor.makeRoom(room, ballast(room));
         Path file = path.resolve(Starts.FILE);
         SetAsideReplicas aside = new SetAsideReplicas(path, new StoreDamage());
         Starts starts;
@@ -97,8 +97,8 @@ public record StoreDirectory(Path path) {
                 .map(name -> Integer.parseInt(name.substring(GROUP.length()))).toList();
     }
 
-    Ballast ballast(StoreRoom room) {
-        return new Ballast(path, RoomKeeper.ballastBytes(room.reserveBytes()));
+    Ballast ballast(DiskCapacity room) {
+        return new Ballast(path, DiskSpaceMonitor.ballastBytes(room.reserveBytes()));
     }
 
     /** Takes all replicas out of use, and makes the store another one to its peers. */

@@ -6,9 +6,9 @@ import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.files.DamagedFileException;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.storage.store.StoreSettings;
+import io.lazuli.storage.store.disk.DiskCapacity;
 import io.lazuli.storage.store.disk.DiskHealth;
 import io.lazuli.storage.store.disk.LeadershipBan;
-import io.lazuli.storage.store.disk.StoreRoom;
 import io.lazuli.storage.store.local.SetAsideReplicas.Cause;
 import io.lazuli.storage.store.raft.RaftGroup;
 import io.lazuli.storage.store.raft.RaftGroup.RaftPeer;
@@ -72,12 +72,12 @@ public final class StoreNode implements AutoCloseable {
     private final RaftPeer self;
     private final StoreDirectory directory;
     private final ReplicaOpener opener;
-    private final StoreRoom room;
+    private final DiskCapacity room;
     private final DiskHealth diskHealth;
     private final StoreDamage damage = new StoreDamage();
     private final SetAsideReplicas setAside;
     private final Map<Integer, Witness> witnesses = new ConcurrentHashMap<>();
-    private final RoomKeeper roomKeeper;
+    private final DiskSpaceMonitor roomKeeper;
     private final RocksResources resources;
     private final ReadPool readPool;
     private final Map<Integer, Replica> replicas = new ConcurrentHashMap<>();
@@ -92,7 +92,7 @@ public final class StoreNode implements AutoCloseable {
     private boolean refusesDamage;
     private volatile boolean closed;
 
-    private StoreNode(StoreSettings settings, NodeId node, RaftPeer self, Path directory, ReplicaOpener opener, StoreRoom room) {
+    private StoreNode(StoreSettings settings, NodeId node, RaftPeer self, Path directory, ReplicaOpener opener, DiskCapacity room) {
         this.settings = settings;
         this.node = node;
         this.self = self;
@@ -102,7 +102,7 @@ public final class StoreNode implements AutoCloseable {
         this.room = room;
         this.setAside = new SetAsideReplicas(directory, damage);
         this.diskHealth = new DiskHealth(DiskHealth.fileIn(directory), room, leadershipBan, Clock.system());
-        this.roomKeeper = new RoomKeeper(this, room, this.directory.ballast(room));
+        this.roomKeeper = new DiskSpaceMonitor(this, room, this.directory.ballast(room));
         this.resources = new RocksResources(settings, room.reserveBytes());
         this.readPool = new ReadPool(settings.readThreads(), settings.maxPendingReads());
         leadershipBan.onChange(() -> LOG.info("this node {}", leadershipBan.isImposed()
@@ -122,7 +122,7 @@ public final class StoreNode implements AutoCloseable {
     public static StoreNode start(
             StoreSettings settings, NodeId node, String raftAddress, Path directory, boolean founds, ReplicaOpener opener)
             throws IOException {
-        return start(settings, node, raftAddress, directory, founds, opener, StoreRoom.unlimited(), false);
+        return start(settings, node, raftAddress, directory, founds, opener, DiskCapacity.unlimited(), false);
     }
 
     /**
@@ -132,7 +132,7 @@ public final class StoreNode implements AutoCloseable {
      */
     public static StoreNode start(
             StoreSettings settings, NodeId node, String raftAddress, Path directory, boolean founds, ReplicaOpener opener,
-            StoreRoom room, boolean alone) throws IOException {
+            DiskCapacity room, boolean alone) throws IOException {
         DurableFiles.ensureDirectory(directory);
         StoreNode started = new StoreNode(settings, node, new RaftPeer(raftAddress), directory, opener, room);
         try {
@@ -201,7 +201,7 @@ public final class StoreNode implements AutoCloseable {
     }
 
     /** How much room the store's disk has. */
-    public StoreRoom room() {
+    public DiskCapacity room() {
         return room;
     }
 

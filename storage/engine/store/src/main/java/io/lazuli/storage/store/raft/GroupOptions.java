@@ -6,7 +6,7 @@ import io.lazuli.storage.store.raft.RaftGroup.RaftPeer;
 import io.lazuli.storage.store.raft.transport.RaftNodeOptions;
 import io.lazuli.storage.store.raft.transport.RaftSettings;
 import io.lazuli.storage.store.raft.transport.RaftTransport;
-import io.lazuli.storage.store.raft.transport.RoomThrottle;
+import io.lazuli.storage.store.raft.transport.SnapshotSpaceThrottle;
 import java.nio.file.Path;
 import java.util.List;
 
@@ -45,7 +45,7 @@ final class GroupOptions {
         options.setRpcDefaultTimeout(settings.callTimeoutMillis());
         options.setRpcInstallSnapshotTimeout(settings.installSnapshotTimeoutMillis());
         options.setRpcProcessorThreadPoolSize(LIBRARY_THREADS_PER_GROUP);
-        options.setSnapshotThrottle(new RoomThrottle(
+        options.setSnapshotThrottle(new SnapshotSpaceThrottle(
                 new ThroughputSnapshotThrottle(settings.maxSnapshotBytesPerSecond(), 1), transport.room()));
         options.setAppendEntriesExecutors(transport.replicateExecutors());
 

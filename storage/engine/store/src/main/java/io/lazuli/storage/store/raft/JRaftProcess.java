@@ -3,7 +3,7 @@ package io.lazuli.storage.store.raft;
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
 import com.alipay.sofa.jraft.util.StorageOptionsFactory;
 import io.lazuli.storage.store.files.RocksLibrary;
-import io.lazuli.storage.store.raft.transport.LogRoom;
+import io.lazuli.storage.store.raft.transport.LogSpaceGuard;
 import io.lazuli.storage.store.raft.transport.RaftSettings;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.ColumnFamilyOptions;
@@ -23,7 +23,7 @@ final class JRaftProcess {
 
     private JRaftProcess() {}
 
-    static synchronized void prepare(RaftSettings settings, LogRoom room) {
+    static synchronized void prepare(RaftSettings settings, LogSpaceGuard room) {
         if (prepared) {
             return;
         }
@@ -51,7 +51,7 @@ final class JRaftProcess {
     }
 
     /** Every group has such a database: the library's own three memtables of 64 MiB would add up. Closed by the process' end. */
-    private static void logStorage(RaftSettings settings, LogRoom room) {
+    private static void logStorage(RaftSettings settings, LogSpaceGuard room) {
         DBOptions db = StorageOptionsFactory.getDefaultRocksDBOptions();
         db.setManifestPreallocationSize(MANIFEST_PREALLOCATION_BYTES);
         // Logs are written faster into blocks that they have already, but on a disk that is all but full one would take what the others need.

@@ -4,7 +4,7 @@ import com.alipay.sofa.jraft.NodeManager;
 import io.lazuli.kernel.PeerRoutes;
 import io.lazuli.net.tls.NodeTls;
 import io.lazuli.storage.store.raft.RaftGroup.RaftPeer;
-import io.lazuli.storage.store.raft.transport.LogRoom;
+import io.lazuli.storage.store.raft.transport.LogSpaceGuard;
 import io.lazuli.storage.store.raft.transport.RaftSettings;
 import io.lazuli.storage.store.raft.transport.RaftTransport;
 import io.lazuli.storage.store.raft.transport.Starts;
@@ -39,21 +39,21 @@ public final class RaftHost implements AutoCloseable {
 
     /** Opens the Raft port. */
     public static RaftHost start(RaftSettings settings) throws IOException {
-        return start(settings, LogRoom.UNLIMITED);
+        return start(settings, LogSpaceGuard.UNLIMITED);
     }
 
     /** Opens the Raft port. @param room of the disk that all groups' directories lie on */
-    public static RaftHost start(RaftSettings settings, LogRoom room) throws IOException {
+    public static RaftHost start(RaftSettings settings, LogSpaceGuard room) throws IOException {
         return start(settings, room, Starts.untold());
     }
 
     /** Opens the Raft port. @param starts of the store whose replicas are opened here */
-    public static RaftHost start(RaftSettings settings, LogRoom room, Starts starts) throws IOException {
+    public static RaftHost start(RaftSettings settings, LogSpaceGuard room, Starts starts) throws IOException {
         return start(settings, room, starts, Optional.empty());
     }
 
     /** Opens the Raft port. @param tls empty for plain TCP */
-    public static RaftHost start(RaftSettings settings, LogRoom room, Starts starts, Optional<NodeTls> tls) throws IOException {
+    public static RaftHost start(RaftSettings settings, LogSpaceGuard room, Starts starts, Optional<NodeTls> tls) throws IOException {
         JRaftProcess.prepare(settings, room);
         RaftTransport transport = RaftTransport.start(settings, room, starts, tls);
         NodeManager.getInstance().addAddress(transport.self());

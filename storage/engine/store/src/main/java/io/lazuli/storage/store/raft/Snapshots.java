@@ -1,7 +1,7 @@
 package io.lazuli.storage.store.raft;
 
 import com.alipay.sofa.jraft.core.NodeImpl;
-import io.lazuli.storage.store.raft.transport.LogRoom;
+import io.lazuli.storage.store.raft.transport.LogSpaceGuard;
 import io.lazuli.storage.store.raft.transport.RaftSettings;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -18,7 +18,7 @@ final class Snapshots {
     private static final long PAUSE_AFTER_FAILURE_NANOS = TimeUnit.SECONDS.toNanos(30);
     /** What a snapshot writes besides links to files that are there: if that fails, the library fails the replica. */
     private static final int OWN_BYTES = 4 << 10;
-    /** {@link LogRoom} asks for about so many times the bytes of an entry. */
+    /** {@link LogSpaceGuard} asks for about so many times the bytes of an entry. */
     private static final int ENTRY_ROOM_FACTOR = 32;
 
     private final int group;
@@ -28,7 +28,7 @@ final class Snapshots {
     private final VerifiedSnapshots stored;
     private final LongSupplier leastNextIndex;
     private final RaftSettings settings;
-    private final LogRoom room;
+    private final LogSpaceGuard room;
     private final AtomicBoolean underWay = new AtomicBoolean();
     private volatile long lastNanos = System.nanoTime();
     private volatile long notBeforeNanos = System.nanoTime();
@@ -36,7 +36,7 @@ final class Snapshots {
     /** @param leastNextIndex the first entry that a follower of this replica needs; {@link Long#MAX_VALUE} without one */
     Snapshots(
             int group, NodeImpl node, GroupMachine machine, RaftStateMachine state, VerifiedSnapshots stored,
-            LongSupplier leastNextIndex, RaftSettings settings, LogRoom room) {
+            LongSupplier leastNextIndex, RaftSettings settings, LogSpaceGuard room) {
         this.group = group;
         this.node = node;
         this.machine = machine;

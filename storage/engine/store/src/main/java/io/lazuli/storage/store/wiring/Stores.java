@@ -15,7 +15,7 @@ import io.lazuli.storage.store.StoreStatus;
 import io.lazuli.storage.store.StoreUnavailableException;
 import io.lazuli.storage.store.access.GroupAccess;
 import io.lazuli.storage.store.checkpoint.CloudCheckpoint;
-import io.lazuli.storage.store.integrity.IntegrityKeeper;
+import io.lazuli.storage.store.integrity.ScrubScheduler;
 import io.lazuli.storage.store.keeper.LeaderBoardActor;
 import io.lazuli.storage.store.keeper.LiveLeaderBoard;
 import io.lazuli.storage.store.keeper.Retirement;
@@ -25,7 +25,7 @@ import io.lazuli.storage.store.local.StoreNode;
 import io.lazuli.storage.store.replica.Replica;
 import io.lazuli.storage.store.routing.RoutedRowStore;
 import io.lazuli.storage.store.routing.StoreGate;
-import io.lazuli.storage.store.upgrade.FormatKeeper;
+import io.lazuli.storage.store.upgrade.FormatUpgrader;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -94,9 +94,9 @@ public final class Stores implements AutoCloseable {
         });
         Stores stores = new Stores(system, board, rowStore);
         storeNode.ifPresent(node -> spawn(
-                system, FormatKeeper.create(node, rowStore, stores::status, settings), "lazuli-format-keeper"));
+                system, FormatUpgrader.create(node, rowStore, stores::status, settings), "lazuli-format-keeper"));
         storeNode.ifPresent(node -> spawn(
-                system, IntegrityKeeper.create(node, rowStore, settings, Clock.system()), "lazuli-integrity-keeper"));
+                system, ScrubScheduler.create(node, rowStore, settings, Clock.system()), "lazuli-integrity-keeper"));
         return stores;
     }
 

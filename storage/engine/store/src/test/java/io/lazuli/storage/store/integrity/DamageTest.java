@@ -21,7 +21,7 @@ import io.lazuli.storage.store.RowOp;
 import io.lazuli.storage.store.StoreUnavailableException;
 import io.lazuli.storage.store.TestCloud;
 import io.lazuli.storage.store.TestSettings;
-import io.lazuli.storage.store.disk.StoreRoom;
+import io.lazuli.storage.store.disk.DiskCapacity;
 import io.lazuli.storage.store.format.PartitionPrefix;
 import io.lazuli.storage.store.local.SetAsideReplicas.Cause;
 import io.lazuli.storage.store.local.StoreDamage;
@@ -124,9 +124,9 @@ class DamageTest {
         StoreNode node;
         try (RaftHost host = RaftPorts.start(RaftCluster.settings(ports.get(1), ""), Starts.untold())) {
             try {
-                new StoreDirectory(store).countStart(StoreRoom.unlimited(), cloud.level, true);
+                new StoreDirectory(store).countStart(DiskCapacity.unlimited(), cloud.level, true);
                 node = StoreNode.start(TestSettings.defaults(), new NodeId("node-1"), host.self().address(), store, false,
-                        host::open, StoreRoom.unlimited(), true);
+                        host::open, DiskCapacity.unlimited(), true);
             } catch (DamagedFileException refusal) {
                 assertTrue(refusal.getMessage().startsWith(store.toString()), trial + ": " + refusal.getMessage());
                 assertTrue(Files.exists(store.resolve("group-0")), trial);

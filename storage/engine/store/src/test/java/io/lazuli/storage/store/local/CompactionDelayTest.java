@@ -4,7 +4,7 @@ import static io.lazuli.storage.store.local.CompactionDelay.MAX_DELAY_NANOS;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.storage.store.disk.StoreRoom.Level;
+import io.lazuli.storage.store.disk.DiskCapacity.Level;
 import org.junit.jupiter.api.Test;
 
 class CompactionDelayTest {

@@ -1,6 +1,6 @@
 package io.lazuli.storage.store.raft;
 
-import io.lazuli.storage.store.raft.transport.LogRoom;
+import io.lazuli.storage.store.raft.transport.LogSpaceGuard;
 import io.lazuli.storage.store.raft.transport.RaftSettings;
 import io.lazuli.storage.store.raft.transport.Starts;
 import java.io.IOException;
@@ -45,7 +45,7 @@ public final class RaftPorts {
         long start = System.nanoTime();
         while (true) {
             try {
-                return RaftHost.start(settings, LogRoom.UNLIMITED, starts);
+                return RaftHost.start(settings, LogSpaceGuard.UNLIMITED, starts);
             } catch (IOException taken) {
                 if (System.nanoTime() - start > PATIENCE_NANOS) {
                     throw taken;

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.storage.store.RowStoreContract;
-import io.lazuli.storage.store.raft.transport.LogRoom;
+import io.lazuli.storage.store.raft.transport.LogSpaceGuard;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ class UnopenedLogTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anOpeningFailsWithoutHangingAndTheNextOneWorks(boolean diskIsAllButFull, @TempDir Path dir) throws Exception {
-        LogRoom room = bytes -> !diskIsAllButFull || bytes < SMALL_ENTRY_BYTES;
+        LogSpaceGuard room = bytes -> !diskIsAllButFull || bytes < SMALL_ENTRY_BYTES;
         try (RaftHost host = RaftHost.start(RaftCluster.settings(0, ""), room)) {
             leadAndClose(host, dir);
             Path lock = dir.resolve("raft/log/LOCK");

@@ -4,7 +4,7 @@ import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.workflow.HubName;
 import io.lazuli.storage.workflow.WorkflowException;
 import io.lazuli.storage.workflow.WorkflowException.Reason;
-import io.lazuli.storage.workflow.directory.HubPlace;
+import io.lazuli.storage.workflow.directory.HubLocation;
 import io.lazuli.storage.workflow.hub.HubReply;
 import io.lazuli.storage.workflow.hub.HubRequest;
 import io.lazuli.storage.workflow.proto.Command;
@@ -35,7 +35,7 @@ record HubAccess(Hubs hubs, HubName name, BooleanSupplier creates) {
     private static final Duration ATTEMPT_TIMEOUT = Duration.ofSeconds(10);
 
     /** The work is repeated if the hub has another place by now, or cannot be reached for a moment. */
-    <T> CompletionStage<T> atPlace(Function<HubPlace, CompletionStage<T>> work) {
+    <T> CompletionStage<T> atPlace(Function<HubLocation, CompletionStage<T>> work) {
         return hubs.retries.patiently(() -> hubs.locate(name, creates).thenCompose(work));
     }
 
@@ -61,7 +61,7 @@ record HubAccess(Hubs hubs, HubName name, BooleanSupplier creates) {
     }
 
     /** Fails so that {@link #atPlace} looks again, unless the directory names this place. */
-    CompletionStage<Void> confirmed(HubPlace place) {
+    CompletionStage<Void> confirmed(HubLocation place) {
         return hubs.directory().names(place).thenAccept(named -> {
             if (!named) {
                 throw gone(place);
@@ -76,18 +76,18 @@ record HubAccess(Hubs hubs, HubName name, BooleanSupplier creates) {
         return atPlace(place -> change(place, call, bytes));
     }
 
-    CompletionStage<Boolean> change(HubPlace place, long call, byte[] command) {
+    CompletionStage<Boolean> change(HubLocation place, long call, byte[] command) {
         return ask(place, HubReply.Done.class, (entity, replyTo) -> new HubRequest.Change(entity, call, command, replyTo))
                 .thenApply(HubReply.Done::changed);
     }
 
     <R extends HubReply> CompletionStage<R> ask(
-            HubPlace place, Class<R> expected, BiFunction<String, ActorRef<HubReply>, HubRequest> request) {
+            HubLocation place, Class<R> expected, BiFunction<String, ActorRef<HubReply>, HubRequest> request) {
         return ask(place, expected, ATTEMPT_TIMEOUT, request);
     }
 
     <R extends HubReply> CompletionStage<R> ask(
-            HubPlace place, Class<R> expected, Duration timeout, BiFunction<String, ActorRef<HubReply>, HubRequest> request) {
+            HubLocation place, Class<R> expected, Duration timeout, BiFunction<String, ActorRef<HubReply>, HubRequest> request) {
         ActorRef<HubRequest> region = hubs.needs.region().ref()
                 .orElseThrow(() -> new Retries.Passing("this node starts or stops"));
         String entity = place.partition().toString();
@@ -103,7 +103,7 @@ record HubAccess(Hubs hubs, HubName name, BooleanSupplier creates) {
                 });
     }
 
-    private RuntimeException gone(HubPlace place) {
+    private RuntimeException gone(HubLocation place) {
         hubs.forget(place);
         return new Retries.Passing("the hub was deleted or replaced");
     }

@@ -5,7 +5,7 @@ import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.partition.Partitions;
 import io.lazuli.storage.partition.placement.GroupMessageExtractor;
 import io.lazuli.storage.store.LeaderBoard;
-import io.lazuli.storage.workflow.directory.HubPlace;
+import io.lazuli.storage.workflow.directory.HubLocation;
 import io.lazuli.storage.workflow.hub.Hub;
 import io.lazuli.storage.workflow.hub.HubCommand;
 import io.lazuli.storage.workflow.hub.HubRequest;
@@ -41,7 +41,7 @@ public final class HubRegion {
     public void start() {
         if (region.isEmpty() && !leaving && needs.store().formatLevel().hasReached(FormatLevel.WORKFLOWS)) {
             region = Optional.of(ClusterSharding.get(system).init(Partitions.atLeaders(system, leaders, needs.clock(), Entity
-                    .of(TYPE, entity -> Hub.create(HubPlace.of(PartitionId.parse(entity.getEntityId())), needs,
+                    .of(TYPE, entity -> Hub.create(HubLocation.of(PartitionId.parse(entity.getEntityId())), needs,
                             hub -> entity.getShard().tell(new ClusterSharding.Passivate<>(hub))))
                     .withMessageExtractor(new GroupMessageExtractor<HubRequest, HubCommand>(HubRequest::entityId))
                     .withStopMessage(HubCommand.Stop.STOP))));

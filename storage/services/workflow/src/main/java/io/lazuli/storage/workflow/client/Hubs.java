@@ -9,7 +9,7 @@ import io.lazuli.storage.workflow.HubName;
 import io.lazuli.storage.workflow.WorkflowException;
 import io.lazuli.storage.workflow.WorkflowException.Reason;
 import io.lazuli.storage.workflow.directory.HubDirectory;
-import io.lazuli.storage.workflow.directory.HubPlace;
+import io.lazuli.storage.workflow.directory.HubLocation;
 import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.proto.HubEntry;
 import io.lazuli.storage.workflow.rows.HubReader;
@@ -43,7 +43,7 @@ public final class Hubs {
     final HistoryReads histories = new HistoryReads();
     final Map<WorkerSession, HubName> sessions = new ConcurrentHashMap<>();
 
-    private final Map<HubName, HubPlace> routes = new ConcurrentHashMap<>();
+    private final Map<HubName, HubLocation> routes = new ConcurrentHashMap<>();
 
     public Hubs(Needs needs) {
         this.needs = needs;
@@ -101,7 +101,7 @@ public final class Hubs {
     }
 
     /** The counts of the hub at that place. One that is gone has none. */
-    public CompletionStage<Header> readHeader(HubPlace place) {
+    public CompletionStage<Header> readHeader(HubLocation place) {
         return retries.patiently(() -> rows(place).header()).thenApply(header -> header.orElse(Header.getDefaultInstance()));
     }
 
@@ -110,7 +110,7 @@ public final class Hubs {
     }
 
     /** Reads all that was acknowledged before. It wakes no actor. */
-    public HubReader rows(HubPlace place) {
+    public HubReader rows(HubLocation place) {
         return new HubReader(needs.store(), place.partition(), ReadPoint.latest(), needs.executor());
     }
 
@@ -132,8 +132,8 @@ public final class Hubs {
     }
 
     /** The remembered place may be that of a hub which is gone. */
-    CompletionStage<HubPlace> locate(HubName hub, BooleanSupplier creates) {
-        HubPlace known = routes.get(hub);
+    CompletionStage<HubLocation> locate(HubName hub, BooleanSupplier creates) {
+        HubLocation known = routes.get(hub);
         if (known != null) {
             return CompletableFuture.completedStage(known);
         }
@@ -147,13 +147,13 @@ public final class Hubs {
             if (routes.size() >= MAX_ROUTES) {
                 routes.clear();
             }
-            HubPlace place = HubPlace.of(hub.account(), entry);
+            HubLocation place = HubLocation.of(hub.account(), entry);
             routes.put(hub, place);
             return place;
         });
     }
 
-    void forget(HubPlace place) {
+    void forget(HubLocation place) {
         routes.remove(place.name(), place);
     }
 }

@@ -5,7 +5,7 @@ import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.workflow.WorkToken;
 import io.lazuli.storage.workflow.WorkflowException;
 import io.lazuli.storage.workflow.WorkflowException.Reason;
-import io.lazuli.storage.workflow.directory.HubPlace;
+import io.lazuli.storage.workflow.directory.HubLocation;
 import io.lazuli.storage.workflow.hub.HubRequest;
 import io.lazuli.storage.workflow.hub.SessionNews;
 import io.lazuli.storage.workflow.hub.WorkerProfile;
@@ -45,7 +45,7 @@ final class SessionActor extends AbstractBehavior<SessionActor.Command> {
 
     private record Heard(SessionNews news) implements Command {}
 
-    private record Located(HubPlace place, Throwable error) implements Command {}
+    private record Located(HubLocation place, Throwable error) implements Command {}
 
     private record Sent(Delivery delivery, long readIndex, long syncNanos) {}
 
@@ -57,7 +57,7 @@ final class SessionActor extends AbstractBehavior<SessionActor.Command> {
     private final ItemReading items;
     private WorkerProfile profile;
     /** Null while it is looked up. */
-    private HubPlace place;
+    private HubLocation place;
     private boolean locating;
     private int reads;
 
@@ -206,7 +206,7 @@ final class SessionActor extends AbstractBehavior<SessionActor.Command> {
     }
 
     /** Gives the item back unless the worker has got it. */
-    private CompletionStage<Boolean> pass(HubPlace from, String token, CompletionStage<Boolean> sent) {
+    private CompletionStage<Boolean> pass(HubLocation from, String token, CompletionStage<Boolean> sent) {
         Logger log = getContext().getLog();
         return sent.whenComplete((passed, failure) -> {
             if (failure != null) {

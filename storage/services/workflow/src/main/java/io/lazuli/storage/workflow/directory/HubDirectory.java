@@ -33,7 +33,7 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The hubs of all accounts. Each account has the partition {@code hubs of ACCOUNT} in group 0, with the rows of {@link Standing}.
+ * The hubs of all accounts. Each account has the partition {@code hubs of ACCOUNT} in group 0, with the rows of {@link HubLifecycle}.
  * A change claims it, which fences other writers. Linearizable. Any thread.
  */
 public final class HubDirectory {
@@ -65,31 +65,31 @@ public final class HubDirectory {
     }
 
     /** The partitions of hubs that have rows in a group, whether or not an entry names them. */
-    public CompletionStage<List<HubPlace>> placesIn(int group) {
-        return partitions(group, HubPlace.PREFIX, new ArrayList<>())
-                .thenApply(found -> found.stream().map(HubPlace::of).toList());
+    public CompletionStage<List<HubLocation>> placesIn(int group) {
+        return partitions(group, HubLocation.PREFIX, new ArrayList<>())
+                .thenApply(found -> found.stream().map(HubLocation::of).toList());
     }
 
     public CompletionStage<Optional<HubEntry>> find(HubName hub) {
-        return find(hub, Standing.LIVE);
+        return find(hub, HubLifecycle.LIVE);
     }
 
     /** Whether the hub of that name has its rows there. */
-    public CompletionStage<Boolean> names(HubPlace place) {
+    public CompletionStage<Boolean> names(HubLocation place) {
         return find(place.name()).thenApply(entry -> isAt(entry, place.number()));
     }
 
     /** Whether a restore may fill that partition. */
-    public CompletionStage<Boolean> stages(HubPlace place) {
-        return find(place.name(), Standing.STAGED).thenApply(entry -> isAt(entry, place.number()));
+    public CompletionStage<Boolean> stages(HubLocation place) {
+        return find(place.name(), HubLifecycle.STAGED).thenApply(entry -> isAt(entry, place.number()));
     }
 
     /** By name. */
     public CompletionStage<List<HubEntry>> list(String account) {
-        return list(account, Standing.LIVE);
+        return list(account, HubLifecycle.LIVE);
     }
 
-    public CompletionStage<List<HubEntry>> list(String account, Standing standing) {
+    public CompletionStage<List<HubEntry>> list(String account, HubLifecycle standing) {
         return entries(account, standing, ReadPoint.latest());
     }
 
@@ -99,20 +99,20 @@ public final class HubDirectory {
      * @return the entry that has the name afterwards
      */
     public CompletionStage<HubEntry> add(String account, HubEntry entry) {
-        return change(account, edit -> edit.named(Standing.LIVE, entry.getName()).orElseGet(() -> {
-            edit.put(Standing.LIVE, entry);
+        return change(account, edit -> edit.named(HubLifecycle.LIVE, entry.getName()).orElseGet(() -> {
+            edit.put(HubLifecycle.LIVE, entry);
             return entry;
         }));
     }
 
     /** Gives the name to this entry, and deletes the hub that had it. The call may be repeated. */
     public CompletionStage<Void> replace(String account, HubEntry entry) {
-        return editAndClear(account, edit -> edit.put(Standing.LIVE, entry));
+        return editAndClear(account, edit -> edit.put(HubLifecycle.LIVE, entry));
     }
 
     /** Begins a restore, and discards an earlier one of that name. */
     public CompletionStage<Void> stage(String account, HubEntry entry) {
-        return editAndClear(account, edit -> edit.put(Standing.STAGED, entry));
+        return editAndClear(account, edit -> edit.put(HubLifecycle.STAGED, entry));
     }
 
     /**
@@ -123,31 +123,31 @@ public final class HubDirectory {
      */
     public CompletionStage<Boolean> publish(String account, HubEntry entry, boolean replace) {
         return change(account, edit -> {
-            Optional<HubEntry> live = edit.named(Standing.LIVE, entry.getName());
-            if (!isAt(edit.named(Standing.STAGED, entry.getName()), entry.getNumber())) {
+            Optional<HubEntry> live = edit.named(HubLifecycle.LIVE, entry.getName());
+            if (!isAt(edit.named(HubLifecycle.STAGED, entry.getName()), entry.getNumber())) {
                 return isAt(live, entry.getNumber());
             }
             if (live.isPresent() && !replace) {
                 throw new WorkflowException(Reason.EXISTS, "the account " + account + " has a hub '" + entry.getName() + "'");
             }
-            edit.ops.add(Standing.STAGED.delete(entry));
-            edit.put(Standing.LIVE, entry);
+            edit.ops.add(HubLifecycle.STAGED.delete(entry));
+            edit.put(HubLifecycle.LIVE, entry);
             return true;
         }).thenCompose(published -> finishDeletions(account).thenApply(done -> published));
     }
 
     /** Gives up a restore. It does nothing to one that is published. */
-    public CompletionStage<Void> discard(HubPlace place) {
-        return editAndClear(place.name().account(), edit -> edit.named(Standing.STAGED, place.name().name())
-                .filter(entry -> entry.getNumber() == place.number()).ifPresent(entry -> edit.delete(Standing.STAGED, entry)));
+    public CompletionStage<Void> discard(HubLocation place) {
+        return editAndClear(place.name().account(), edit -> edit.named(HubLifecycle.STAGED, place.name().name())
+                .filter(entry -> entry.getNumber() == place.number()).ifPresent(entry -> edit.delete(HubLifecycle.STAGED, entry)));
     }
 
     /** Notes that the programs of other accounts have nothing in this hub. It does nothing to a later one of its name. */
     public CompletionStage<Boolean> markOfAccountOnly(String account, HubEntry known) {
         return change(account, edit -> {
             Optional<HubEntry> live =
-                    edit.named(Standing.LIVE, known.getName()).filter(entry -> entry.getNumber() == known.getNumber());
-            live.ifPresent(entry -> edit.put(Standing.LIVE, entry.toBuilder().setOfAccountOnly(true).build()));
+                    edit.named(HubLifecycle.LIVE, known.getName()).filter(entry -> entry.getNumber() == known.getNumber());
+            live.ifPresent(entry -> edit.put(HubLifecycle.LIVE, entry.toBuilder().setOfAccountOnly(true).build()));
             return live.isPresent();
         });
     }
@@ -159,8 +159,8 @@ public final class HubDirectory {
      */
     public CompletionStage<Boolean> setRetention(HubName hub, long millis) {
         return change(hub.account(), edit -> {
-            Optional<HubEntry> live = edit.named(Standing.LIVE, hub.name());
-            live.ifPresent(entry -> edit.put(Standing.LIVE, entry.toBuilder().setRetentionMillis(millis).build()));
+            Optional<HubEntry> live = edit.named(HubLifecycle.LIVE, hub.name());
+            live.ifPresent(entry -> edit.put(HubLifecycle.LIVE, entry.toBuilder().setRetentionMillis(millis).build()));
             return live.isPresent();
         });
     }
@@ -174,8 +174,8 @@ public final class HubDirectory {
     public CompletionStage<Boolean> delete(HubName hub, Predicate<HubEntry> meant) {
         return find(hub).thenCompose(found -> found.isEmpty() ? CompletableFuture.completedStage(false)
                 : change(hub.account(), edit -> {
-                    Optional<HubEntry> live = edit.named(Standing.LIVE, hub.name()).filter(meant);
-                    live.ifPresent(entry -> edit.delete(Standing.LIVE, entry));
+                    Optional<HubEntry> live = edit.named(HubLifecycle.LIVE, hub.name()).filter(meant);
+                    live.ifPresent(entry -> edit.delete(HubLifecycle.LIVE, entry));
                     return live.isPresent();
                 })).thenCompose(existed -> finishDeletions(hub.account()).thenApply(done -> existed));
     }
@@ -190,11 +190,11 @@ public final class HubDirectory {
 
     /** Removes the rows of the account's deleted hubs. Something is left to do only after a crash. */
     public CompletionStage<Void> finishDeletions(String account) {
-        return list(account, Standing.DELETED).thenCompose(entries -> {
+        return list(account, HubLifecycle.DELETED).thenCompose(entries -> {
             CompletionStage<Void> done = CompletableFuture.completedStage(null);
             for (HubEntry entry : entries) {
-                done = done.thenCompose(before -> clear(HubPlace.of(account, entry)))
-                        .thenCompose(cleared -> change(account, edit -> edit.ops.add(Standing.DELETED.delete(entry))))
+                done = done.thenCompose(before -> clear(HubLocation.of(account, entry)))
+                        .thenCompose(cleared -> change(account, edit -> edit.ops.add(HubLifecycle.DELETED.delete(entry))))
                         .thenAccept(forgotten -> { });
             }
             return done;
@@ -202,7 +202,7 @@ public final class HubDirectory {
     }
 
     /** Removes all rows of a partition that no entry names. That fences its actor. */
-    public CompletionStage<Void> clear(HubPlace place) {
+    public CompletionStage<Void> clear(HubLocation place) {
         PartitionId partition = place.partition();
         return untilNotFenced(() -> store.claim(partition).thenCompose(claim -> store.commit(
                 new RowBatch(partition, claim.epoch(), List.of(new RowOp.DeleteRange(new byte[0], null))))), 1)
@@ -210,27 +210,27 @@ public final class HubDirectory {
     }
 
     /** One change of an account's entries. */
-    private record Edit(Map<Standing, List<HubEntry>> found, List<RowOp> ops) {
+    private record Edit(Map<HubLifecycle, List<HubEntry>> found, List<RowOp> ops) {
 
-        Optional<HubEntry> named(Standing standing, String name) {
+        Optional<HubEntry> named(HubLifecycle standing, String name) {
             return found.get(standing).stream().filter(entry -> entry.getName().equals(name)).findAny();
         }
 
         /** Another entry of that name and standing is deleted. */
-        void put(Standing standing, HubEntry entry) {
+        void put(HubLifecycle standing, HubEntry entry) {
             Optional<HubEntry> former = named(standing, entry.getName());
             if (former.isEmpty() && found.get(standing).size() >= WorkflowLimits.MAX_HUBS_PER_ACCOUNT) {
                 throw new WorkflowException(
                         Reason.LIMIT, "an account has at most " + WorkflowLimits.MAX_HUBS_PER_ACCOUNT + " hubs");
             }
             former.filter(other -> other.getNumber() != entry.getNumber())
-                    .ifPresent(other -> ops.add(Standing.DELETED.put(other)));
+                    .ifPresent(other -> ops.add(HubLifecycle.DELETED.put(other)));
             ops.add(standing.put(entry));
         }
 
-        void delete(Standing standing, HubEntry entry) {
+        void delete(HubLifecycle standing, HubEntry entry) {
             ops.add(standing.delete(entry));
-            ops.add(Standing.DELETED.put(entry));
+            ops.add(HubLifecycle.DELETED.put(entry));
         }
     }
 
@@ -244,8 +244,8 @@ public final class HubDirectory {
     private <T> CompletionStage<T> change(String account, Function<Edit, T> decide) {
         PartitionId partition = partition(account);
         return turns.run(account, () -> untilNotFenced(() -> store.claim(partition).thenCompose(claim ->
-                entries(account, Standing.LIVE, claim.at()).thenCombine(entries(account, Standing.STAGED, claim.at()),
-                        (live, staged) -> new Edit(Map.of(Standing.LIVE, live, Standing.STAGED, staged), new ArrayList<>()))
+                entries(account, HubLifecycle.LIVE, claim.at()).thenCombine(entries(account, HubLifecycle.STAGED, claim.at()),
+                        (live, staged) -> new Edit(Map.of(HubLifecycle.LIVE, live, HubLifecycle.STAGED, staged), new ArrayList<>()))
                 .thenCompose(edit -> {
                     T result = decide.apply(edit);
                     return edit.ops.isEmpty() ? CompletableFuture.completedStage(result)
@@ -278,12 +278,12 @@ public final class HubDirectory {
         }, executor);
     }
 
-    private CompletionStage<Optional<HubEntry>> find(HubName hub, Standing standing) {
+    private CompletionStage<Optional<HubEntry>> find(HubName hub, HubLifecycle standing) {
         return store.get(partition(hub.account()), standing.key(hub.name()), ReadPoint.latest())
                 .thenApplyAsync(row -> row.map(value -> HubRows.parse(HubEntry.parser(), value)), executor);
     }
 
-    private CompletionStage<List<HubEntry>> entries(String account, Standing standing, ReadPoint at) {
+    private CompletionStage<List<HubEntry>> entries(String account, HubLifecycle standing, ReadPoint at) {
         return store.scan(partition(account), standing.all(), at).thenApplyAsync(
                 page -> page.rows().stream().map(row -> HubRows.parse(HubEntry.parser(), row.value())).toList(), executor);
     }

@@ -12,7 +12,7 @@ import io.lazuli.storage.store.RowPage;
 import io.lazuli.storage.store.RowStore;
 import io.lazuli.storage.workflow.WorkflowException.Reason;
 import io.lazuli.storage.workflow.directory.HubDirectory;
-import io.lazuli.storage.workflow.directory.HubPlace;
+import io.lazuli.storage.workflow.directory.HubLocation;
 import io.lazuli.storage.workflow.rows.HubReader;
 import io.lazuli.storage.workflow.rows.HubRows;
 import java.time.Duration;
@@ -85,18 +85,18 @@ public final class Hub implements PartitionOpening.Kind<HubCommand, HubRequest, 
     public record Needs(RowStore store, HubDirectory directory, Clock clock, IntPredicate takesGrowth, Executor executor,
             Supplier<RandomGenerator> random, Function<String, CompletionStage<List<String>>> roles) {}
 
-    private final HubPlace place;
+    private final HubLocation place;
     private final Needs needs;
     private final Consumer<ActorRef<HubCommand>> passivate;
 
-    private Hub(HubPlace place, Needs needs, Consumer<ActorRef<HubCommand>> passivate) {
+    private Hub(HubLocation place, Needs needs, Consumer<ActorRef<HubCommand>> passivate) {
         this.place = place;
         this.needs = needs;
         this.passivate = passivate;
     }
 
     /** @param passivate has {@link HubCommand.Stop} sent to the actor */
-    public static Behavior<HubCommand> create(HubPlace place, Needs needs, Consumer<ActorRef<HubCommand>> passivate) {
+    public static Behavior<HubCommand> create(HubLocation place, Needs needs, Consumer<ActorRef<HubCommand>> passivate) {
         return PartitionOpening.create(place.partition(), LIMITS, MESSAGES, new Hub(place, needs, passivate));
     }
 

@@ -30,13 +30,13 @@ final class PastActions {
     private record Call(String name, String input) {}
 
     /** The failures of one episode that may be retried. */
-    private static final class Setback {
+    private static final class RetryableFailures {
         final List<Long> failures = new ArrayList<>();
         int timers;
         int retries;
     }
 
-    private record Unanswered(long number, Setback setback) {}
+    private record Unanswered(long number, RetryableFailures setback) {}
 
     /** In their order, by their ids. */
     final SequencedMap<Integer, RewindPlan.Taken> all = new LinkedHashMap<>();
@@ -65,7 +65,7 @@ final class PastActions {
         lastActionAt = seenTo;
         lastDecisionAt = seenTo;
         lastEffectAt = seenTo;
-        List<Setback> setbacks = new ArrayList<>();
+        List<RetryableFailures> setbacks = new ArrayList<>();
         for (int number = 0; number < history.episodes().size(); number++) {
             EpisodeRow row = history.episodes().get(number);
             if (row.getStartedMillis() != 0) {
@@ -107,8 +107,8 @@ final class PastActions {
     }
 
     /** Notes the incoming events of one episode. */
-    private Setback take(long from, long to) {
-        Setback setback = new Setback();
+    private RetryableFailures take(long from, long to) {
+        RetryableFailures setback = new RetryableFailures();
         history.incoming().subMap(from, to).forEach((number, event) -> {
             if (event.hasSignal()) {
                 signals.add(number);

@@ -11,7 +11,7 @@ import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.store.RowBatch;
 import io.lazuli.storage.workflow.WorkflowException.Reason;
 import io.lazuli.storage.workflow.WorkflowLimits;
-import io.lazuli.storage.workflow.directory.HubPlace;
+import io.lazuli.storage.workflow.directory.HubLocation;
 import io.lazuli.storage.workflow.proto.Command;
 import io.lazuli.storage.workflow.proto.Delivery;
 import io.lazuli.storage.workflow.proto.OpenEpisode;
@@ -51,7 +51,7 @@ final class ServingHub {
     private static final int MAX_IDLE_TICKS = 1_800;
 
     private final ActorContext<HubCommand> context;
-    private final HubPlace place;
+    private final HubLocation place;
     private final PartitionId partition;
     private final Hub.Needs needs;
     private final Runnable passivate;
@@ -73,7 +73,7 @@ final class ServingHub {
     private int idleTicks;
     private boolean stopping;
 
-    ServingHub(ActorContext<HubCommand> context, HubPlace place, Hub.Needs needs, Runnable passivate, Hub.Opened opened) {
+    ServingHub(ActorContext<HubCommand> context, HubLocation place, Hub.Needs needs, Runnable passivate, Hub.Opened opened) {
         this.context = context;
         this.place = place;
         this.partition = place.partition();

@@ -40,7 +40,7 @@ record HubDiagnosis(HubSurvey survey, Hooks.ScaledRoles scaledRoles) implements 
         Map<String, List<String>> scaled = result.looks().stream().allMatch(look -> look.unserved().isEmpty())
                 ? Map.of() : scaled();
         long nowMillis = survey.clock().epochMillis();
-        List<HubSurvey.Look> notable = result.looks().stream().map(look -> withoutWaking(look, scaled, nowMillis))
+        List<HubSurvey.HubObservation> notable = result.looks().stream().map(look -> withoutWaking(look, scaled, nowMillis))
                 .filter(look -> look.header().getPaused()
                 || look.count(Phase.HELD) > 0 || !look.unserved().isEmpty() || !longHistories(look).isEmpty()).toList();
         return new HubFacts(result.hubs(), result.hubs() - result.looks().size(), notable.size(),
@@ -56,18 +56,18 @@ record HubDiagnosis(HubSurvey survey, Hooks.ScaledRoles scaledRoles) implements 
     }
 
     /** Young work of a role with a rule is about to get a worker. */
-    static HubSurvey.Look withoutWaking(HubSurvey.Look look, Map<String, List<String>> scaled, long nowMillis) {
+    static HubSurvey.HubObservation withoutWaking(HubSurvey.HubObservation look, Map<String, List<String>> scaled, long nowMillis) {
         List<String> roles = look.place().name().deployment().map(scaled::get).orElse(List.of());
         HubReply.Overview work = look.work();
         List<HubReply.LaneView> lanes = work.lanes().stream()
                 .filter(lane -> (lane.oldestMillis() > 0 && nowMillis - lane.oldestMillis() >= WAKING_MILLIS)
                         || roles.stream().noneMatch(role -> RoleBacklogs.belongs(lane.episodes(), lane.name(), role))).toList();
-        return new HubSurvey.Look(look.place(), look.header(),
+        return new HubSurvey.HubObservation(look.place(), look.header(),
                 new HubReply.Overview(work.paused(), work.workers(), work.openEpisodes(), work.openTasks(), lanes),
                 look.timerLagMillis());
     }
 
-    private HubFacts.Hub describe(HubSurvey.Look look) {
+    private HubFacts.Hub describe(HubSurvey.HubObservation look) {
         HubName name = look.place().name();
         List<Snapshot> held = look.count(Phase.HELD) == 0 ? List.of()
                 : Blocking.await(survey.hubs().client(name).list(HELD, false, MAX_EXAMPLES, "", false)).values();
@@ -79,7 +79,7 @@ record HubDiagnosis(HubSurvey survey, Hooks.ScaledRoles scaledRoles) implements 
                 longHistories(look));
     }
 
-    private List<HubFacts.LongHistory> longHistories(HubSurvey.Look look) {
+    private List<HubFacts.LongHistory> longHistories(HubSurvey.HubObservation look) {
         if (look.header().getBytes() == 0) {
             return List.of();
         }

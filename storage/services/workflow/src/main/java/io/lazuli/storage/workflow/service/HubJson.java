@@ -10,7 +10,7 @@ import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.store.Row;
 import io.lazuli.storage.store.RowOp;
 import io.lazuli.storage.store.StoreLimits;
-import io.lazuli.storage.workflow.directory.HubPlace;
+import io.lazuli.storage.workflow.directory.HubLocation;
 import io.lazuli.storage.workflow.proto.Command;
 import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.proto.HubEntry;
@@ -66,7 +66,7 @@ final class HubJson {
         return json;
     }
 
-    static HubEntry entry(HubPlace place, ObjectNode properties) {
+    static HubEntry entry(HubLocation place, ObjectNode properties) {
         return HubEntry.newBuilder().setName(place.name().name()).setGroup(place.group()).setNumber(place.number())
                 .setCreatedMillis(millis(properties, "createdAt")).setRetentionMillis(number(properties, "retentionMillis"))
                 .setOfAccountOnly(properties.path("ofAccountOnly").asBoolean()).build();

@@ -9,8 +9,8 @@ import io.lazuli.storage.store.recovery.RecoveredStore;
 import io.lazuli.storage.store.salvage.KeyRange;
 import io.lazuli.storage.workflow.HubName;
 import io.lazuli.storage.workflow.directory.HubDirectory;
-import io.lazuli.storage.workflow.directory.HubPlace;
-import io.lazuli.storage.workflow.directory.Standing;
+import io.lazuli.storage.workflow.directory.HubLifecycle;
+import io.lazuli.storage.workflow.directory.HubLocation;
 import io.lazuli.storage.workflow.hub.HubMending;
 import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.proto.HubEntry;
@@ -54,12 +54,12 @@ final class HubRepair {
     }
 
     static void run(Salvage salvage, RandomGenerator random) {
-        SortedMap<String, Set<HubPlace>> found = new TreeMap<>();
+        SortedMap<String, Set<HubLocation>> found = new TreeMap<>();
         IntStream.range(0, salvage.store().groups()).forEach(group -> salvage.store().names(group, PartitionKind.MAP, name -> {
             if (name.startsWith(HubDirectory.PREFIX)) {
                 found.putIfAbsent(name.substring(HubDirectory.PREFIX.length()), new LinkedHashSet<>());
-            } else if (name.startsWith(HubPlace.PREFIX)) {
-                HubPlace place = HubPlace.of(new PartitionId(group, PartitionKind.MAP, name));
+            } else if (name.startsWith(HubLocation.PREFIX)) {
+                HubLocation place = HubLocation.of(new PartitionId(group, PartitionKind.MAP, name));
                 found.computeIfAbsent(place.name().account(), account -> new LinkedHashSet<>()).add(place);
             }
         }));
@@ -67,38 +67,38 @@ final class HubRepair {
     }
 
     /** @param unnamed at first all partitions of the account that have rows */
-    private void repair(Set<HubPlace> unnamed) {
+    private void repair(Set<HubLocation> unnamed) {
         if (store.isHit(directory, KeyRange.ALL)) {
             salvage.findings().item("hub " + account + "/(list of hubs): damaged; hubs may be missing, or be back (group 0)");
         }
-        entries(Standing.DELETED).forEach(entry -> unnamed.remove(HubPlace.of(account, entry)));
+        entries(HubLifecycle.DELETED).forEach(entry -> unnamed.remove(HubLocation.of(account, entry)));
         // A restore that was staged then may have been finished since. Its partition tells.
-        entries(Standing.STAGED).forEach(entry -> store.write(directory, List.of(Standing.STAGED.delete(entry))));
-        List<HubPlace> halfRestored = unnamed.stream().filter(this::isHalfRestored).toList();
-        for (HubPlace place : halfRestored) {
+        entries(HubLifecycle.STAGED).forEach(entry -> store.write(directory, List.of(HubLifecycle.STAGED.delete(entry))));
+        List<HubLocation> halfRestored = unnamed.stream().filter(this::isHalfRestored).toList();
+        for (HubLocation place : halfRestored) {
             store.write(place.partition(), List.of(ALL_ROWS));
             unnamed.remove(place);
         }
-        for (HubEntry entry : entries(Standing.LIVE)) {
-            HubPlace place = HubPlace.of(account, entry);
+        for (HubEntry entry : entries(HubLifecycle.LIVE)) {
+            HubLocation place = HubLocation.of(account, entry);
             names.add(entry.getName());
-            List<HubPlace> namesakes = unnamed.stream().filter(other -> other.name().equals(place.name())).toList();
+            List<HubLocation> namesakes = unnamed.stream().filter(other -> other.name().equals(place.name())).toList();
             if (unnamed.remove(place)) {
                 goOn(place, place, false);
             } else if (namesakes.size() == 1) {
-                HubPlace found = namesakes.getFirst();
+                HubLocation found = namesakes.getFirst();
                 unnamed.remove(found);
                 adopt(found, found, "is empty, so an earlier or later hub of this name takes its place");
             } else {
                 // With a new number it takes no answer to what the lost one has handed out.
-                store.write(directory, List.of(Standing.LIVE.put(
+                store.write(directory, List.of(HubLifecycle.LIVE.put(
                         entry.toBuilder().setNumber(random.nextLong(1, Long.MAX_VALUE)).build())));
                 tell(place, halfRestored.contains(place) ? "only a part of its restore is left; it will be empty"
                         : salvage.lostGroups().contains(place.group()) ? "its content is lost; it will be empty"
                         : "is empty; if it had workflows, they are lost");
             }
         }
-        for (HubPlace found : unnamed) {
+        for (HubLocation found : unnamed) {
             if (names.add(found.name().name())) {
                 adopt(found, found, "was found without its entry; it is new or was deleted");
             } else {
@@ -109,7 +109,7 @@ final class HubRepair {
     }
 
     /** Damage can bring the mark back to a hub that has served for long. */
-    private boolean isHalfRestored(HubPlace place) {
+    private boolean isHalfRestored(HubLocation place) {
         return store.get(place.partition(), HubRows.restoredUntil()).isPresent() && !store.isHit(place.partition(), KeyRange.ALL);
     }
 
@@ -117,21 +117,21 @@ final class HubRepair {
      * The hub is newer than the directory, or its deletion is newer than its group. Nothing tells which. Its retention was in its
      * own entry, and any guess but the longest could purge what was to be kept.
      */
-    private void adopt(HubPlace found, HubPlace place, String finding) {
-        store.write(directory, List.of(Standing.LIVE.put(HubEntry.newBuilder().setName(place.name().name())
+    private void adopt(HubLocation found, HubLocation place, String finding) {
+        store.write(directory, List.of(HubLifecycle.LIVE.put(HubEntry.newBuilder().setName(place.name().name())
                 .setGroup(place.group()).setNumber(place.number()).setCreatedMillis(salvage.nowMillis())
                 .setRetentionMillis(NodeWorkflows.MAX_RETENTION.toMillis()).build())));
         tell(place, finding + "; it will be paused, and keeps finished workflows until you set its retention");
         goOn(found, place, true);
     }
 
-    private static HubPlace renamed(HubPlace place) {
-        return new HubPlace(
+    private static HubLocation renamed(HubLocation place) {
+        return new HubLocation(
                 new HubName(place.name().account(), Repair.ADOPTED_PREFIX + place.number()), place.group(), place.number());
     }
 
     /** @param place where the hub is to serve; if that is not where it was found, its rows move */
-    private void goOn(HubPlace found, HubPlace place, boolean adopted) {
+    private void goOn(HubLocation found, HubLocation place, boolean adopted) {
         PartitionId partition = found.partition();
         Header header = store.get(partition, HubRows.header()).map(value -> HubRows.parse(Header.parser(), value))
                 .orElse(Header.getDefaultInstance());
@@ -161,14 +161,14 @@ final class HubRepair {
         }
     }
 
-    private List<HubEntry> entries(Standing standing) {
+    private List<HubEntry> entries(HubLifecycle standing) {
         List<HubEntry> entries = new ArrayList<>();
         store.scan(directory, standing.all().fromInclusive(), standing.all().toExclusive(),
                 row -> entries.add(HubRows.parse(HubEntry.parser(), row.value())));
         return entries;
     }
 
-    private void tell(HubPlace place, String text) {
+    private void tell(HubLocation place, String text) {
         salvage.findings().item("hub " + place.name() + ": " + text + " (group " + place.group() + ")");
     }
 }

@@ -27,8 +27,8 @@ record HubSamples(HubSurvey survey, BooleanSupplier responsible, int maxNames) i
     private static final HubName OTHER = new HubName("other", "other");
     private static final double MILLIS_PER_SECOND = 1e3;
     /** Hubs that need a person keep their names first. */
-    private static final Comparator<HubSurvey.Look> WEIGHT = Comparator
-            .<HubSurvey.Look, Boolean>comparing(look -> look.header().getPaused() || look.count(Phase.HELD) > 0)
+    private static final Comparator<HubSurvey.HubObservation> WEIGHT = Comparator
+            .<HubSurvey.HubObservation, Boolean>comparing(look -> look.header().getPaused() || look.count(Phase.HELD) > 0)
             .thenComparingInt(look -> look.work().openEpisodes() + look.work().openTasks())
             .thenComparingLong(look -> Stream.of(Phase.values()).mapToLong(look::count).sum());
 
@@ -44,7 +44,7 @@ record HubSamples(HubSurvey survey, BooleanSupplier responsible, int maxNames) i
         }
     }
 
-    private void add(Samples samples, HubName hub, List<HubSurvey.Look> looks) {
+    private void add(Samples samples, HubName hub, List<HubSurvey.HubObservation> looks) {
         for (Phase phase : Phase.values()) {
             samples.gauge("lazuli.workflows", "Workflows that are stored", sum(looks, look -> look.count(phase)),
                     labels(hub, "status", phase.word()));
@@ -67,7 +67,7 @@ record HubSamples(HubSurvey survey, BooleanSupplier responsible, int maxNames) i
         samples.gauge("lazuli.workflow.oldest.work.age.seconds", "0 if none waits for a worker",
                 (nowMillis - oldestMillis) / MILLIS_PER_SECOND, labels(hub));
         samples.gauge("lazuli.workflow.timer.lag.seconds", "For how long the earliest timer has been due",
-                looks.stream().mapToLong(HubSurvey.Look::timerLagMillis).max().orElse(0) / MILLIS_PER_SECOND, labels(hub));
+                looks.stream().mapToLong(HubSurvey.HubObservation::timerLagMillis).max().orElse(0) / MILLIS_PER_SECOND, labels(hub));
     }
 
     private <T> Map<HubName, List<T>> named(Collection<T> values, Comparator<T> weight, Function<T, HubName> name) {

@@ -2,7 +2,7 @@ package io.lazuli.storage.workflow.service;
 
 import io.lazuli.service.usage.StoredSizes;
 import io.lazuli.storage.workflow.client.Hubs;
-import io.lazuli.storage.workflow.directory.HubPlace;
+import io.lazuli.storage.workflow.directory.HubLocation;
 import io.lazuli.storage.workflow.hub.Hub;
 import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.proto.HubEntry;
@@ -25,7 +25,7 @@ record HubSizes(Hubs hubs) implements StoredSizes {
     public long bytesOf(String account, Runnable pause) {
         long bytes = 0;
         for (HubEntry entry : hubs.list(account).toCompletableFuture().join()) {
-            bytes += hubs.rows(HubPlace.of(account, entry)).header().toCompletableFuture().join().map(Header::getBytes)
+            bytes += hubs.rows(HubLocation.of(account, entry)).header().toCompletableFuture().join().map(Header::getBytes)
                     .orElse(0L);
             pause.run();
         }

@@ -5,7 +5,7 @@ import io.lazuli.kernel.Clock;
 import io.lazuli.storage.store.RowRange;
 import io.lazuli.storage.workflow.WorkflowException;
 import io.lazuli.storage.workflow.client.Hubs;
-import io.lazuli.storage.workflow.directory.HubPlace;
+import io.lazuli.storage.workflow.directory.HubLocation;
 import io.lazuli.storage.workflow.hub.HubReply;
 import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.proto.HubEntry;
@@ -44,7 +44,7 @@ record HubSurvey(Hubs hubs, Clock clock) {
      * @param work empty for a paused hub
      * @param timerLagMillis for how long the earliest timer has been due; 0 for a paused hub
      */
-    record Look(HubPlace place, Header header, HubReply.Overview work, long timerLagMillis) {
+    record HubObservation(HubLocation place, Header header, HubReply.Overview work, long timerLagMillis) {
 
         long count(Phase phase) {
             return header.getCountsOrDefault(phase.code(), 0);
@@ -57,21 +57,21 @@ record HubSurvey(Hubs hubs, Clock clock) {
     }
 
     /** @param hubs all that exist, also those without a look */
-    record Result(int hubs, List<Look> looks) {}
+    record Result(int hubs, List<HubObservation> looks) {}
 
     /** A group that has failed is not asked again, because each round would wait for its time-out. */
     Result take() {
         int count = 0;
-        List<HubPlace> places = new ArrayList<>();
+        List<HubLocation> places = new ArrayList<>();
         for (String account : Blocking.await(hubs.directory().accounts())) {
             List<HubEntry> entries = Blocking.await(hubs.list(account));
             count += entries.size();
-            entries.stream().limit(MAX_HUBS - places.size()).forEach(entry -> places.add(HubPlace.of(account, entry)));
+            entries.stream().limit(MAX_HUBS - places.size()).forEach(entry -> places.add(HubLocation.of(account, entry)));
         }
-        List<Look> looks = new ArrayList<>();
+        List<HubObservation> looks = new ArrayList<>();
         Set<Integer> failedGroups = new HashSet<>();
         for (int from = 0; from < places.size(); from += HUBS_AT_ONCE) {
-            Map<HubPlace, CompletableFuture<Look>> round = new LinkedHashMap<>();
+            Map<HubLocation, CompletableFuture<HubObservation>> round = new LinkedHashMap<>();
             places.subList(from, Math.min(places.size(), from + HUBS_AT_ONCE)).stream()
                     .filter(place -> !failedGroups.contains(place.group()))
                     .forEach(place ->
@@ -90,10 +90,10 @@ record HubSurvey(Hubs hubs, Clock clock) {
         return new Result(count, looks);
     }
 
-    private CompletionStage<Look> look(HubPlace place) {
+    private CompletionStage<HubObservation> look(HubLocation place) {
         HubReader rows = hubs.rows(place);
         return rows.header().thenCompose(found -> {
-            Look idle = new Look(place, found.orElse(Header.getDefaultInstance()), IDLE, 0);
+            HubObservation idle = new HubObservation(place, found.orElse(Header.getDefaultInstance()), IDLE, 0);
             if (idle.header.getPaused()
                     || Stream.of(Phase.values()).allMatch(phase -> phase.isFinished() || idle.count(phase) == 0)) {
                 return CompletableFuture.completedStage(idle);
@@ -102,7 +102,7 @@ record HubSurvey(Hubs hubs, Clock clock) {
                     .thenCombine(hasAny(rows, HubRows.OPEN_EPISODE), Boolean::logicalOr);
             return lagMillis(rows, HubRows.MAIL).thenCombine(lagMillis(rows, HubRows.LONG_MAIL), Math::max)
                     .thenCompose(lag -> open.thenCompose(any -> any || lag > 0 ? hubs.client(place.name()).overview()
-                            : CompletableFuture.completedStage(IDLE)).thenApply(work -> new Look(place, idle.header, work, lag)));
+                            : CompletableFuture.completedStage(IDLE)).thenApply(work -> new HubObservation(place, idle.header, work, lag)));
         });
     }
 

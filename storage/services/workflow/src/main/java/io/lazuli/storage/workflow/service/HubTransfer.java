@@ -28,8 +28,8 @@ import io.lazuli.storage.workflow.HubName;
 import io.lazuli.storage.workflow.WorkflowException;
 import io.lazuli.storage.workflow.client.Hubs;
 import io.lazuli.storage.workflow.directory.HubDirectory;
-import io.lazuli.storage.workflow.directory.HubPlace;
-import io.lazuli.storage.workflow.directory.Standing;
+import io.lazuli.storage.workflow.directory.HubLifecycle;
+import io.lazuli.storage.workflow.directory.HubLocation;
 import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.proto.HubEntry;
 import io.lazuli.storage.workflow.rows.HubReader;
@@ -44,7 +44,7 @@ import java.util.stream.Stream;
 
 /**
  * Hubs and their rows ({@link HubJson}). An item's location, and the handle of a restore, is the partition. A restore fills one
- * that is {@link Standing#STAGED}, so clients see the hub whole or not at all.
+ * that is {@link HubLifecycle#STAGED}, so clients see the hub whole or not at all.
  */
 final class HubTransfer implements ItemTransfer {
 
@@ -87,7 +87,7 @@ final class HubTransfer implements ItemTransfer {
     /** A hub without rows was never used, unless it has been deleted since the checkpoint of its directory. */
     @Override
     public boolean isWhole(FrozenRows rows, String account) {
-        return Blocking.await(directoryOf(rows).list(account)).stream().map(entry -> HubPlace.of(account, entry))
+        return Blocking.await(directoryOf(rows).list(account)).stream().map(entry -> HubLocation.of(account, entry))
                 .allMatch(place -> headerOf(rows, place).isPresent() || Blocking.await(hubs.directory().names(place)));
     }
 
@@ -95,7 +95,7 @@ final class HubTransfer implements ItemTransfer {
     public Page<Item> items(FrozenRows rows, String account, String cursor) {
         List<Item> items = Blocking.await(directoryOf(rows).list(account)).stream()
                 .filter(entry -> entry.getName().compareTo(cursor) > 0).limit(ITEMS_PER_PAGE)
-                .map(entry -> item(rows, HubPlace.of(account, entry), entry)).toList();
+                .map(entry -> item(rows, HubLocation.of(account, entry), entry)).toList();
         return new Page<>(items, items.size() < ITEMS_PER_PAGE ? "" : items.getLast().name());
     }
 
@@ -138,12 +138,12 @@ final class HubTransfer implements ItemTransfer {
         HubName name = nameOf(item);
         HubEntry entry = Blocking.await(hubs.newEntry(name, 0));
         Blocking.await(hubs.directory().stage(name.account(), entry));
-        return HubPlace.of(name.account(), entry).partition().toString();
+        return HubLocation.of(name.account(), entry).partition().toString();
     }
 
     @Override
     public void write(String handle, List<Entry> entries) {
-        HubPlace place = placeOf(handle);
+        HubLocation place = placeOf(handle);
         if (!takesGrowth.test(place.group())) {
             throw new StorageException(StorageErrorCode.INSUFFICIENT_STORAGE);
         }
@@ -154,7 +154,7 @@ final class HubTransfer implements ItemTransfer {
 
     @Override
     public void finish(String handle, Item item, RestoreOptions options) {
-        HubPlace place = placeOf(handle);
+        HubLocation place = placeOf(handle);
         HubEntry entry = HubJson.entry(place, item.properties());
         if (!isMadeBy(handle, item)) {
             Header header = HubJson.pausedHeader(item.properties(), options.backupTime());
@@ -177,20 +177,20 @@ final class HubTransfer implements ItemTransfer {
     }
 
     /** The first look keeps a late call from fencing a hub that serves. The second one counts, because a discard claims. */
-    private void fill(HubPlace place, List<RowOp> ops) {
+    private void fill(HubLocation place, List<RowOp> ops) {
         requireStaged(place);
         Claim claim = Blocking.await(store.claim(place.partition()));
         requireStaged(place);
         Blocking.await(store.commit(new RowBatch(place.partition(), claim.epoch(), ops)));
     }
 
-    private void requireStaged(HubPlace place) {
+    private void requireStaged(HubLocation place) {
         if (!Blocking.await(hubs.directory().stages(place))) {
             throw ended(place);
         }
     }
 
-    private Item item(FrozenRows rows, HubPlace place, HubEntry entry) {
+    private Item item(FrozenRows rows, HubLocation place, HubEntry entry) {
         ObjectNode properties = HubJson.properties(entry, headerOf(rows, place).orElse(Header.getDefaultInstance()));
         if (Blocking.await(ofDeployments.has(place.name()))) {
             properties.put(Item.DEPLOYMENT, place.name().deployment().orElseThrow());
@@ -212,19 +212,19 @@ final class HubTransfer implements ItemTransfer {
         return new HubDirectory(rows.store(), Runnable::run);
     }
 
-    private static Optional<Header> headerOf(FrozenRows rows, HubPlace place) {
+    private static Optional<Header> headerOf(FrozenRows rows, HubLocation place) {
         return Blocking.await(new HubReader(rows.store(), place.partition(), ReadPoint.latest(), Runnable::run).header());
     }
 
-    private static HubPlace placeOf(String partition) {
+    private static HubLocation placeOf(String partition) {
         try {
-            return HubPlace.of(PartitionId.parse(partition));
+            return HubLocation.of(PartitionId.parse(partition));
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new BackupException(BackupException.Reason.FAILED, "'" + partition + "' is not the partition of a hub", e);
         }
     }
 
-    private static BackupException ended(HubPlace place) {
+    private static BackupException ended(HubLocation place) {
         return new BackupException(
                 BackupException.Reason.GONE, "the restore of the hub " + place.name() + " was given up or begun again");
     }

@@ -23,7 +23,7 @@ import io.lazuli.storage.store.LeaderBoard;
 import io.lazuli.storage.workflow.client.HubRegion;
 import io.lazuli.storage.workflow.client.Hubs;
 import io.lazuli.storage.workflow.directory.HubDirectory;
-import io.lazuli.storage.workflow.directory.HubPlace;
+import io.lazuli.storage.workflow.directory.HubLocation;
 import io.lazuli.storage.workflow.hub.Hub;
 import io.lazuli.storage.workflow.service.manage.HubsOfDeployments;
 import java.security.SecureRandom;
@@ -43,7 +43,7 @@ public final class NodeWorkflows implements Service {
     public Descriptor describe() {
         return Descriptor.named("workflows")
                 .storing(RowKind.backedUp(PartitionKind.MAP, HubDirectory.PREFIX, Lifetime.ACCOUNT, ItemKind.HUB),
-                        RowKind.backedUp(PartitionKind.MAP, HubPlace.PREFIX, Lifetime.ACCOUNT, ItemKind.HUB))
+                        RowKind.backedUp(PartitionKind.MAP, HubLocation.PREFIX, Lifetime.ACCOUNT, ItemKind.HUB))
                 .backingUp(ItemKind.HUB)
                 .metering(Hub.METERED_RESOURCE, Meter.TRANSACTIONS, Meter.STORAGE);
     }
@@ -76,7 +76,7 @@ public final class NodeWorkflows implements Service {
         long retentionMillis = settings.millisIn("workflow.retention", MIN_RETENTION.toMillis(), MAX_RETENTION.toMillis());
         long upkeepMillis = settings.millisIn("workflow.upkeep-interval", 100, 86_400_000);
         node.repeat(new Periodic.OnLeader("workflow-upkeep", Duration.ofMillis(upkeepMillis), FormatLevel.WORKFLOWS,
-                new HubUpkeep(hubs, leaders::groups, retentionMillis, node.clock())));
+                new HubCleanup(hubs, leaders::groups, retentionMillis, node.clock())));
 
         HubSurvey survey = new HubSurvey(hubs, node.clock());
         node.metrics("workflows", new HubSamples(survey, node::leadsStore, node.config().getInt("lazuli.metrics.max-names")));

@@ -6,7 +6,7 @@ import io.lazuli.storage.store.RowPage;
 import io.lazuli.storage.store.RowRange;
 import io.lazuli.storage.workflow.HubName;
 import io.lazuli.storage.workflow.client.Hubs;
-import io.lazuli.storage.workflow.directory.HubPlace;
+import io.lazuli.storage.workflow.directory.HubLocation;
 import io.lazuli.storage.workflow.hub.HubReply;
 import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.proto.OpenEpisode;
@@ -35,7 +35,7 @@ record RoleBacklogs(Hubs hubs, Function<HubName, CompletionStage<HubReply.Overvi
             if (entry.isEmpty()) {
                 return CompletableFuture.completedStage(0L);
             }
-            HubReader rows = hubs.rows(HubPlace.of(account, entry.get()));
+            HubReader rows = hubs.rows(HubLocation.of(account, entry.get()));
             return rows.header().thenCompose(header -> header.map(Header::getPaused).orElse(true)
                     ? CompletableFuture.completedStage(0L) : count(hub, rows, role));
         });

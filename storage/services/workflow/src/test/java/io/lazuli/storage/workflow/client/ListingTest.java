@@ -12,7 +12,7 @@ import io.lazuli.storage.store.RowBatch;
 import io.lazuli.storage.store.RowOp;
 import io.lazuli.storage.workflow.HubName;
 import io.lazuli.storage.workflow.Seeds;
-import io.lazuli.storage.workflow.directory.HubPlace;
+import io.lazuli.storage.workflow.directory.HubLocation;
 import io.lazuli.storage.workflow.proto.Head;
 import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.proto.Parent;
@@ -40,7 +40,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ListingTest {
 
     private static final List<String> NAMES = List.of("order", "ORDER", "mail", "ΟΔΟΣ", "οδοσ", "İ", "i", "rare");
-    private static final PartitionId PARTITION = new HubPlace(new HubName("shop", "orders"), 0, 1).partition();
+    private static final PartitionId PARTITION = new HubLocation(new HubName("shop", "orders"), 0, 1).partition();
     private static final int PAGE = 50;
 
     private final RandomGenerator random = Seeds.random();

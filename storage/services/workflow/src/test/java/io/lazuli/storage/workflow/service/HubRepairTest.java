@@ -15,8 +15,8 @@ import io.lazuli.storage.store.recovery.RecoveredStore;
 import io.lazuli.storage.store.recovery.SurvivingReplica;
 import io.lazuli.storage.workflow.Seeds;
 import io.lazuli.storage.workflow.directory.HubDirectory;
-import io.lazuli.storage.workflow.directory.HubPlace;
-import io.lazuli.storage.workflow.directory.Standing;
+import io.lazuli.storage.workflow.directory.HubLifecycle;
+import io.lazuli.storage.workflow.directory.HubLocation;
 import io.lazuli.storage.workflow.proto.Head;
 import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.proto.HubEntry;
@@ -51,9 +51,9 @@ class HubRepairTest implements Salvage.Findings {
     void directoryAndGroupsAgreeAfterwardsAndNoRowsOfAPossibleHubAreLost() throws IOException {
         try (RecoveredStore store = RecoveredStore.open(root, SETTINGS, List.of(), 1, true)) {
             Stream.of(entry("sound", 1), entry("lost", 2), entry("replaced", 3), entry("twice", 9), entry("half", 10))
-                    .forEach(entry -> list(store, Standing.LIVE, entry));
-            Stream.of(entry("restored", 4), entry("unfinished", 5)).forEach(entry -> list(store, Standing.STAGED, entry));
-            list(store, Standing.DELETED, entry("deleted", 6));
+                    .forEach(entry -> list(store, HubLifecycle.LIVE, entry));
+            Stream.of(entry("restored", 4), entry("unfinished", 5)).forEach(entry -> list(store, HubLifecycle.STAGED, entry));
+            list(store, HubLifecycle.DELETED, entry("deleted", 6));
             Stream.of(entry("sound", 1), entry("restored", 4), entry("deleted", 6), entry("young", 7), entry("replaced", 8),
                     entry("twice", 9), entry("twice", 11)).forEach(entry ->
                     put(store, entry, HubRows.header(), Header.newBuilder().setLastNumber(9).build().toByteArray()));
@@ -89,7 +89,7 @@ class HubRepairTest implements Salvage.Findings {
         HubEntry entry = entry("orders", 1);
         RandomGenerator random = Seeds.random();
         try (RecoveredStore store = RecoveredStore.open(root.resolve("old"), SETTINGS, List.of(), 1, false)) {
-            list(store, Standing.LIVE, entry);
+            list(store, HubLifecycle.LIVE, entry);
             for (int number = 1_000; number < 3_000; number++) {
                 String id = "w" + number;
                 put(store, entry, HubRows.task(id, 0), OpenTask.newBuilder().setExecution(number).build().toByteArray());
@@ -146,10 +146,10 @@ class HubRepairTest implements Salvage.Findings {
     }
 
     private static PartitionId partition(HubEntry entry) {
-        return HubPlace.of(ACCOUNT, entry).partition();
+        return HubLocation.of(ACCOUNT, entry).partition();
     }
 
-    private static void list(RecoveredStore store, Standing standing, HubEntry entry) {
+    private static void list(RecoveredStore store, HubLifecycle standing, HubEntry entry) {
         store.write(HubDirectory.partition(ACCOUNT), List.of(standing.put(entry)));
     }
 
@@ -169,7 +169,7 @@ class HubRepairTest implements Salvage.Findings {
 
     private static Map<String, HubEntry> live(RecoveredStore store) {
         List<HubEntry> entries = new ArrayList<>();
-        store.scan(HubDirectory.partition(ACCOUNT), Standing.LIVE.all().fromInclusive(), null,
+        store.scan(HubDirectory.partition(ACCOUNT), HubLifecycle.LIVE.all().fromInclusive(), null,
                 row -> entries.add(HubRows.parse(HubEntry.parser(), row.value())));
         return entries.stream().collect(Collectors.toMap(HubEntry::getName, entry -> entry));
     }

@@ -14,7 +14,7 @@ import io.lazuli.storage.workflow.HubName;
 import io.lazuli.storage.workflow.Seeds;
 import io.lazuli.storage.workflow.client.Hubs;
 import io.lazuli.storage.workflow.directory.HubDirectory;
-import io.lazuli.storage.workflow.directory.HubPlace;
+import io.lazuli.storage.workflow.directory.HubLocation;
 import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.rows.HubRows;
 import io.lazuli.storage.workflow.rows.Phase;
@@ -38,7 +38,7 @@ class HubSamplesTest implements Samples {
         for (int count = 1; count <= 4; count++) {
             HubName name = new HubName("shop", "hub" + count);
             Blocking.await(hubs.create(name, 0));
-            PartitionId partition = HubPlace.of("shop", Blocking.await(hubs.directory().find(name)).orElseThrow()).partition();
+            PartitionId partition = HubLocation.of("shop", Blocking.await(hubs.directory().find(name)).orElseThrow()).partition();
             Header header = Header.newBuilder().setPaused(count == 1).putCounts(Phase.RUNNING.code(), 1)
                     .putCounts(Phase.COMPLETED.code(), count).build();
             Blocking.await(store.commit(new RowBatch(partition, Blocking.await(store.claim(partition)).epoch(), List.of(

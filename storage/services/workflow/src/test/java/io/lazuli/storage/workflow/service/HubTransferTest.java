@@ -26,7 +26,7 @@ import io.lazuli.storage.workflow.HubName;
 import io.lazuli.storage.workflow.Seeds;
 import io.lazuli.storage.workflow.client.Hubs;
 import io.lazuli.storage.workflow.directory.HubDirectory;
-import io.lazuli.storage.workflow.directory.HubPlace;
+import io.lazuli.storage.workflow.directory.HubLocation;
 import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.proto.HubEntry;
 import io.lazuli.storage.workflow.proto.HubSettings;
@@ -77,7 +77,7 @@ class HubTransferTest {
     @Test
     void allRowsComeBackInBoundedPagesAndAppearAtOnce() {
         assertFalse(transfer.isInUse(frozen));
-        HubPlace from = fill(NAME, 2_500);
+        HubLocation from = fill(NAME, 2_500);
         Item item = onlyItem(NAME);
         String handle = transfer.begin(item, ADD);
 
@@ -95,7 +95,7 @@ class HubTransferTest {
         transfer.abort(handle);
 
         HubEntry entry = Blocking.await(hubs.directory().find(NAME)).orElseThrow();
-        HubPlace to = HubPlace.of(NAME.account(), entry);
+        HubLocation to = HubLocation.of(NAME.account(), entry);
         assertEquals(7_000, entry.getRetentionMillis());
         assertEquals(textOf(source.rowsOf(from.partition())), textOf(target.rowsOf(to.partition())));
         Header header = Blocking.await(hubs.rows(to).header()).orElseThrow();
@@ -106,7 +106,7 @@ class HubTransferTest {
 
     @Test
     void aHubThatCanRewindKeepsItsSettingsAndWaitsForItsFormatLevel() {
-        HubPlace from = fill(NAME, 3);
+        HubLocation from = fill(NAME, 3);
         assertEquals(1, onlyItem(NAME).properties().path("rowFormat").asInt(), "the release before can read an old hub");
         HubSettings settings = HubSettings.newBuilder().setStepTimeoutMillis(9_000).setMaxItemMib(16).build();
         List<RowOp> rows = new ArrayList<>(List.of(new RowOp.Put(HubRows.longHistory("behind the terms"), new byte[0]),
@@ -143,10 +143,10 @@ class HubTransferTest {
         assertEquals(List.of(), places());
 
         written(item);
-        HubUpkeep upkeep = new HubUpkeep(hubs, () -> List.of(0), 1, clock);
+        HubCleanup upkeep = new HubCleanup(hubs, () -> List.of(0), 1, clock);
         upkeep.run();
         assertEquals(1, places().size());
-        clock.advanceMillis(HubUpkeep.ABANDONED_AFTER.toMillis() + 1);
+        clock.advanceMillis(HubCleanup.ABANDONED_AFTER.toMillis() + 1);
         upkeep.run();
         assertEquals(List.of(), places());
 
@@ -227,10 +227,10 @@ class HubTransferTest {
                 null, store, new HubDirectory(store, Runnable::run), null, null, () -> List.of(0), clock, Runnable::run, random));
     }
 
-    private HubPlace fill(HubName name, int events) {
+    private HubLocation fill(HubName name, int events) {
         Hubs cloud = hubsOn(source);
         Blocking.await(cloud.create(name, 7_000));
-        HubPlace place = HubPlace.of(name.account(), Blocking.await(cloud.directory().find(name)).orElseThrow());
+        HubLocation place = HubLocation.of(name.account(), Blocking.await(cloud.directory().find(name)).orElseThrow());
         List<RowOp> rows = new ArrayList<>();
         rows.add(new RowOp.Put(HubRows.header(), Header.newBuilder().setLastNumber(42).build().toByteArray()));
         for (int number = 0; number < events; number++) {
@@ -253,7 +253,7 @@ class HubTransferTest {
         return handle;
     }
 
-    private List<HubPlace> places() {
+    private List<HubLocation> places() {
         return Blocking.await(hubs.directory().placesIn(0));
     }
 

@@ -13,7 +13,7 @@ import io.lazuli.storage.workflow.HubName;
 import io.lazuli.storage.workflow.Seeds;
 import io.lazuli.storage.workflow.client.Hubs;
 import io.lazuli.storage.workflow.directory.HubDirectory;
-import io.lazuli.storage.workflow.directory.HubPlace;
+import io.lazuli.storage.workflow.directory.HubLocation;
 import io.lazuli.storage.workflow.hub.HubReply;
 import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.proto.OpenEpisode;
@@ -85,7 +85,7 @@ class RoleBacklogsTest {
 
     @Test
     void theWorkOfARoleWithARuleIsUnservedOnlyAfterItsTimeToWake() {
-        HubSurvey.Look look = new HubSurvey.Look(HubPlace.of("team", Blocking.await(hubs.directory().find(HUB)).orElseThrow()),
+        HubSurvey.HubObservation look = new HubSurvey.HubObservation(HubLocation.of("team", Blocking.await(hubs.directory().find(HUB)).orElseThrow()),
                 Header.getDefaultInstance(), OVERVIEW, 0);
         Map<String, List<String>> scaled = Map.of("shop", List.of("Order"));
         assertEquals(0, HubDiagnosis.withoutWaking(look, scaled, HubDiagnosis.WAKING_MILLIS).unserved().size());
@@ -98,7 +98,7 @@ class RoleBacklogsTest {
     }
 
     private void put(byte[] key, byte[] value) {
-        PartitionId partition = HubPlace.of("team", Blocking.await(hubs.directory().find(HUB)).orElseThrow()).partition();
+        PartitionId partition = HubLocation.of("team", Blocking.await(hubs.directory().find(HUB)).orElseThrow()).partition();
         Blocking.await(store.commit(
                 new RowBatch(partition, Blocking.await(store.claim(partition)).epoch(), List.of(new RowOp.Put(key, value)))));
     }

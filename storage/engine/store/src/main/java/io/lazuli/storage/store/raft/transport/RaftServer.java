@@ -62,7 +62,7 @@ final class RaftServer {
 
     private final Vertx vertx;
     private final RaftSettings settings;
-    private final LogRoom room;
+    private final LogSpaceGuard room;
     private final Starts starts;
     private final Executor appenders;
     private final Executor workers;
@@ -82,7 +82,7 @@ final class RaftServer {
 
     /** @param onLost told the address of a peer whose connection has ended, on the event loop */
     RaftServer(
-            Vertx vertx, RaftSettings settings, LogRoom room, Starts starts, Optional<NodeTls> tls, Executor appenders,
+            Vertx vertx, RaftSettings settings, LogSpaceGuard room, Starts starts, Optional<NodeTls> tls, Executor appenders,
             Executor workers, Consumer<String> onLost) {
         this.vertx = vertx;
         this.settings = settings;

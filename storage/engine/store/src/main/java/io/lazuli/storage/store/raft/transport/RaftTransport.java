@@ -68,7 +68,7 @@ public final class RaftTransport implements AutoCloseable {
     private static final Logger log = LoggerFactory.getLogger(RaftTransport.class);
 
     private final RaftSettings settings;
-    private final LogRoom room;
+    private final LogSpaceGuard room;
     private final Starts starts;
     private final Optional<NodeTls> tls;
     private final Vertx vertx;
@@ -86,7 +86,7 @@ public final class RaftTransport implements AutoCloseable {
     private volatile PeerRoutes routes = PeerRoutes.DIRECT;
     private volatile Runnable onOutdated = () -> {};
 
-    private RaftTransport(RaftSettings settings, LogRoom room, Starts starts, Optional<NodeTls> tls) throws IOException {
+    private RaftTransport(RaftSettings settings, LogSpaceGuard room, Starts starts, Optional<NodeTls> tls) throws IOException {
         this.tls = tls;
         this.settings = settings;
         this.room = room;
@@ -123,17 +123,17 @@ public final class RaftTransport implements AutoCloseable {
     }
 
     /** Opens the port. */
-    public static RaftTransport start(RaftSettings settings, LogRoom room) throws IOException {
+    public static RaftTransport start(RaftSettings settings, LogSpaceGuard room) throws IOException {
         return start(settings, room, Starts.untold());
     }
 
     /** Opens the port. */
-    public static RaftTransport start(RaftSettings settings, LogRoom room, Starts starts) throws IOException {
+    public static RaftTransport start(RaftSettings settings, LogSpaceGuard room, Starts starts) throws IOException {
         return start(settings, room, starts, Optional.empty());
     }
 
     /** Opens the port. @param tls empty for plain TCP */
-    public static RaftTransport start(RaftSettings settings, LogRoom room, Starts starts, Optional<NodeTls> tls) throws IOException {
+    public static RaftTransport start(RaftSettings settings, LogSpaceGuard room, Starts starts, Optional<NodeTls> tls) throws IOException {
         return new RaftTransport(settings, room, starts, tls);
     }
 
@@ -192,7 +192,7 @@ public final class RaftTransport implements AutoCloseable {
     }
 
     /** Whether this node's disk has room for entries and snapshots. */
-    public LogRoom room() {
+    public LogSpaceGuard room() {
         return room;
     }
 

@@ -52,8 +52,8 @@ class StrangersTest {
 
     @BeforeEach
     void start() throws IOException {
-        server = RaftTransport.start(settings("ours", "max-connections = 8, election-timeout = 60s"), LogRoom.UNLIMITED);
-        peer = RaftTransport.start(settings("ours", "connect-timeout = 20s"), LogRoom.UNLIMITED);
+        server = RaftTransport.start(settings("ours", "max-connections = 8, election-timeout = 60s"), LogSpaceGuard.UNLIMITED);
+        peer = RaftTransport.start(settings("ours", "connect-timeout = 20s"), LogSpaceGuard.UNLIMITED);
     }
 
     @AfterEach
@@ -184,7 +184,7 @@ class StrangersTest {
         assertHangsUpOn(version);
         assertHangsUpOn(new byte[] {'L', 'Z', 'R', 'F', 1, 4, 'o', 'u', 'r', 's', 1, 'x'});
 
-        RaftTransport other = RaftTransport.start(settings("theirs", ""), LogRoom.UNLIMITED);
+        RaftTransport other = RaftTransport.start(settings("theirs", ""), LogSpaceGuard.UNLIMITED);
         try {
             assertThrows(RemotingException.class, () -> ping(other, server.self()));
         } finally {

@@ -8,7 +8,7 @@ import io.lazuli.storage.workflow.AccessToken;
 import io.lazuli.storage.workflow.HubName;
 import io.lazuli.storage.workflow.Right;
 import io.lazuli.storage.workflow.WorkflowException;
-import io.lazuli.storage.workflow.directory.HubPlace;
+import io.lazuli.storage.workflow.directory.HubLocation;
 import io.lazuli.storage.workflow.hub.HubReply;
 import io.lazuli.storage.workflow.proto.Header;
 import io.lazuli.storage.workflow.proto.HubEntry;
@@ -76,7 +76,7 @@ public record HubAdmin(Backing backing, long retentionMillis) implements HubOper
                 .thenCompose(created -> created || request.retentionSeconds() == null ? made
                         : backing.hubs().setRetention(hub, millis).thenApply(set -> false))
                 .thenCompose(created -> entry(hub).thenCompose(entry -> backing.hubs()
-                        .readHeader(HubPlace.of(hub.account(), entry)).thenApply(header -> new HubApi.Created(
+                        .readHeader(HubLocation.of(hub.account(), entry)).thenApply(header -> new HubApi.Created(
                                 hub.name(), created, retentionSeconds(entry), stepTimeoutSeconds(header), maxItemMib(header)))));
     }
 
@@ -131,7 +131,7 @@ public record HubAdmin(Backing backing, long retentionMillis) implements HubOper
     /** A hub that is deleted meanwhile looks empty. */
     private CompletionStage<HubApi.Hub> describe(String account, HubEntry entry) {
         HubName name = new HubName(account, entry.getName());
-        return backing.hubs().readHeader(HubPlace.of(account, entry)).thenCombine(Backing.overview(backing.hubs().client(name)),
+        return backing.hubs().readHeader(HubLocation.of(account, entry)).thenCombine(Backing.overview(backing.hubs().client(name)),
                 (header, overview) -> new HubApi.Hub(name.name(), name.deployment().orElse(null), entry.getCreatedMillis(),
                         retentionSeconds(entry), header.getPaused(), counts(header), header.getBytes(),
                         overview.map(HubReply.Overview::workers).orElse(null),

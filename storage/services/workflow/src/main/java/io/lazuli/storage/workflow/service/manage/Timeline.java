@@ -30,7 +30,7 @@ final class Timeline {
     }
 
     /** The calls that one episode has seen fail, and those of its timers that have fired in the present episode. */
-    private static final class Setback {
+    private static final class FailedCalls {
 
         final Map<Call, Set<Line>> failed = new HashMap<>();
         final Deque<Line> firedTimers = new ArrayDeque<>();
@@ -40,10 +40,10 @@ final class Timeline {
 
     private final SequencedSet<Line> lines = new LinkedHashSet<>();
     private final Map<Integer, Line.Try> open = new HashMap<>();
-    private final Map<Line, Setback> setbacksOfTimers = new HashMap<>();
+    private final Map<Line, FailedCalls> setbacksOfTimers = new HashMap<>();
     /** Those whose timers have fired in the present episode. */
-    private final SequencedSet<Setback> due = new LinkedHashSet<>();
-    private Setback present = new Setback();
+    private final SequencedSet<FailedCalls> due = new LinkedHashSet<>();
+    private FailedCalls present = new FailedCalls();
 
     private Timeline() {}
 
@@ -61,7 +61,7 @@ final class Timeline {
             case EPISODE_STARTED -> {
                 due.forEach(setback -> setback.firedTimers.clear());
                 due.clear();
-                present = new Setback();
+                present = new FailedCalls();
             }
             case TASK_SCHEDULED -> call("step", event);
             case CHILD_CREATED -> call("child", event);
@@ -96,7 +96,7 @@ final class Timeline {
 
     /** The timer between two attempts leaves the timeline. */
     private void call(String kind, HistoryEvent action) {
-        for (Setback setback : due) {
+        for (FailedCalls setback : due) {
             if (!setback.firedTimers.isEmpty() && repeats(action, setback)) {
                 lines.remove(setback.firedTimers.removeFirst());
                 return;
@@ -108,7 +108,7 @@ final class Timeline {
     }
 
     /** Adds the action to the line that it repeats, if that is one of these. */
-    private boolean repeats(HistoryEvent action, Setback setback) {
+    private boolean repeats(HistoryEvent action, FailedCalls setback) {
         String firstStep = action.tags() == null ? null : action.tags().get(FIRST_STEP_TAG);
         Set<Line> failed = setback.failed.getOrDefault(Call.of(action), Set.of());
         Optional<Line> repeated = failed.stream()
@@ -130,7 +130,7 @@ final class Timeline {
         if (outcome.failure() != null && !outcome.failure().permanent()) {
             present.failed.computeIfAbsent(Call.of(answered.action), first -> new LinkedHashSet<>()).add(answered.line);
         }
-        if (setbacksOfTimers.remove(answered.line) instanceof Setback setback && !setback.failed.isEmpty()) {
+        if (setbacksOfTimers.remove(answered.line) instanceof FailedCalls setback && !setback.failed.isEmpty()) {
             setback.firedTimers.add(answered.line);
             due.add(setback);
         }

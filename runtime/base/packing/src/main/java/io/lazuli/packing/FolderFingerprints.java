@@ -1,0 +1,29 @@
+package io.lazuli.packing;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+
+/** Tells cheaply whether the package of a folder would change. */
+public final class FolderFingerprints {
+
+    /** Installed libraries are most of the files, and their tools change the top of these folders whenever they change any. */
+    private static final Set<String> INSTALLED = Set.of(NodeProject.MODULES, "site-packages");
+
+    private FolderFingerprints() {}
+
+    /** A text for each path that goes into the package, which differs when the item does. Blocks. */
+    public static Map<String, String> of(Path folder) throws IOException, PackingException {
+        Map<String, String> stamps = new HashMap<>();
+        Selection.of(DiskFolder.of(folder), names -> names.size() < 2 || !INSTALLED.contains(names.get(names.size() - 2)))
+                .tree().walk((path, item) -> stamps.put(path, switch (item) {
+                    case Item.File file -> file.bytes() + " " + file.modifiedMillis() + " " + file.mode();
+                    case Item.Link link -> link.target();
+                    case Item.Folder inner -> "";
+                    case Item.Special special -> "";
+                }));
+        return stamps;
+    }
+}

@@ -1,0 +1,132 @@
+package io.lazuli.fabric.controller;
+
+import io.lazuli.fabric.controller.CapacityLedger.Amount;
+import io.lazuli.fabric.controller.CapacityLedger.Need;
+import io.lazuli.fabric.controller.ComputeNode.Presence;
+import io.lazuli.fabric.deployment.DeploymentState;
+import io.lazuli.fabric.job.JobCoordinators;
+import io.lazuli.host.CopyId;
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.InstanceState;
+import io.lazuli.host.NodeCapacity;
+import io.lazuli.host.NodeReport;
+import io.lazuli.host.RoleKind;
+import io.lazuli.kernel.NodeId;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Remembers what takes {@link CapacityLedger} on the nodes besides the desired copies: those that still stop, those that a node was told of
+ * but has not reported yet, and the runs of jobs. Bounded by the copies and runs there are.
+ */
+final class CapacityReservations {
+
+    /** Since each node's last report. */
+    private final Map<NodeId, Set<CopyId>> told = new HashMap<>();
+    /** A node that answers again has no report for a moment. Its size and its copies still count. */
+    private final Map<NodeId, NodeReport> lastReports = new HashMap<>();
+    /** Of what was told or is reported. A report does not say what a copy needs. */
+    private final Map<CopyId, InstanceSpec> specs = new HashMap<>();
+    private final Map<String, List<JobCoordinators.Claim>> claims = new TreeMap<>();
+    /** Where room is kept for runs that wait. */
+    private final Map<InstanceKey, NodeId> grants = new HashMap<>();
+    private final Map<InstanceKey, String> refusals = new HashMap<>();
+
+    void assigned(Map<NodeId, List<InstanceSpec>> assignments) {
+        told.keySet().retainAll(assignments.keySet());
+        assignments.forEach((node, copies) -> copies.forEach(spec -> {
+            told.computeIfAbsent(node, any -> new HashSet<>()).add(spec.copy());
+            specs.put(spec.copy(), spec);
+        }));
+    }
+
+    /** @param assigned what the node shall run now, which its report may not show yet */
+    void reported(NodeId node, List<InstanceSpec> assigned) {
+        told.put(node, new HashSet<>(assigned.stream().map(InstanceSpec::copy).toList()));
+    }
+
+    void claimed(String deployment, List<JobCoordinators.Claim> ofRuns) {
+        claims.put(deployment, ofRuns);
+    }
+
+    /** Empty if this controller has never assigned the copy. */
+    Optional<InstanceSpec> spec(CopyId copy) {
+        return Optional.ofNullable(specs.get(copy));
+    }
+
+    /** What is taken before anything is planned. */
+    CapacityLedger room(List<InstanceSpec> desired, Map<NodeId, NodeReport> reports, Map<String, DeploymentState> deployments) {
+        claims.keySet().retainAll(deployments.keySet());
+        Map<NodeId, NodeCapacity> capacities = new HashMap<>();
+        Map<NodeId, Set<CopyId>> present = new HashMap<>();
+        told.forEach((node, copies) -> present.put(node, new HashSet<>(copies)));
+        lastReports.keySet().retainAll(told.keySet());
+        lastReports.putAll(reports);
+        lastReports.forEach((node, report) -> {
+            capacities.put(node, report.capacity());
+            report.instances().stream().filter(status -> status.state() != InstanceState.STOPPED)
+                    .forEach(status -> present.computeIfAbsent(node, any -> new HashSet<>()).add(status.copy()));
+        });
+        desired.forEach(spec -> specs.put(spec.copy(), spec));
+        CapacityLedger room = new CapacityLedger(capacities,
+                deployments.values().stream().allMatch(state -> claims.containsKey(state.name()) || !hasSizedJob(state)));
+        Set<CopyId> all = new HashSet<>();
+        present.forEach((node, copies) -> copies.forEach(copy -> {
+            all.add(copy);
+            room.found(node, spec(copy).map(Need::of).orElseGet(() -> guess(copy, deployments.get(copy.key().deployment()))));
+        }));
+        specs.keySet().retainAll(all);
+        claims.values().stream().flatMap(List::stream).forEach(claim -> claim.node()
+                .or(() -> Optional.ofNullable(grants.get(claim.run()))).ifPresent(node -> room.take(node, needs(claim))));
+        return room;
+    }
+
+    private static boolean hasSizedJob(DeploymentState state) {
+        return state.phase() == DeploymentState.Phase.ACTIVE && state.allVersions().flatMap(version -> version.roles().stream())
+                .anyMatch(role -> role.kind() == RoleKind.JOB && role.options().sizing().resources().isSet());
+    }
+
+    /** A copy that stops since before this controller counts as one of the current version. @param state may be null */
+    private static Need guess(CopyId copy, DeploymentState state) {
+        return Optional.ofNullable(state).flatMap(known -> known.current().role(copy.key().role()))
+                .map(role -> new Need(copy, role.kind().overlaps(), Amount.of(role.options().sizing().resources())))
+                .orElse(new Need(copy, true, Amount.ZERO));
+    }
+
+    /** Keeps room for the runs that wait, each on the node with the most free memory. @param room has all instances */
+    void grant(CapacityLedger room, List<ComputeNode> nodes, Map<String, DeploymentState> deployments) {
+        Map<InstanceKey, NodeId> before = Map.copyOf(grants);
+        grants.clear();
+        refusals.clear();
+        List<ComputeNode> open = nodes.stream().filter(node -> node.presence() == Presence.AVAILABLE && node.maxInstances() > 0)
+                .toList();
+        claims.values().stream().flatMap(List::stream).filter(claim -> claim.node().isEmpty()).forEach(claim -> {
+            boolean sandboxed = deployments.get(claim.run().deployment()).tenancy().sandbox();
+            List<ComputeNode> able = open.stream().filter(node -> !sandboxed || node.sandboxProblem().isEmpty()).toList();
+            List<NodeId> choice = (able.isEmpty() ? open : able).stream().map(ComputeNode::node).toList();
+            Optional<NodeId> node = Optional.ofNullable(before.get(claim.run())).filter(choice::contains).or(() -> choice.stream()
+                    .filter(one -> room.fits(one, needs(claim))).max(Comparator.comparingLong(room::freeMemoryMib)));
+            if (node.isPresent()) {
+                grants.put(claim.run(), node.get());
+                room.take(node.get(), needs(claim));
+            } else if (!choice.isEmpty()) {
+                refusals.put(claim.run(), room.lack(choice, needs(claim)));
+            }
+        });
+    }
+
+    private static List<Need> needs(JobCoordinators.Claim claim) {
+        return List.of(Need.ofRun(claim.run(), claim.resources()));
+    }
+
+    JobCoordinators.Grants grants() {
+        return new JobCoordinators.Grants(Map.copyOf(grants), Map.copyOf(refusals));
+    }
+}

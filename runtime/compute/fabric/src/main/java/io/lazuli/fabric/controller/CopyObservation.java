@@ -1,0 +1,19 @@
+package io.lazuli.fabric.controller;
+
+import io.lazuli.host.InstanceStatus;
+import io.lazuli.kernel.NodeId;
+import java.util.Optional;
+
+/**
+ * What the controller knows of a copy that shall run.
+ *
+ * @param node where it is placed
+ * @param status as that node has last reported it
+ * @param whyUnplaced empty if it has a node
+ */
+record CopyObservation(Optional<NodeId> node, boolean reachable, Optional<InstanceStatus> status, String whyUnplaced) {
+
+    static CopyObservation nowhere(String why) {
+        return new CopyObservation(Optional.empty(), false, Optional.empty(), why);
+    }
+}

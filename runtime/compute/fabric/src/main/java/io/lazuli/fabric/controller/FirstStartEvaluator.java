@@ -1,0 +1,58 @@
+package io.lazuli.fabric.controller;
+
+import io.lazuli.api.fabric.DeploymentApi;
+import io.lazuli.fabric.deployment.DeploymentRequest;
+import io.lazuli.fabric.deployment.DeploymentState;
+import io.lazuli.fabric.deployment.DesiredCopy;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.InstanceState;
+import io.lazuli.host.InstanceStatus;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * Decides what the history says of a first version. That is live at once and has no way back, so a failure is only noted.
+ * The note goes if the version comes up after all. Pure.
+ */
+record FirstStartEvaluator(long defaultStartTimeoutMillis) {
+
+    /** As long as nodes call an end quick, by default. So a loop of crashes does not take the note away. */
+    static final long MIN_READY_MILLIS = 30_000;
+
+    /** @param nowMillis epoch milliseconds */
+    Optional<DeploymentRequest> judge(DeploymentState state, Function<InstanceSpec, CopyObservation> sightings, long nowMillis) {
+        return state.versions().unjudgedFirst()
+                .flatMap(first -> first.error().isEmpty() ? failure(state, sightings, nowMillis)
+                        : Optional.of("").filter(none -> hasComeUp(state.desiredInstances(), sightings, nowMillis)))
+                .map(error -> new DeploymentRequest.NoteFirstStart(state.revision(), error));
+    }
+
+    private Optional<String> failure(DeploymentState state, Function<InstanceSpec, CopyObservation> sightings, long nowMillis) {
+        // What fails later has had its start.
+        long startMillis = UpdateEvaluator.MAX_UNSTARTED_MILLIS + state.roles().stream()
+                .mapToLong(role -> role.options().startTimeoutMillis()).reduce(defaultStartTimeoutMillis, Math::max);
+        if (nowMillis - state.createdAtMillis() > startMillis) {
+            return Optional.empty();
+        }
+        return state.desiredCopies().stream().filter(copy -> copy.use() == DesiredCopy.Use.PRIMARY)
+                .flatMap(copy -> (copy.isBarred() ? Optional.of(copy.endedNodes().getLast().deed())
+                        : sightings.apply(copy.spec()).status().filter(FirstStartEvaluator::hasNeverRun)
+                                .map(status -> "has failed: " + status.lastError()))
+                        .map(what -> copy.spec().key().role() + "/" + copy.spec().key().index() + " " + what).stream())
+                .findFirst();
+    }
+
+    /** A run that lasted has reset the failures. Runs that the node could not start are none. */
+    private static boolean hasNeverRun(InstanceStatus status) {
+        boolean givenUp = status.state() == InstanceState.FAILED || (status.state() != InstanceState.READY
+                && status.lastError().startsWith(DeploymentApi.Instance.START_TIMEOUT_EXCEEDED));
+        return givenUp && (status.failures() == 0 || status.failures() >= status.restartCount());
+    }
+
+    private static boolean hasComeUp(List<InstanceSpec> instances, Function<InstanceSpec, CopyObservation> sightings, long nowMillis) {
+        return !instances.isEmpty() && instances.stream().allMatch(spec -> sightings.apply(spec).status()
+                .filter(status -> status.state() == InstanceState.READY)
+                .filter(status -> nowMillis - status.sinceMillis() >= MIN_READY_MILLIS).isPresent());
+    }
+}

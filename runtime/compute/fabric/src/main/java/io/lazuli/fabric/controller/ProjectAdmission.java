@@ -1,0 +1,126 @@
+package io.lazuli.fabric.controller;
+
+import io.lazuli.api.Resource;
+import io.lazuli.fabric.api.FabricErrorCode;
+import io.lazuli.fabric.api.Holding;
+import io.lazuli.fabric.api.Holding.ClaimState;
+import io.lazuli.fabric.api.Quotas;
+import io.lazuli.fabric.controller.ControllerReply.Refused;
+import io.lazuli.fabric.deployment.DeploymentState;
+import io.lazuli.fabric.deployment.Footprint;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+
+/**
+ * Keeps each project within its quotas, and each host name within one project. A change that is admitted counts from then on,
+ * until the controller hears of a later revision of its deployment. Such claims are kept in memory only.
+ */
+final class ProjectAdmission {
+
+    static final int MAX_CLAIMS = 1_000;
+
+    private record Share(String deployment, Footprint footprint) {}
+
+    private record Claim(Share share, long revision, long atNanos) {}
+
+    private final String cloudDomain;
+    private final long lifetimeNanos;
+    private final Map<String, Claim> claims = new HashMap<>();
+
+    /** @param lifetime of a claim whose change is never heard of */
+    ProjectAdmission(String cloudDomain, Duration lifetime) {
+        this.cloudDomain = cloudDomain;
+        this.lifetimeNanos = lifetime.toNanos();
+    }
+
+    /** Admits the change, unless it returns why not. Only what grows is checked, so a project can always shrink. */
+    Optional<Refused> admit(Controller.Growth growth, Collection<DeploymentState> deployments, long nowNanos) {
+        expire(nowNanos);
+        if (claims.size() >= MAX_CLAIMS) {
+            return Optional.of(new Refused(FabricErrorCode.UNAVAILABLE, "too many changes are under way; try again"));
+        }
+        List<Share> others = Stream.concat(
+                        deployments.stream().map(state -> new Share(state.name(), Footprint.of(state, cloudDomain))),
+                        claims.values().stream().map(Claim::share))
+                .filter(share -> !share.deployment().equals(growth.name())).toList();
+        Quotas quotas = growth.quotas();
+        Optional<Refused> refusal = takenHost(growth, others)
+                .or(() -> excess(growth, others, Footprint::instances, quotas.maxInstances(), "instances"))
+                .or(() -> excess(growth, others, Footprint::memoryMib, quotas.maxMemoryMib(), "MiB of memory"));
+        if (refusal.isEmpty()) {
+            growth.claim().ifPresent(
+                    id -> claims.put(id, new Claim(new Share(growth.name(), growth.after()), growth.revision(), nowNanos)));
+        }
+        return refusal;
+    }
+
+    private static Optional<Refused> takenHost(Controller.Growth growth, List<Share> others) {
+        Footprint after = growth.after();
+        Set<String> had = growth.before().within(after.project()).hosts();
+        return others.stream().filter(other -> !other.footprint().project().equals(after.project()))
+                .flatMap(other -> other.footprint().hosts().stream()
+                        .filter(host -> after.hosts().contains(host) && !had.contains(host)).sorted()
+                        .map(host -> new Refused(FabricErrorCode.ROUTE_TAKEN, "the host name " + host + " belongs to project '"
+                                + other.footprint().project() + "', so '" + growth.name() + "' cannot have it in project '"
+                                + after.project() + "'; choose another --name or --route")))
+                .findFirst();
+    }
+
+    private static Optional<Refused> excess(
+            Controller.Growth growth, List<Share> others, ToLongFunction<Footprint> measure, long limit, String unit) {
+        String project = growth.after().project();
+        Map<String, Long> byDeployment = new HashMap<>();
+        others.forEach(other ->
+                byDeployment.merge(other.deployment(), measure.applyAsLong(other.footprint().within(project)), Math::max));
+        long used = byDeployment.values().stream().mapToLong(Long::longValue).sum();
+        long wanted = measure.applyAsLong(growth.after());
+        if (limit == 0 || used + wanted <= limit || wanted <= measure.applyAsLong(growth.before().within(project))) {
+            return Optional.empty();
+        }
+        return Optional.of(new Refused(FabricErrorCode.QUOTA_EXCEEDED, "project '" + project + "' may have " + limit + " " + unit
+                + ": '" + growth.name() + "' would have " + wanted + ", and its other deployments have " + used
+                + "; scale down, or ask an owner of the cloud for a larger quota"));
+    }
+
+    /** The changes that were admitted for earlier revisions have been made, or never will be. */
+    void onChanged(DeploymentState state) {
+        claims.values().removeIf(claim -> claim.share().deployment().equals(state.name()) && claim.revision() < state.revision());
+    }
+
+    void withdraw(String claim) {
+        claims.remove(claim);
+    }
+
+    /** Of the names that are held, and of those that are about to come to a project. */
+    List<Holding> holdings(Collection<DeploymentState> deployments, long nowNanos) {
+        expire(nowNanos);
+        List<Holding> all = new ArrayList<>(deployments.stream().filter(state -> state.tenure().held()).map(ProjectAdmission::holding)
+                .filter(one -> one.standing() == ClaimState.DEPLOYED || !one.project().equals(Resource.DEFAULT_PROJECT)).toList());
+        for (Claim claim : claims.values()) {
+            Share share = claim.share();
+            if (all.stream().noneMatch(
+                    one -> one.name().equals(share.deployment()) && one.project().equals(share.footprint().project()))) {
+                all.add(new Holding(share.deployment(), share.footprint().tenancy(), ClaimState.ARRIVING, 0, 0, false));
+            }
+        }
+        return all;
+    }
+
+    static Holding holding(DeploymentState state) {
+        return new Holding(state.name(), state.tenancy(),
+                state.phase() == DeploymentState.Phase.ABSENT ? ClaimState.REMOVED : ClaimState.DEPLOYED,
+                Footprint.instances(state), Footprint.memoryMib(state), state.runsInNode());
+    }
+
+    private void expire(long nowNanos) {
+        claims.values().removeIf(claim -> nowNanos - claim.atNanos() >= lifetimeNanos);
+    }
+}

@@ -1,0 +1,186 @@
+package io.lazuli.fabric.controller;
+
+import io.lazuli.fabric.api.FabricService.InstanceInfo;
+import io.lazuli.fabric.api.UpdatePolicy;
+import io.lazuli.fabric.api.UpdateStage;
+import io.lazuli.fabric.deployment.DeploymentRequest;
+import io.lazuli.fabric.deployment.DeploymentState;
+import io.lazuli.fabric.deployment.DesiredCopy;
+import io.lazuli.fabric.deployment.Update;
+import io.lazuli.host.CopyId;
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.InstanceState;
+import io.lazuli.host.InstanceStatus;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+
+/**
+ * Decides whether the step of one update is done, and whether its version is bad. Only what reachable nodes report of the
+ * new code counts against it. Times are measured here, so clocks of nodes do not matter, and a new controller measures anew.
+ */
+final class UpdateEvaluator {
+
+    /** So many quick ends in a row are a loop. */
+    static final int MAX_FAILURES = 3;
+    /** Code that has failed once has to stay Ready so long, at least: it may be in a slow loop. */
+    static final long MIN_READY_AFTER_FAILURE_MILLIS = 15_000;
+    /** After so long without a node, a copy does not hold up a version that has proved healthy elsewhere. */
+    static final long MAX_UNPLACED_MILLIS = 30_000;
+    /** How long a copy may wait for memory or CPU, beside the time in which the copies of the step before stop. */
+    static final long MAX_WITHOUT_ROOM_MILLIS = 60_000;
+    /** How long a copy may wait for a node, its package or the end of its predecessor. */
+    static final long MAX_UNSTARTED_MILLIS = 900_000;
+
+    private enum Health { UNDECIDED, HEALTHY, UNPLACED, BAD }
+
+    private record Verdict(Health health, String error) {
+        static final Verdict UNDECIDED = new Verdict(Health.UNDECIDED, "");
+        static final Verdict UNPLACED = new Verdict(Health.UNPLACED, "");
+        static final Verdict HEALTHY = new Verdict(Health.HEALTHY, "");
+    }
+
+    /** How long a value has been the same. */
+    private static final class Steady {
+        private Object value;
+        private long sinceMillis;
+
+        long millis(Object now, long nowMillis) {
+            if (!now.equals(value)) {
+                value = now;
+                sinceMillis = nowMillis;
+            }
+            return nowMillis - sinceMillis;
+        }
+    }
+
+    /** What has been seen of one copy. */
+    private static final class Watch {
+        private final Steady state = new Steady();
+        /** Whether and where its code runs, and whether it is healthy. */
+        private final Steady health = new Steady();
+        private boolean wasReady;
+    }
+
+    private final long defaultStartTimeoutMillis;
+    private final Steady step = new Steady();
+    private final Map<CopyId, Watch> watches = new HashMap<>();
+    private final Set<String> provenRoles = new HashSet<>();
+    private long revision;
+    private List<DesiredCopy> watched = List.of();
+
+    UpdateEvaluator(long defaultStartTimeoutMillis) {
+        this.defaultStartTimeoutMillis = defaultStartTimeoutMillis;
+    }
+
+    /**
+     * To be called several times a second.
+     *
+     * @param state with an update
+     * @param nowMillis of a monotonic clock
+     * @return what to ask the deployment, if anything
+     */
+    Optional<DeploymentRequest> judge(DeploymentState state, Function<InstanceSpec, CopyObservation> sightings, long nowMillis) {
+        Update update = state.update().orElseThrow();
+        if (revision != state.revision()) {
+            revision = state.revision();
+            watched = state.desiredCopies().stream().filter(DesiredCopy::watched).toList();
+            watches.keySet().retainAll(watched.stream().map(copy -> copy.spec().copy()).collect(Collectors.toSet()));
+        }
+        List<Verdict> verdicts =
+                watched.stream().map(copy -> verdict(copy, sightings.apply(copy.spec()), update, nowMillis)).toList();
+        long stepMillis = step.millis(List.of(update.target().number(), update.stage(), update.step()), nowMillis);
+        Optional<Verdict> bad = verdicts.stream().filter(verdict -> verdict.health() == Health.BAD).findFirst();
+        // On the way back nothing better is left, so a bad old copy does not hold the others up.
+        if (bad.isPresent() && update.stage() != UpdateStage.REVERTING && !update.halted()) {
+            return Optional.of(new DeploymentRequest.AbortUpdate(update.target().number(), bad.get().error()));
+        }
+        boolean done = switch (update.stage()) {
+            case MIGRATING, PAUSED -> false;
+            case ROLLING, REVERTING ->
+                    watched.isEmpty() || (!verdicts.contains(Verdict.UNDECIDED) && stepMillis >= minReadyMillis(update));
+        };
+        return done ? Optional.of(new DeploymentRequest.AdvanceUpdate(state.revision())) : Optional.empty();
+    }
+
+    private Verdict verdict(DesiredCopy copy, CopyObservation sighting, Update update, long nowMillis) {
+        if (copy.isBarred() || (!copy.endedNodes().isEmpty() && update.stage() != UpdateStage.REVERTING)) {
+            return bad(copy, copy.endedNodes().getLast().deed(), "");
+        }
+        Watch watch = watches.computeIfAbsent(copy.spec().copy(), id -> new Watch());
+        Optional<InstanceStatus> run = sighting.status().filter(status -> sighting.reachable() && hasRun(status));
+        long stateMillis = watch.state.millis(run.map(
+                status -> List.of(sighting.node(), status.state(), status.restartCount(), status.sinceMillis())), nowMillis);
+        boolean healthy = run.filter(status -> isHealthy(status, stateMillis, update)).isPresent();
+        long healthMillis = watch.health.millis(run.map(status -> List.of(sighting.node(), healthy)), nowMillis);
+        if (healthy) {
+            provenRoles.add(roleOf(copy));
+        }
+        if (run.isPresent()) {
+            watch.wasReady |= run.get().state() == InstanceState.READY;
+            // The time in which it had to stay Ready was no time for starting.
+            long provingMillis = watch.wasReady ? provingMillis(run.get(), update) : 0;
+            return healthy ? Verdict.HEALTHY : ofUnproven(copy, run.get(), healthMillis - provingMillis, update.policy());
+        }
+        if (sighting.node().isEmpty() && healthMillis >= MAX_UNPLACED_MILLIS
+                && (update.stage() == UpdateStage.REVERTING || provenRoles.contains(roleOf(copy)))) {
+            return Verdict.UNPLACED;
+        }
+        if (sighting.whyUnplaced().startsWith(InstanceInfo.NO_ROOM)
+                && healthMillis >= MAX_WITHOUT_ROOM_MILLIS + copy.spec().stopTimeoutMillis()) {
+            return bad(copy, "could not be started", sighting.whyUnplaced());
+        }
+        return healthMillis < MAX_UNSTARTED_MILLIS ? Verdict.UNDECIDED
+                : bad(copy, "could not be started within " + MAX_UNSTARTED_MILLIS / 1_000 + " s",
+                        sighting.status().map(InstanceStatus::lastError).orElse(sighting.whyUnplaced()));
+    }
+
+    private static String roleOf(DesiredCopy copy) {
+        return copy.spec().key().role() + "/" + copy.spec().roleGeneration();
+    }
+
+    private static boolean hasRun(InstanceStatus status) {
+        return status.state() != InstanceState.STOPPING && (status.pid() != 0 || status.failures() > 0);
+    }
+
+    private static boolean isHealthy(InstanceStatus status, long stateMillis, Update update) {
+        return status.state() == InstanceState.READY && stateMillis >= provingMillis(status, update);
+    }
+
+    private static long provingMillis(InstanceStatus status, Update update) {
+        boolean suspect = status.failures() > 0 && update.stage() != UpdateStage.REVERTING;
+        return Math.max(minReadyMillis(update), suspect ? MIN_READY_AFTER_FAILURE_MILLIS : 0);
+    }
+
+    /** The old version has nothing to prove. */
+    private static long minReadyMillis(Update update) {
+        long wanted = update.policy().minReadyMillis();
+        return update.stage() == UpdateStage.REVERTING ? Math.min(wanted, UpdatePolicy.DEFAULT.minReadyMillis()) : wanted;
+    }
+
+    private Verdict ofUnproven(DesiredCopy copy, InstanceStatus status, long unprovenMillis, UpdatePolicy policy) {
+        if (status.state() == InstanceState.READY) {
+            return Verdict.UNDECIDED;
+        }
+        if (status.failures() >= MAX_FAILURES) {
+            return bad(copy, "failed " + status.failures() + " times in a row", status.lastError());
+        }
+        long timeoutMillis = LongStream.of(policy.healthTimeoutMillis(), copy.spec().options().startTimeoutMillis())
+                .filter(millis -> millis > 0).findFirst().orElse(defaultStartTimeoutMillis);
+        return unprovenMillis < timeoutMillis ? Verdict.UNDECIDED
+                : bad(copy, "was not healthy within " + timeoutMillis / 1_000 + " s", status.lastError());
+    }
+
+    private static Verdict bad(DesiredCopy copy, String what, String lastError) {
+        InstanceKey key = copy.spec().key();
+        return new Verdict(Health.BAD,
+                key.role() + "/" + key.index() + " " + what + (lastError.isEmpty() ? "" : ": " + lastError));
+    }
+}

@@ -1,0 +1,180 @@
+package io.lazuli.fabric.job;
+
+import io.lazuli.fabric.api.FabricErrorCode;
+import io.lazuli.fabric.api.FabricSettings;
+import io.lazuli.fabric.api.Work;
+import io.lazuli.fabric.deployment.DeploymentRequest;
+import io.lazuli.fabric.deployment.DeploymentState;
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.NodeAgentProtocol;
+import io.lazuli.host.Resources;
+import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.NodeId;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.random.RandomGenerator;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.ActorContext;
+
+/** The controller's children for jobs, one {@link JobCoordinator} for each deployment. A part of the controller's actor. */
+public final class JobCoordinators {
+
+    private static final Duration MAX_TICK = Duration.ofSeconds(1);
+
+    /**
+     * The compute nodes as the controller of this epoch sees them.
+     *
+     * @param members all that the cluster has not declared dead
+     * @param agents of those that are reachable
+     * @param openNodes those that may get new runs
+     * @param withoutSandbox those that cannot run code in a sandbox
+     * @param grants where the runs that need memory or CPU may start
+     */
+    public record Cloud(
+            long epoch, Set<NodeId> members, Map<NodeId, ActorRef<NodeAgentProtocol.Command>> agents, List<NodeId> openNodes,
+            Set<NodeId> withoutSandbox, Grants grants) {
+
+        public Cloud(
+                long epoch, Set<NodeId> members, Map<NodeId, ActorRef<NodeAgentProtocol.Command>> agents, List<NodeId> open,
+                Set<NodeId> withoutSandbox) {
+            this(epoch, members, agents, open, withoutSandbox, Grants.NONE);
+        }
+
+        public Cloud(
+                long epoch, Set<NodeId> members, Map<NodeId, ActorRef<NodeAgentProtocol.Command>> agents, List<NodeId> open) {
+            this(epoch, members, agents, open, Set.of());
+        }
+    }
+
+    /** A run that needs memory or CPU. @param node empty while it waits for one */
+    public record Claim(InstanceKey run, Resources resources, Optional<NodeId> node) {}
+
+    /**
+     * The controller's answer to the claims that wait. It alone gives room away, so two books never take the same.
+     *
+     * @param nodes on which room is kept for a run
+     * @param refusals what is missing for the others
+     */
+    public record Grants(Map<InstanceKey, NodeId> nodes, Map<InstanceKey, String> refusals) {
+
+        public static final Grants NONE = new Grants(Map.of(), Map.of());
+    }
+
+    /**
+     * What a book has stored.
+     *
+     * @param revision of the deployment, as the book has seen it
+     * @param packages of the runs that have not ended
+     * @param verdict for the deployment's entity, about its migrations; repeated until the update has moved on
+     */
+    public record Notice(
+            String deployment, long revision, Set<String> packages, Optional<DeploymentRequest> verdict, List<Claim> claims) {}
+
+    record Dependencies(Clock clock, Duration tick, RandomGenerator random, ActorRef<Notice> controller) {}
+
+    /** @param stored holds null until the book has read its journal */
+    private record Child(ActorRef<JobCoordinator.Command> actor, AtomicReference<JobView> view, AtomicReference<JobCoordinatorState> stored) {}
+
+    private final ActorContext<?> context;
+    private final Dependencies surroundings;
+    private final Map<String, Child> books = new HashMap<>();
+    private final Map<String, Notice> notices = new HashMap<>();
+    /** Null until the controller has settled, and when it has been replaced. */
+    private Cloud cloud;
+
+    /** What reaches {@code controller} is to be given to {@link #hear}. */
+    public JobCoordinators(ActorContext<?> context, FabricSettings settings, Clock clock, ActorRef<Notice> controller) {
+        this.context = context;
+        Duration tick = Collections.min(List.of(MAX_TICK, settings.resyncInterval()));
+        this.surroundings = new Dependencies(clock, tick, new Random(), controller);
+    }
+
+    /** Brings the books up to date with all that the controller knows. */
+    public void update(Cloud now, Collection<DeploymentState> deployments) {
+        cloud = now.equals(cloud) ? cloud : now;
+        Set<String> gone = new HashSet<>(books.keySet());
+        for (DeploymentState deployment : deployments) {
+            if (deployment.phase() != DeploymentState.Phase.ABSENT) {
+                gone.remove(deployment.name());
+                updated(deployment);
+            }
+        }
+        gone.forEach(name -> context.stop(books.remove(name).actor()));
+        notices.keySet().retainAll(books.keySet());
+    }
+
+    /** For a controller that has been replaced: ends all books, and refuses requests. */
+    public void close() {
+        books.values().forEach(book -> context.stop(book.actor()));
+        books.clear();
+        cloud = null;
+    }
+
+    /** Passes a request to the book of the deployment, or refuses it. */
+    public void ask(DeploymentState deployment, JobRequest request, ActorRef<JobReply> replyTo) {
+        if (cloud == null) {
+            replyTo.tell(new JobReply.Refused(
+                    FabricErrorCode.UNAVAILABLE, "the fabric controller is starting; try again in a moment"));
+        } else if (deployment.phase() == DeploymentState.Phase.ABSENT) {
+            replyTo.tell(new JobReply.Refused(
+                    FabricErrorCode.DEPLOYMENT_NOT_FOUND, "there is no deployment named '" + deployment.name() + "'"));
+        } else {
+            updated(deployment).tell(new JobCoordinator.Ask(request, replyTo));
+        }
+    }
+
+    /** Takes note; tells whether it was news. */
+    public boolean hear(Notice notice) {
+        return !notice.equals(notices.put(notice.deployment(), notice));
+    }
+
+    /** For a deployment that is being removed: whether its runs have ended and its book is empty. */
+    public boolean isCleared(DeploymentState removing) {
+        Notice notice = notices.get(removing.name());
+        return notice != null && notice.revision() >= removing.revision() && notice.packages().isEmpty();
+    }
+
+    /** These digests and those of the runs that have not ended. Empty while a book has not told its own. */
+    public Optional<Set<String>> withPackagesOfRuns(Set<String> digests) {
+        Set<String> all = new HashSet<>(digests);
+        notices.values().forEach(notice -> all.addAll(notice.packages()));
+        return cloud != null && notices.keySet().containsAll(books.keySet()) ? Optional.of(all) : Optional.empty();
+    }
+
+    /** Of those deployments that have a setback or a queue. It asks nobody. Empty while a book with a schedule is not read. */
+    public Optional<List<Work>> work(Collection<DeploymentState> deployments) {
+        long nowMillis = surroundings.clock().epochMillis();
+        List<Work> found = new ArrayList<>();
+        for (DeploymentState deployment : deployments) {
+            Optional<JobCoordinatorState> stored = Optional.ofNullable(books.get(deployment.name())).map(book -> book.stored().get());
+            if (stored.isEmpty() && deployment.roles().stream().anyMatch(role -> !role.options().job().schedule().isEmpty())) {
+                return Optional.empty();
+            }
+            WorkReview.of(deployment, stored.orElse(JobCoordinatorState.EMPTY), nowMillis).ifPresent(found::add);
+        }
+        return Optional.of(found);
+    }
+
+    private ActorRef<JobCoordinator.Command> updated(DeploymentState deployment) {
+        JobView view = new JobView(deployment, cloud);
+        Child book = books.computeIfAbsent(deployment.name(), name -> {
+            AtomicReference<JobView> shared = new AtomicReference<>(view);
+            AtomicReference<JobCoordinatorState> stored = new AtomicReference<>();
+            return new Child(context.spawnAnonymous(JobCoordinator.create(shared::get, stored::set, surroundings)), shared, stored);
+        });
+        if (!view.equals(book.view().getAndSet(view))) {
+            book.actor().tell(JobCoordinator.Wake.VIEW_CHANGED);
+        }
+        return book.actor();
+    }
+}

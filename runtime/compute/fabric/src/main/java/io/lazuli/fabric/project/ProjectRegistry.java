@@ -1,0 +1,42 @@
+package io.lazuli.fabric.project;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** What deployments need to know of projects, and to tell about them. Any thread. */
+public interface ProjectRegistry {
+
+    /** For a fabric without a cloud around it. */
+    ProjectRegistry NONE = new ProjectRegistry() {
+        @Override
+        public CompletionStage<ProjectTable> read() {
+            return CompletableFuture.completedStage(ProjectTable.INITIAL);
+        }
+
+        @Override
+        public CompletionStage<?> arrived(String deployment, boolean moved) {
+            return CompletableFuture.completedStage(null);
+        }
+
+        @Override
+        public CompletionStage<?> noteUpload(String principal, String digest) {
+            return CompletableFuture.completedStage(null);
+        }
+
+        @Override
+        public CompletionStage<Boolean> hasUploaded(String principal, String digest) {
+            return CompletableFuture.completedStage(false);
+        }
+    };
+
+    /** It has every change that was answered before. */
+    CompletionStage<ProjectTable> read();
+
+    /** Tells the other services that a deployment has come to a project. It never fails. */
+    CompletionStage<?> arrived(String deployment, boolean moved);
+
+    CompletionStage<?> noteUpload(String principal, String digest);
+
+    /** Whether the principal has sent the package lately. */
+    CompletionStage<Boolean> hasUploaded(String principal, String digest);
+}

@@ -1,0 +1,75 @@
+package io.lazuli.gateway.signin;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.lazuli.kernel.Failures;
+import io.lazuli.security.identity.IdentityException;
+import io.lazuli.security.identity.Login;
+import io.lazuli.security.identity.Principal;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+
+/** Finds out who has sent a request. Results fail if the node cannot tell. */
+record CallerResolver(Identities identities) {
+
+    sealed interface Resolution {}
+
+    /** @param reason why its credential does not count; empty if it has none */
+    record Unauthenticated(String reason) implements Resolution {}
+
+    record Authenticated(Login login, Principal principal, boolean byCookie) implements Resolution {}
+
+    /** A bearer token comes first. One that does not count may be the application's own, so then the cookie is tried. */
+    CompletableFuture<Resolution> of(GuardedRequest visit, Rules rules) {
+        Optional<String> token = visit.bearerToken();
+        if (token.isEmpty()) {
+            return ofCookie(visit, rules);
+        }
+        CompletableFuture<Login> login = identities.tokens().verify(token.get(), Set.of(visit.audience()))
+                .thenApply(genuine -> notOlderThanDeployment(genuine, rules));
+        return known(login, false).thenCompose(sender -> sender instanceof Authenticated ? completedFuture(sender)
+                : ofCookie(visit, rules).thenApply(other -> other instanceof Authenticated ? other : sender));
+    }
+
+    CompletableFuture<Resolution> ofCookie(GuardedRequest visit, Rules rules) {
+        Optional<String> cookie = visit.cookie(GuardedRequest.Cookie.SITE);
+        return cookie.isEmpty() ? completedFuture(new Unauthenticated(""))
+                : known(identities.browsers().resume(visit.site(rules), cookie.get()), true);
+    }
+
+    /** With every change that was acknowledged. */
+    static CompletableFuture<Resolution> newest(Authenticated known) {
+        return known.login().newest().<Resolution>thenApply(principal -> new Authenticated(known.login(), principal, known.byCookie()))
+                .exceptionallyCompose(CallerResolver::strangerIfRefused);
+    }
+
+    private static Login notOlderThanDeployment(Login login, Rules rules) {
+        if (login.issuedAtMillis() < rules.deploymentCreatedAtMillis()) {
+            throw IdentityException.refused("the token is older than this deployment");
+        }
+        return login;
+    }
+
+    private static CompletableFuture<Resolution> known(CompletableFuture<Login> genuine, boolean byCookie) {
+        return genuine.thenCompose(login -> login.current().<Resolution>thenApply(principal -> new Authenticated(login, principal, byCookie)))
+                .exceptionallyCompose(CallerResolver::strangerIfRefused);
+    }
+
+    private static CompletableFuture<Resolution> strangerIfRefused(Throwable failure) {
+        return refusal(failure).map(reason -> CompletableFuture.<Resolution>completedFuture(new Unauthenticated(reason)))
+                .orElseGet(() -> CompletableFuture.failedFuture(failure));
+    }
+
+    /** Empty if the failure is the cloud's. */
+    static Optional<String> refusal(Throwable failure) {
+        return Failures.cause(failure) instanceof IdentityException e && e.reason() == IdentityException.Reason.REFUSED
+                ? Optional.of(sentence(e)) : Optional.empty();
+    }
+
+    static String sentence(IdentityException failure) {
+        String text = failure.getMessage();
+        return text.isEmpty() ? text
+                : Character.toUpperCase(text.charAt(0)) + text.substring(1) + (text.endsWith(".") ? "" : ".");
+    }
+}

@@ -1,0 +1,38 @@
+package io.lazuli.host;
+
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** What a node reads from its cloud for the code of projects. Methods return at once. */
+public interface ProjectResources {
+
+    /** For an agent without a cloud around it. */
+    ProjectResources NONE = new ProjectResources() {
+        @Override
+        public CompletionStage<StorageAccess> storage(Tenancy tenancy) {
+            return CompletableFuture.failedStage(new StartFailure(StartFailure.Kind.LASTING, "this node knows no accounts"));
+        }
+
+        @Override
+        public CompletionStage<Optional<String>> secret(String project, SecretRef secret) {
+            return CompletableFuture.completedStage(Optional.empty());
+        }
+    };
+
+    /** The access to the account that the tenancy names. It fails with a lasting {@link StartFailure} if there is none. */
+    CompletionStage<StorageAccess> storage(Tenancy tenancy);
+
+    /** It is empty if there is no such secret or version. */
+    CompletionStage<Optional<String>> secret(String project, SecretRef secret);
+
+    /** It is asked only for roles that need it. */
+    default Identities identities() {
+        throw new StartFailure(StartFailure.Kind.LASTING, "this node knows no identities");
+    }
+
+    /** With the current password. It is empty if the project has no such database, or that has no such login. */
+    default CompletionStage<Optional<DatabaseAccess>> database(String project, DatabaseRef named) {
+        return CompletableFuture.completedStage(Optional.empty());
+    }
+}

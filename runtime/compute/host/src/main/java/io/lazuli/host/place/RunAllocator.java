@@ -1,0 +1,83 @@
+package io.lazuli.host.place;
+
+import io.lazuli.host.HostSettings.PortSettings;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.RoleNetwork;
+import io.lazuli.host.WorkDirectories;
+import io.lazuli.host.code.CodePlace;
+import io.lazuli.host.code.Grant;
+import io.lazuli.host.link.LinkServer;
+import io.lazuli.kernel.FormatLevel;
+import java.net.DatagramSocket;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+
+/** Gives each run on a node its working directory and its link, and a web instance its port. No method blocks. */
+public final class RunAllocator {
+
+    private static final int NO_PORT = 0;
+
+    private final RoleNetwork network;
+    private final FormatLevel level;
+    private final LinkServer links;
+    private final Executor blocking;
+    private final PortPool ports;
+    private final WorkDirectories directories;
+    private final Map<Integer, DatagramSocket> reservations = new ConcurrentHashMap<>();
+
+    /** @param directory of this node alone; what no run uses there is removed */
+    public RunAllocator(PortSettings settings, RoleNetwork network, FormatLevel level, LinkServer links, Path directory,
+            Executor blocking) {
+        this.level = level;
+        this.links = links;
+        this.network = network;
+        this.blocking = blocking;
+        this.ports = new PortPool(settings, new Random(),
+                CompletableFuture.delayedExecutor(settings.reuseAfterMillis(), TimeUnit.MILLISECONDS, Runnable::run));
+        this.directories = new WorkDirectories(directory);
+        blocking.execute(directories::sweep);
+    }
+
+    /** Fails with a message for people. */
+    public CompletionStage<CodePlace> take(InstanceSpec spec) {
+        return take(spec, Grant.NONE);
+    }
+
+    /** @param grant with the account that has the deployment's hub */
+    public CompletionStage<CodePlace> take(InstanceSpec spec, Grant grant) {
+        return CompletableFuture.supplyAsync(() -> {
+            int port = spec.servesHttp() ? reservePort() : NO_PORT;
+            return new CodePlace(network.bindHost(), port, directories.reserve(spec.key()),
+                    network.rolesOf(spec, level, grant.identity().roleSecret()), links.admit(spec),
+                    network.workflows().apply(spec, grant.storage()));
+        }, blocking);
+    }
+
+    /** The JVM of the run has ended by itself. It must come before {@link #release}. */
+    public void reportCrash(CodePlace place) {
+        links.reportCrash(place.link().token());
+    }
+
+    /** @param taken what {@link #take} returned, complete or not; once */
+    public void release(CompletionStage<CodePlace> taken) {
+        taken.thenAcceptAsync(place -> {
+            links.revoke(place.link().token());
+            if (place.port() != NO_PORT) {
+                ports.release(reservations.remove(place.port()));
+            }
+            directories.release(place.workDirectory());
+        }, blocking);
+    }
+
+    private int reservePort() {
+        DatagramSocket reservation = ports.reserve();
+        reservations.put(reservation.getLocalPort(), reservation);
+        return reservation.getLocalPort();
+    }
+}

@@ -1,0 +1,196 @@
+package io.lazuli.host.room;
+
+import io.lazuli.host.Resources;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** One program or role host in the room of its node: what it uses, and what it may. Any thread; blocks, but for {@link #use}. */
+public final class ResourceConsumer implements AutoCloseable {
+
+    /** What a shell gives for SIGKILL. A start script can exit with 0 although its server was killed. */
+    public static final int KILLED_CODE = 137;
+
+    private static final Logger LOG = LoggerFactory.getLogger(ResourceConsumer.class);
+    private static final long CORE = 1_000;
+
+    /** Of all its processes. */
+    record Use(int cpuMillicores, long residentBytes) {}
+
+    private record CpuMark(long cpuMillis, long atNanos) {}
+
+    private final NodeResources room;
+    private final Kernel kernel;
+    private final Cgroups cgroups;
+    private final String name;
+    /** All below is guarded by this object, unless it is volatile. */
+    private final Map<Controller, Cgroup> groups = new EnumMap<>(Controller.class);
+    private volatile Resources limits;
+    private volatile long rootPid;
+    private volatile long codePid;
+    private volatile Optional<Use> use = Optional.empty();
+    private volatile Map<Controller, String> problems = Map.of();
+    private List<ProcessStat> processes = List.of();
+    /** Null before the first sample. */
+    private CpuMark mark;
+    private Optional<String> overrun = Optional.empty();
+    private boolean closed;
+
+    ResourceConsumer(NodeResources room, Kernel kernel, Cgroups cgroups, String name, Resources limits) {
+        this.room = room;
+        this.kernel = kernel;
+        this.cgroups = cgroups;
+        this.name = name;
+        this.limits = limits;
+    }
+
+    public boolean isLimited() {
+        return limits.isSet();
+    }
+
+    /**
+     * To be called once, while the processes wait and before any code of the role has run. So no child escapes.
+     *
+     * @param root the process that the node has started
+     * @param code the process whose pid the instances report; in a sandbox it is below the root
+     */
+    public synchronized void enter(ProcessHandle root, ProcessHandle code) {
+        rootPid = root.pid();
+        codePid = code.pid();
+        if (isLimited()) {
+            List<Long> pids = Stream.concat(Stream.of(root), root.descendants()).map(ProcessHandle::pid).toList();
+            Map<Controller, String> refused = new EnumMap<>(Controller.class);
+            for (Controller controller : Controller.values()) {
+                try {
+                    if (controller.limitIn(limits) > 0) {
+                        groups.put(controller, room.confine(controller, name, controller.limitIn(limits), pids));
+                    }
+                } catch (IOException e) {
+                    refused.put(controller, room.noteRefusal(controller, e));
+                }
+            }
+            problems = refused;
+        }
+        room.add(this);
+    }
+
+    /** Raises the limits that it has. They are never lowered, because a JVM does not give memory back when an instance leaves. */
+    public synchronized void raise(Resources wanted) {
+        Resources before = limits;
+        limits = new Resources(
+                raised(before.memoryMib(), wanted.memoryMib()), raised(before.cpuMillicores(), wanted.cpuMillicores()));
+        groups.forEach((controller, group) -> {
+            try {
+                if (controller.limitIn(limits) > controller.limitIn(before)) {
+                    cgroups.limit(controller, group, controller.limitIn(limits));
+                }
+            } catch (IOException e) {
+                LOG.warn("The limit of {} in {} cannot be raised: {}", controller.word(), group.directory(), e.toString());
+            }
+        });
+    }
+
+    private static int raised(int limit, int wanted) {
+        return limit == 0 ? 0 : Math.max(limit, wanted);
+    }
+
+    /** Why it was killed for its memory, in one line for people; empty if it was not. */
+    public synchronized Optional<String> overrun() {
+        Cgroup group = groups.get(Controller.MEMORY);
+        try {
+            if (overrun.isEmpty() && group != null && group.exists() && group.hasOomKill()) {
+                overrun = Optional.of(group.hasReachedMemoryLimit() ? atLimit("the kernel")
+                        : "out of memory: the node had none left for its roles, and the kernel killed it below its limit of "
+                                + limits.memoryMib() + " MiB");
+            }
+        } catch (IOException e) {
+            LOG.warn("Cannot tell whether {} ran out of memory: {}", group.directory(), e.toString());
+        }
+        return overrun;
+    }
+
+    private String atLimit(String killer) {
+        return "out of memory: " + killer + " killed it at its limit of " + limits.memoryMib()
+                + " MiB; raise 'resources.memory', or look for a leak";
+    }
+
+    /** Takes a sample, and kills all its processes if it has overrun its memory. CPU is a mean over the window at least. */
+    synchronized void sample(List<ProcessStat> living, long nowNanos, Duration window) {
+        if (closed) {
+            return;
+        }
+        processes = living;
+        long residentBytes = living.stream().mapToLong(process -> ProcessStat.residentBytes(kernel, process.pid())).sum();
+        CpuMark now = new CpuMark(living.stream().mapToLong(ProcessStat::cpuMillis).sum(), nowNanos);
+        if (mark == null) {
+            mark = now;
+        } else if (nowNanos - mark.atNanos() >= window.toNanos()) {
+            // The sum falls when a process ends for which none of the others waits.
+            long spentNanos = Duration.ofMillis(Math.max(0, now.cpuMillis() - mark.cpuMillis())).toNanos();
+            use = Optional.of(new Use((int) (spentNanos * CORE / (nowNanos - mark.atNanos())), residentBytes));
+            mark = now;
+        }
+        long limitBytes = (long) limits.memoryMib() << 20;
+        // Forked workers share most of their pages, so the cheap sum is only a suspicion.
+        if (overrun.isEmpty() && isWatched() && residentBytes > limitBytes
+                && living.stream().mapToLong(process -> ProcessStat.heldBytes(kernel, process.pid())).sum() > limitBytes) {
+            overrun = Optional.of(atLimit("the node"));
+        }
+        if (overrun().isPresent()) {
+            killAll();
+        }
+    }
+
+    private void killAll() {
+        processes.forEach(process -> kernel.kill(process.pid()));
+        for (Cgroup group : groups.values()) {
+            try {
+                group.killAll();
+            } catch (IOException e) {
+                LOG.warn("Cannot kill the processes in {}: {}", group.directory(), e.toString());
+            }
+        }
+    }
+
+    /** Whether only the node keeps it within its memory. */
+    boolean isWatched() {
+        return problems.containsKey(Controller.MEMORY);
+    }
+
+    /** Why it has no cgroup for a limit. */
+    Map<Controller, String> problems() {
+        return problems;
+    }
+
+    long rootPid() {
+        return rootPid;
+    }
+
+    long codePid() {
+        return codePid;
+    }
+
+    /** Empty until it has been sampled twice. */
+    Optional<Use> use() {
+        return use;
+    }
+
+    /** What is left in its cgroups is killed. */
+    @Override
+    public void close() {
+        synchronized (this) {
+            closed = true;
+            groups.clear();
+        }
+        room.remove(this);
+        if (isLimited()) {
+            cgroups.remove(name);
+        }
+    }
+}

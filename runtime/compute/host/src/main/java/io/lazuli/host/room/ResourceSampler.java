@@ -1,0 +1,29 @@
+package io.lazuli.host.room;
+
+import io.lazuli.kernel.Clock;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+
+/** Samples a {@link NodeResources} again and again, and removes its cgroups at the end. It blocks. */
+public final class ResourceSampler {
+
+    /** Its only message, which it sends itself. */
+    public enum Tick { SAMPLE }
+
+    private ResourceSampler() {}
+
+    public static Behavior<Tick> create(NodeResources room) {
+        return Behaviors.supervise(Behaviors.<Tick>withTimers(timers -> {
+            timers.startSingleTimer(Tick.SAMPLE, room.interval());
+            return Behaviors.receive(Tick.class).onAnyMessage(tick -> {
+                timers.startSingleTimer(Tick.SAMPLE, room.sample(Clock.system().nanos()));
+                return Behaviors.same();
+            }).onSignal(PostStop.class, signal -> {
+                room.vacate();
+                return Behaviors.same();
+            }).build();
+        })).onFailure(SupervisorStrategy.restart());
+    }
+}

@@ -1,0 +1,66 @@
+package io.lazuli.support.workflow;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** One episode of a history, as a {@link Script} reads it. */
+final class EpisodeEvents {
+
+    long timeMillis;
+    /** What has come in, behind the mark of a limit. */
+    final List<HistoryEvent> incoming = new ArrayList<>();
+    /** The actions that the code has not taken yet, by their ids. */
+    final NavigableMap<Integer, HistoryEvent.Taken> recorded = new TreeMap<>();
+    /** The events before it, its start and what has come in. Marks and sent signals do not count. */
+    int events;
+    boolean followsRewind;
+
+    /**
+     * The last one is the fresh episode.
+     *
+     * @param eventsBefore counted as {@link #events} is, with the actions
+     */
+    static Deque<EpisodeEvents> of(Episode episode, int eventsBefore) {
+        Deque<EpisodeEvents> scenes = new ArrayDeque<>();
+        Map<Integer, EpisodeEvents> ofSentSignals = new HashMap<>();
+        EpisodeEvents next = new EpisodeEvents();
+        int events = eventsBefore;
+        for (List<HistoryEvent> part : List.of(episode.past(), episode.fresh())) {
+            for (HistoryEvent event : part) {
+                switch (event) {
+                    case HistoryEvent.Rewound rewound -> next.followsRewind = true;
+                    case HistoryEvent.LimitExceeded limit -> next.incoming.add(limit);
+                    case HistoryEvent.EpisodeStarted started -> {
+                        next.timeMillis = started.timeMillis();
+                        next.events = ++events;
+                        scenes.add(next);
+                        next = new EpisodeEvents();
+                    }
+                    case HistoryEvent.Taken taken -> {
+                        // Earlier versions let new code leave out a sent signal, and give its id to a later action.
+                        Optional.ofNullable(ofSentSignals.remove(taken.step()))
+                                .ifPresent(earlier -> earlier.recorded.remove(taken.step()));
+                        scenes.getLast().recorded.put(taken.step(), taken);
+                        if (taken instanceof HistoryEvent.SignalSent) {
+                            ofSentSignals.put(taken.step(), scenes.getLast());
+                        } else {
+                            events++;
+                        }
+                    }
+                    default -> {
+                        scenes.getLast().incoming.add(event);
+                        scenes.getLast().events = ++events;
+                    }
+                }
+            }
+        }
+        return scenes;
+    }
+}

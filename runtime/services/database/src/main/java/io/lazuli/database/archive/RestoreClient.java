@@ -1,0 +1,42 @@
+package io.lazuli.database.archive;
+
+import io.lazuli.database.model.DatabaseException;
+import io.lazuli.database.model.DatabaseException.Reason;
+import io.lazuli.kernel.Asking;
+import io.lazuli.kernel.Blocking;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.apache.pekko.actor.typed.ActorSystem;
+
+/** Reaches the {@link RestoreEndpoint} of each storage node. The methods block. */
+record RestoreClient(ActorSystem<?> system) {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    /** Of those that answer. */
+    List<RestoreEndpoint.PollReply> look(String key) {
+        return Blocking.await(Asking.<RestoreEndpoint.Request, RestoreEndpoint.PollReply>askAll(
+                RestoreEndpoint.KEY, replyTo -> new RestoreEndpoint.Poll(key, Optional.empty(), replyTo), TIMEOUT, system))
+                .stream().flatMap(Optional::stream).toList();
+    }
+
+    /** Begins the task on that one of the nodes which has the most room. */
+    RestoreEndpoint.State begin(String key, RestoreEndpoint.Task task, List<RestoreEndpoint.PollReply> seen, List<String> nodes) {
+        return seen.stream().filter(desk -> desk.takesMore() && nodes.contains(desk.node()))
+                .max(Comparator.comparingLong(RestoreEndpoint.PollReply::spareBytes))
+                .flatMap(best -> Blocking.await(Asking.<RestoreEndpoint.Request, RestoreEndpoint.PollReply>ask(
+                        best.desk(), replyTo -> new RestoreEndpoint.Poll(key, Optional.of(task), replyTo), TIMEOUT, system)
+                        .handle((answer, silence) -> Optional.ofNullable(answer).flatMap(RestoreEndpoint.PollReply::state))))
+                .orElseThrow(() -> new DatabaseException(Reason.BUSY, "no storage node with its PostgreSQL takes a restore now"));
+    }
+
+    /** Returns the time of the node that archives the database. It is empty while none does. */
+    OptionalLong hurry(String id) {
+        return Blocking.await(Asking.<RestoreEndpoint.Request, RestoreEndpoint.FlushAccepted>askAll(
+                RestoreEndpoint.KEY, replyTo -> new RestoreEndpoint.Flush(id, replyTo), TIMEOUT, system))
+                .stream().flatMap(Optional::stream).mapToLong(RestoreEndpoint.FlushAccepted::nowMillis).filter(millis -> millis != 0).max();
+    }
+}

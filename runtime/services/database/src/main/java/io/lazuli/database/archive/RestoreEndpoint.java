@@ -1,0 +1,67 @@
+package io.lazuli.database.archive;
+
+import io.lazuli.database.model.DatabaseException.Reason;
+import io.lazuli.database.model.LocalLogs;
+import io.lazuli.database.model.SeededDatabases;
+import io.lazuli.kernel.ReleasedKeys;
+import io.lazuli.kernel.wire.WireMessage;
+import java.util.Optional;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.receptionist.Receptionist;
+import org.apache.pekko.actor.typed.receptionist.ServiceKey;
+
+/** The actor by which other nodes reach the restores and archivers of a storage node. */
+public final class RestoreEndpoint {
+
+    public static final ServiceKey<Request> KEY =
+            ReleasedKeys.of("io.lazuli.database.archive.RestoreDesk$Request", "database-restores");
+
+    public sealed interface Request extends WireMessage {}
+
+    /** Asks for the restore of this key, and begins it first if there is a task. */
+    public record Poll(String key, Optional<Task> task, ActorRef<PollReply> replyTo) implements Request {}
+
+    /** The archiver of this database shall not wait for its interval. */
+    public record Flush(String id, ActorRef<FlushAccepted> replyTo) implements Request {}
+
+    /** @param nowMillis by the clock that dates the archive; 0 if this node does not have the primary */
+    public record FlushAccepted(long nowMillis) implements WireMessage {}
+
+    /** To which state a restore leads. */
+    public enum RecoveryTarget {
+        /** That of the task's time. */
+        TIME,
+        /** One with all that was acknowledged before the restore began. */
+        NOW,
+        /** The last that the archive has. */
+        LAST
+    }
+
+    /** @param wish empty for a test */
+    public record Task(String archive, RecoveryTarget aim, long toMillis, Optional<SeededDatabases.SeedRequest> wish) {}
+
+    /** @param spareBytes as {@link LocalLogs#spareBytes} */
+    public record PollReply(String node, ActorRef<Request> desk, long spareBytes, boolean takesMore, Optional<State> state)
+            implements WireMessage {}
+
+    public record State(String step, long doneBytes, long totalBytes, long toMillis, Optional<Reason> refusal, String message) {}
+
+    private RestoreEndpoint() {}
+
+    /** It looks at the disk, so it needs the dispatcher for blocking work. */
+    static Behavior<Request> create(ArchiveContext site, Restorations restorations, Archivers archivers) {
+        return Behaviors.setup(context -> {
+            context.getSystem().receptionist().tell(Receptionist.register(KEY, context.getSelf()));
+            return Behaviors.receiveMessage(request -> {
+                switch (request) {
+                    case Poll look -> look.replyTo().tell(new PollReply(site.name(), context.getSelf(), site.spareBytes(),
+                            restorations.takesMore(), restorations.look(look.key(), look.task())));
+                    case Flush hurry -> hurry.replyTo().tell(new FlushAccepted(archivers.hurry(hurry.id()) ? site.nowMillis() : 0));
+                }
+                return Behaviors.same();
+            });
+        });
+    }
+}

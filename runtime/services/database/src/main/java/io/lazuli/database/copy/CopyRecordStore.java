@@ -1,0 +1,99 @@
+package io.lazuli.database.copy;
+
+import io.lazuli.database.model.WalPosition;
+import io.lazuli.database.plan.DatabaseState;
+import io.lazuli.database.plan.Member;
+import io.lazuli.database.plan.Order;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Keeps a copy's {@link CopyRecord}. Each change is synced before it counts. */
+final class CopyRecordStore {
+
+    /** Of starts that the supervisor has not stored, the oldest are forgotten. */
+    private static final int MAX_MARKS = 32;
+
+    private final CopyEnvironment site;
+    private CopyRecord record;
+    private int failedSaves;
+
+    private CopyRecordStore(CopyEnvironment site) {
+        this.site = site;
+    }
+
+    /** Notes a start. It is empty for a copy without a sound record, until an order says what the copy is of. */
+    static Optional<CopyRecordStore> open(CopyEnvironment site, Optional<Order> order) throws IOException {
+        Optional<CopyRecord> found = site.load().or(() -> order.map(first ->
+                new CopyRecord(first.state().definition(), site.randomWord(), List.of(), 0, 0, 0, WalPosition.NONE)));
+        if (found.isEmpty()) {
+            return Optional.empty();
+        }
+        CopyRecord last = found.get();
+        List<String> marks = new ArrayList<>(last.marks());
+        marks.add(site.randomWord());
+        if (marks.size() > MAX_MARKS) {
+            marks.remove(MAX_MARKS / 2);
+        }
+        CopyRecordStore promises = new CopyRecordStore(site);
+        promises.save(new CopyRecord(last.definition(), last.token(), List.copyOf(marks), last.revision(), last.epoch(),
+                last.ledEpoch(), last.floor()));
+        return Optional.of(promises);
+    }
+
+    CopyRecord record() {
+        return record;
+    }
+
+    /** Since the last one that has succeeded. */
+    int failedSaves() {
+        return failedSaves;
+    }
+
+    boolean isOutdated(DatabaseState state) {
+        return state.revision() < record.revision() || state.term().epoch() < record.epoch();
+    }
+
+    /** Promises to obey no older state. Returns this copy as a member, once the state knows of its present start. */
+    Optional<Member> obey(DatabaseState state) throws IOException {
+        Optional<Member> known = state.member(record.token());
+        int start = known.map(member -> record.marks().indexOf(member.mark())).orElse(0);
+        if (start < 0 || known.filter(member -> !member.node().equals(site.host().node())).isPresent()) {
+            renew("its files are from before its last start, or from another node");
+            return obey(state);
+        }
+        save(new CopyRecord(state.definition(), record.token(), record.marks().stream().skip(start).toList(), state.revision(),
+                state.term().epoch(), record.ledEpoch(), record.floor()));
+        return known.filter(member -> member.mark().equals(record.marks().getLast()));
+    }
+
+    /** Gives up the vote. The data stay. */
+    void renew(String reason) throws IOException {
+        site.note("joins as a new member without a vote, because " + reason);
+        save(new CopyRecord(record.definition(), site.randomWord(), List.of(site.randomWord()), record.revision(), record.epoch(),
+                record.ledEpoch(), WalPosition.NONE));
+    }
+
+    void lead() throws IOException {
+        save(record.epoch(), record.floor());
+    }
+
+    void setFloor(WalPosition floor) throws IOException {
+        save(record.ledEpoch(), floor);
+    }
+
+    private void save(long ledEpoch, WalPosition floor) throws IOException {
+        save(new CopyRecord(
+                record.definition(), record.token(), record.marks(), record.revision(), record.epoch(), ledEpoch, floor));
+    }
+
+    private void save(CopyRecord next) throws IOException {
+        if (!next.equals(record)) {
+            failedSaves++;
+            site.save(next);
+            failedSaves = 0;
+            record = next;
+        }
+    }
+}

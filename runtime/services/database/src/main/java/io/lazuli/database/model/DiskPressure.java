@@ -1,0 +1,10 @@
+package io.lazuli.database.model;
+
+/** How near a disk is to the store's reserve. */
+public enum DiskPressure {
+    AMPLE,
+    /** Transactions are read-only unless they ask for more, so that people can still delete. */
+    LOW,
+    /** The store's reserve is next. Sessions that make the database grow are ended, whatever they ask for. */
+    FULL
+}

@@ -1,0 +1,58 @@
+package io.lazuli.database.query;
+
+import io.lazuli.api.ApiException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.concurrent.locks.Condition;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+
+/** Limits what a node does at the same time. One project gets at most half of the places. Any thread. */
+final class QueryLimiter {
+
+    private final int count;
+    private final Duration maxWait;
+    private final String what;
+    private final Lock lock = new ReentrantLock(true);
+    private final Condition freed = lock.newCondition();
+    private final List<String> holders = new ArrayList<>();
+
+    /** @param what in the plural */
+    QueryLimiter(int count, Duration maxWait, String what) {
+        this.count = count;
+        this.maxWait = maxWait;
+        this.what = what;
+    }
+
+    /** @throws ApiException if none becomes free in time */
+    void take(String project) {
+        lock.lock();
+        try {
+            long leftNanos = maxWait.toNanos();
+            while (holders.size() >= count || Collections.frequency(holders, project) >= count / 2) {
+                if (leftNanos <= 0) {
+                    throw ApiException.busy("this node has too many " + what + " under way");
+                }
+                leftNanos = freed.awaitNanos(leftNanos);
+            }
+            holders.add(project);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw ApiException.busy("this node is stopping");
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    void giveBack(String project) {
+        lock.lock();
+        try {
+            holders.remove(project);
+            freed.signalAll();
+        } finally {
+            lock.unlock();
+        }
+    }
+}

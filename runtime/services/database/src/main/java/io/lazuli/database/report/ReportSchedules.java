@@ -1,0 +1,63 @@
+package io.lazuli.database.report;
+
+import io.lazuli.api.ApiJson;
+import io.lazuli.api.monitor.TroubleApi;
+import io.lazuli.api.monitor.TroubleApi.Trouble;
+import io.lazuli.service.Samples;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** The schedules of the whole cloud at one look. Pure. */
+record ReportSchedules(List<ReportCatalog> books) {
+
+    private static final Comparator<Line> BY_AGE = Comparator.<Line>comparingLong(line -> line.schedule().setMillis())
+            .thenComparing(Line::database).thenComparing(line -> line.report().name());
+
+    /** A report that has a schedule. */
+    record Line(String database, SavedReport report) {
+
+        Schedule schedule() {
+            return report.schedule();
+        }
+    }
+
+    /** The reports of a book for which something is to be done, those that have waited longest first. */
+    static List<SavedReport> dueIn(ReportCatalog book, long nowMillis) {
+        return book.scheduled().stream().filter(report -> !report.schedule().at(nowMillis).equals(report.schedule()))
+                .sorted(Comparator.comparingLong(report -> report.schedule().nextMillis())).toList();
+    }
+
+    /** Whether an older schedule of another report has the folder of this one's. A restore can bring two together. */
+    boolean isTaken(String database, SavedReport report) {
+        Line own = new Line(database, report);
+        return lines().filter(other -> !other.database().equals(database) || !other.report().name().equals(report.name()))
+                .anyMatch(other -> other.schedule().folder().equals(report.schedule().folder()) && !other.schedule().hasStopped()
+                        && BY_AGE.compare(other, own) < 0);
+    }
+
+    List<Trouble> troubles() {
+        return lines().filter(line -> line.schedule().outcome().fault() != null).map(ReportSchedules::trouble).toList();
+    }
+
+    /** The limits on databases and schedules bound the series. */
+    void addTo(Samples samples) {
+        lines().forEach(line -> samples.flag("lazuli.report.failing", "Whether the last run of a report's schedule has failed",
+                line.schedule().outcome().fault() != null, "database", line.database(), "report", line.report().name()));
+    }
+
+    private Stream<Line> lines() {
+        return books.stream().flatMap(book -> book.scheduled().stream().map(report -> new Line(book.database(), report)));
+    }
+
+    private static Trouble trouble(Line line) {
+        Schedule.Outcome outcome = line.schedule().outcome();
+        String names = line.database() + " " + line.report().name();
+        return new Trouble(ApiJson.word(TroubleApi.Kind.REPORT), null, line.report().name(), null, line.database(), 1,
+                outcome.failingSinceMillis(),
+                "the schedule of the report " + line.report().name() + " of database " + line.database() + " fails",
+                outcome.fault().words(), "its latest.csv grows old", line.schedule().hasStopped()
+                        ? "set it anew with 'lazuli report schedule " + names + "', or end it with 'unschedule'"
+                        : "see why with 'lazuli report show " + names + "'");
+    }
+}

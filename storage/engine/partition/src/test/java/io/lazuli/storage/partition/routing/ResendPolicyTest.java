@@ -1,0 +1,126 @@
+package io.lazuli.storage.partition.routing;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lazuli.storage.model.StorageErrorCode;
+import io.lazuli.storage.partition.routing.PlacementStability.Place;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class ResendPolicyTest {
+
+    private static final Place SETTLED = new Place(0, false);
+    private static final Place UNSETTLED = new Place(0, true);
+    private static final Place CHANGED = new Place(1, true);
+    private static final long HOUR_MILLIS = 3_600_000;
+
+    private final ResendPolicy repetition = new ResendPolicy(true, false, true);
+
+    @Test
+    void silenceInASettledPlaceIsBorne() {
+        repetition.sent(SETTLED, 0);
+        assertFalse(repetition.isOverdue(SETTLED, nanos(HOUR_MILLIS)));
+    }
+
+    @Test
+    void silenceInAnUnsettledPlaceIsBrokenAFewTimesAfterPausesThatGrow() {
+        repetition.sent(UNSETTLED, 0);
+        long now = 0;
+        for (long pause : List.of(400L, 800L, 1_600L)) {
+            assertFalse(repetition.isOverdue(UNSETTLED, nanos(now + pause) - 1));
+            now += pause;
+            assertTrue(repetition.isOverdue(UNSETTLED, nanos(now)));
+            repetition.sentAgain(UNSETTLED, nanos(now));
+        }
+        assertFalse(repetition.isOverdue(UNSETTLED, nanos(HOUR_MILLIS)));
+        repetition.sentAgain(CHANGED, nanos(now));
+        assertTrue(repetition.isOverdue(CHANGED, nanos(now + 400)));
+    }
+
+    @Test
+    void pausesAfterRefusalsGrow() {
+        List<Long> pauses = new ArrayList<>();
+        while (pauses.size() < 5) {
+            repetition.sent(UNSETTLED, 0);
+            pauses.add(repetition.pauseMillis());
+        }
+        assertEquals(List.of(50L, 100L, 200L, 400L, 400L), pauses);
+    }
+
+    @Test
+    void aChangeOfPlaceIsFollowedAtOnce() {
+        repetition.sent(UNSETTLED, 0);
+        repetition.sent(UNSETTLED, 0);
+        repetition.sent(UNSETTLED, 0);
+        assertTrue(repetition.isOverdue(CHANGED, 1));
+        repetition.sentAgain(CHANGED, 1);
+        assertFalse(repetition.isOverdue(CHANGED, 2));
+        assertEquals(ResendPolicy.MIN_PAUSE_MILLIS, repetition.pauseMillis());
+    }
+
+    @Test
+    void whoWaitsForSomethingToHappenFollowsChangesOnly() {
+        ResendPolicy waiting = new ResendPolicy(true, true, false);
+        waiting.sent(UNSETTLED, 0);
+        assertFalse(waiting.isOverdue(UNSETTLED, nanos(HOUR_MILLIS)));
+        assertTrue(waiting.isOverdue(CHANGED, 1));
+    }
+
+    @Test
+    void aChangeWithoutANameIsRepeatedOnlyIfItWasSurelyNotDone() {
+        ResendPolicy once = new ResendPolicy(false, false, false);
+        once.sent(UNSETTLED, 0);
+        assertFalse(once.isOverdue(CHANGED, nanos(HOUR_MILLIS)));
+        assertTrue(once.refused(StorageErrorCode.SERVER_BUSY, true, 0));
+        assertFalse(once.refused(StorageErrorCode.OPERATION_TIMED_OUT, true, 0));
+    }
+
+    @Test
+    void anOverloadedPartitionIsLeftAloneUnlessAFormerCopyMayHaveBeenDone() {
+        repetition.sent(UNSETTLED, 0);
+        assertFalse(repetition.refused(StorageErrorCode.SERVER_BUSY, false, 0));
+        repetition.sentAgain(UNSETTLED, 0);
+        assertTrue(repetition.refused(StorageErrorCode.SERVER_BUSY, false, 5));
+        assertTrue(repetition.refused(StorageErrorCode.SERVER_BUSY, false, 4 + nanos(ResendPolicy.MAX_OVERLOAD_MILLIS)));
+        assertFalse(repetition.refused(StorageErrorCode.SERVER_BUSY, false, 5 + nanos(ResendPolicy.MAX_OVERLOAD_MILLIS)));
+        assertFalse(repetition.refused(StorageErrorCode.MESSAGE_NOT_FOUND, false, 5));
+    }
+
+    @Test
+    void onlyAPartitionThatServesKnowsThatNoCopyWasDone() {
+        repetition.sent(UNSETTLED, 0);
+        assertFalse(repetition.maybeDone(true));
+        repetition.sentAgain(UNSETTLED, 0);
+        assertTrue(repetition.maybeDone(true));
+        assertFalse(repetition.maybeDone(false));
+        repetition.refused(StorageErrorCode.OPERATION_TIMED_OUT, true, 0);
+        assertTrue(repetition.maybeDone(false));
+    }
+
+    @Test
+    void aReadIsNeverDone() {
+        ResendPolicy read = new ResendPolicy(true, false, false);
+        read.sent(UNSETTLED, 0);
+        read.sentAgain(UNSETTLED, 0);
+        assertTrue(read.refused(StorageErrorCode.OPERATION_TIMED_OUT, true, 0));
+        assertFalse(read.refused(StorageErrorCode.SERVER_BUSY, false, 0));
+        assertFalse(read.maybeDone(true));
+    }
+
+    @Test
+    void itEndsAfterSoManyTimes() {
+        for (int i = 0; i < ResendPolicy.MAX_SENDS; i++) {
+            repetition.sent(UNSETTLED, 0);
+        }
+        assertFalse(repetition.isOverdue(CHANGED, nanos(HOUR_MILLIS)));
+        assertFalse(repetition.refused(StorageErrorCode.SERVER_BUSY, true, 0));
+    }
+
+    private static long nanos(long millis) {
+        return TimeUnit.MILLISECONDS.toNanos(millis);
+    }
+}

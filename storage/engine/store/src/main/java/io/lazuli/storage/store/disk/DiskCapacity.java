@@ -1,0 +1,120 @@
+package io.lazuli.storage.store.disk;
+
+import io.lazuli.kernel.DataDisk;
+import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.storage.store.StoreSettings;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * How much room the store's disk has, by the last look, and what may still be written. The store looks every quarter of
+ * a second; between two looks the reserve covers what is written.
+ *
+ * <pre>
+ * free bytes   AMPLE | 2 reserves | LOW: a warning | reserve | FULL: nothing that grows | an entry's own need | nothing
+ * | 0
+ * </pre>
+ *
+ * <p>Any thread may use it. Nothing is kept over a restart.
+ */
+public final class DiskCapacity {
+
+    public enum Level {
+        AMPLE,
+        /** Writes will be refused before long. */
+        LOW,
+        /** Only what deletes, cleans or keeps the cloud running is written. */
+        FULL
+    }
+
+    private static final Logger LOG = LoggerFactory.getLogger(DiskCapacity.class);
+    /** Of a disk that is smaller than so many times the configured reserve, one part in so many is left free. */
+    private static final int RESERVED_PARTS = 4;
+    /** To leave a level takes so much more than to enter it: a part of the reserve. */
+    private static final int HYSTERESIS_PARTS = 8;
+    /**
+     * An entry is written to the log, to a file of it, and the same again as rows, with what else goes on meanwhile.
+     */
+    private static final int ROOM_PER_ENTRY_BYTE = 32;
+    private static final long LEAST_ROOM_BYTES = 256L << 10;
+
+    private final DataDisk disk;
+    private final long reserveBytes;
+    private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
+    private volatile long freeBytes;
+    private volatile Level level = Level.AMPLE;
+
+    public DiskCapacity(DataDisk disk, long configuredReserveBytes) throws IOException {
+        this.disk = disk;
+        this.reserveBytes = disk.reserveBytes(configuredReserveBytes, RESERVED_PARTS);
+        look();
+    }
+
+    /** Of the disk that {@code directory}, which is created, lies on. */
+    public static DiskCapacity of(Path directory, StoreSettings settings) throws IOException {
+        DurableFiles.ensureDirectory(directory);
+        return new DiskCapacity(DataDisk.of(directory), settings.reserveBytes());
+    }
+
+    /** For a store that shall not look after its disk. */
+    public static DiskCapacity unlimited() {
+        try {
+            return new DiskCapacity(() -> Long.MAX_VALUE, 0);
+        } catch (IOException e) {
+            throw new IllegalStateException(e);
+        }
+    }
+
+    public Level level() {
+        return level;
+    }
+
+    public long freeBytes() {
+        return freeBytes;
+    }
+
+    /** Below so many free bytes the disk is {@link Level#FULL}; 0 if it never is. */
+    public long reserveBytes() {
+        return reserveBytes;
+    }
+
+    /**
+     * Whether an entry of the Raft log, of whatever purpose, surely fits: a log that runs out of room stops its
+     * replica.
+     */
+    public boolean hasRoomFor(long entryBytes) {
+        return reserveBytes == 0 || freeBytes >= Math.min(LEAST_ROOM_BYTES, reserveBytes) + ROOM_PER_ENTRY_BYTE * entryBytes;
+    }
+
+    /** Calls {@code listener} after each change of the level, on the thread that looked; it must not block. */
+    public void onChange(Runnable listener) {
+        listeners.add(listener);
+    }
+
+    /** Asks the file system. If that fails, what was known stays. */
+    public void look() {
+        try {
+            freeBytes = disk.freeBytes();
+        } catch (IOException e) {
+            LOG.warn("the free room of the store's disk cannot be told: {}", e.toString());
+            return;
+        }
+        Level now = levelAt(freeBytes, reserveBytes, level);
+        if (now != level) {
+            level = now;
+            listeners.forEach(Runnable::run);
+        }
+    }
+
+    static Level levelAt(long freeBytes, long reserveBytes, Level before) {
+        long margin = reserveBytes / HYSTERESIS_PARTS;
+        if (freeBytes < reserveBytes + (before == Level.FULL ? margin : 0)) {
+            return Level.FULL;
+        }
+        return freeBytes < 2 * reserveBytes + (before == Level.AMPLE ? 0 : margin) ? Level.LOW : Level.AMPLE;
+    }
+}

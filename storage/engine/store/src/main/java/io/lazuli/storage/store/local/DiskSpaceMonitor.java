@@ -1,0 +1,161 @@
+package io.lazuli.storage.store.local;
+
+import io.lazuli.storage.store.disk.Ballast;
+import io.lazuli.storage.store.disk.DiskCapacity;
+import io.lazuli.storage.store.disk.DiskCapacity.Level;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Looks at the store's disk and does what follows: one thread looks, gives up the {@link Ballast} and tells who leads;
+ * another does what takes time. On a full disk that is to give back what deletions have freed, replica by replica, and,
+ * when there is room and the disk is well, to open the replicas again that stopped for want of that. Owned by {@link StoreNode}.
+ */
+final class DiskSpaceMonitor implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DiskSpaceMonitor.class);
+    private static final String BAN_CAUSE = "disk";
+    private static final long LOOK_MILLIS = 250;
+    private static final long MEND_MILLIS = 1_000;
+    private static final long REOPEN_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    /** A replica that stops so soon after the disk was low or sick has stopped for that. */
+    private static final long TROUBLED_LATELY_NANOS = TimeUnit.MINUTES.toNanos(1);
+    private static final long STOP_SECONDS = 30;
+    /** What an opening writes, roughly, as an entry's bytes. */
+    private static final long REOPENING_BYTES = 8 << 10;
+    /**
+     * The ballast is a part of the reserve, is given up when half as much is left, and made only on disks with less
+     * free room than so many reserves.
+     */
+    private static final int BALLAST_PARTS = 4;
+    private static final int BALLAST_WANTED_BELOW_RESERVES = 8;
+    private static final int BALLASTS_FREE_TO_MAKE_ONE = 3;
+
+    private final StoreNode node;
+    private final DiskCapacity room;
+    private final Ballast ballast;
+    private final CompactionDelay compactionDelay = new CompactionDelay();
+    private final Map<Integer, Long> reopenedAtNanos = new HashMap<>();
+    private final ScheduledExecutorService looking = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("lazuli-store-room").factory());
+    private final ScheduledExecutorService mending = Executors.newSingleThreadScheduledExecutor(
+            Thread.ofPlatform().daemon().name("lazuli-store-mend").factory());
+    private volatile long troubledAtNanos;
+
+    DiskSpaceMonitor(StoreNode node, DiskCapacity room, Ballast ballast) {
+        this.node = node;
+        this.room = room;
+        this.ballast = ballast;
+        this.troubledAtNanos = System.nanoTime() - TROUBLED_LATELY_NANOS;
+    }
+
+    static long ballastBytes(long reserveBytes) {
+        return reserveBytes / BALLAST_PARTS;
+    }
+
+    void start() {
+        looking.scheduleWithFixedDelay(() -> logged("looking at the disk", this::look), 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        mending.scheduleWithFixedDelay(
+                () -> logged("looking after the disk", this::mend), MEND_MILLIS, MEND_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** Starts the compaction of replicas that have just been opened: at once, or later if the disk is low on room. */
+    void opened() {
+        compactionDelay.opened(System.nanoTime());
+        startCompactionIfDue();
+    }
+
+    private void startCompactionIfDue() {
+        if (compactionDelay.ends(room.level(), System.nanoTime()) && !node.startCompaction()) {
+            compactionDelay.opened(System.nanoTime());
+        }
+    }
+
+    private interface Work {
+
+        void run() throws IOException;
+    }
+
+    private static void logged(String what, Work work) {
+        try {
+            work.run();
+        } catch (IOException | RuntimeException e) {
+            LOG.warn("{} failed; trying again", what, e);
+        }
+    }
+
+    void look() throws IOException {
+        room.look();
+        if (room.level() != Level.AMPLE || isSick()) {
+            troubledAtNanos = System.nanoTime();
+        }
+        if (room.level() == Level.FULL) {
+            node.leadershipBan().impose(BAN_CAUSE, "its disk is full");
+        } else {
+            node.leadershipBan().lift(BAN_CAUSE);
+        }
+        makeRoom(room, ballast);
+    }
+
+    /** Gives up the ballast if the last look found the disk all but full. */
+    static void makeRoom(DiskCapacity room, Ballast ballast) throws IOException {
+        if (room.freeBytes() < ballast.bytes() / 2 && ballast.giveUp()) {
+            LOG.warn("the disk is all but full: the ballast is given up");
+            room.look();
+        }
+    }
+
+    private void mend() throws IOException {
+        if (isSick()) {
+            // Whatever is tried would hang or fail.
+            return;
+        }
+        boolean troubledLately = System.nanoTime() - troubledAtNanos < TROUBLED_LATELY_NANOS;
+        if (troubledLately && room.hasRoomFor(REOPENING_BYTES)) {
+            reopenStopped();
+        }
+        startCompactionIfDue();
+        if (room.level() == Level.FULL) {
+            node.reclaim();
+        }
+        if (room.freeBytes() < BALLAST_WANTED_BELOW_RESERVES * room.reserveBytes()
+                && room.freeBytes() >= BALLASTS_FREE_TO_MAKE_ONE * ballast.bytes() && !ballast.isWhole()) {
+            ballast.make();
+        }
+    }
+
+    private boolean isSick() {
+        return node.diskHealth().trouble().isPresent();
+    }
+
+    private void reopenStopped() {
+        long now = System.nanoTime();
+        for (int group : node.stoppedGroups()) {
+            Long before = reopenedAtNanos.get(group);
+            if (before == null || now - before >= REOPEN_PAUSE_NANOS) {
+                reopenedAtNanos.put(group, now);
+                logged("opening group " + group + " again", () -> node.reopen(group));
+            }
+        }
+    }
+
+    /** Waits for what is under way. */
+    @Override
+    public void close() {
+        looking.shutdown();
+        mending.shutdown();
+        try {
+            if (!mending.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {
+                LOG.warn("the store closes while its disk is being looked after");
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+}
