@@ -69,17 +69,17 @@ final class Session implements AutoCloseable {
             }
             body.write(0);
         });
-        Scram scram = new Scram("", password, UUID.randomUUID().toString());
         authentication(SASL);
-        queue("p", body -> {
-            body.write(terminated(Scram.MECHANISM));
-            writeValue(body, scram.first());
+        Scram.authenticate(settings.get("user"), password, UUID.randomUUID().toString(), first -> {
+            queue("p", body -> {
+                body.write(terminated(Scram.MECHANISM));
+                writeValue(body, first);
+            });
+            return authentication(SASL_CONTINUE);
+        }, last -> {
+            queue("p", body -> body.write(last.getBytes(UTF_8)));
+            return authentication(SASL_FINAL);
         });
-        Scram.Proof proof = scram.prove(authentication(SASL_CONTINUE));
-        queue("p", body -> body.write(proof.message().getBytes(UTF_8)));
-        if (!authentication(SASL_FINAL).equals(proof.expected())) {
-            throw new IOException("the server does not know the password");
-        }
         await("K");
         pid = body().getInt();
         awaitReady();

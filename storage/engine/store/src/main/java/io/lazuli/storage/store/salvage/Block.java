@@ -1,5 +1,7 @@
 package io.lazuli.storage.store.salvage;
 
+import com.dynatrace.hash4j.hashing.ByteAccess;
+import com.dynatrace.hash4j.hashing.Hashing;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,6 +25,8 @@ record Block(int offset, int bytes, int salt) {
 
     record Entry(byte[] key, byte[] value) {}
 
+    /** No block is shorter, without its trailer. */
+    private static final int MIN_BYTES = 9;
     private static final int TRAILER_BYTES = 5;
     private static final int PLAIN = 0;
     private static final int LZ4 = 4;
@@ -34,10 +38,11 @@ record Block(int offset, int bytes, int salt) {
         int compression = file.get(offset) == 0 ? PLAIN : LZ4;
         boolean formed = compression == PLAIN ? walk(file, null) && skipOffsets(file) : Lz4Block.skip(file);
         int length = file.position() - offset;
-        if (!formed || length < Xxh3.MIN_BYTES || file.remaining() < TRAILER_BYTES || file.get() != compression) {
+        if (!formed || length < MIN_BYTES || file.remaining() < TRAILER_BYTES || file.get() != compression) {
             return Optional.empty();
         }
-        int added = file.getInt() - ((int) Xxh3.of(Bytes.slice(file, offset, length)) ^ (compression * COMPRESSION_FACTOR));
+        long hash = Hashing.xxh3_64().hashBytesToLong(file, offset, length, ByteAccess.forByteBuffer(file.order()));
+        int added = file.getInt() - ((int) hash ^ (compression * COMPRESSION_FACTOR));
         return Optional.of(new Block(offset, length + TRAILER_BYTES, added == 0 ? 0 : added ^ offset));
     }
 
