@@ -10,35 +10,40 @@
 
   <modules>
     <module>runtime/test-support</module>
-    <module>runtime/sdk/role-api</module>
-    <module>runtime/sdk/role-support</module>
-    <module>runtime/sdk/role-testkit</module>
+
     <module>runtime/base/kernel</module>
     <module>runtime/base/net</module>
     <module>runtime/base/security</module>
     <module>runtime/base/api</module>
     <module>runtime/base/packing</module>
+
+    <module>runtime/sdk/role-api</module>
+    <module>runtime/sdk/role-support</module>
+    <module>runtime/sdk/role-testkit</module>
+
     <module>storage/engine/model</module>
     <module>storage/engine/client</module>
     <module>storage/engine/store</module>
     <module>storage/engine/chunk</module>
     <module>storage/engine/journal</module>
+    <module>storage/engine/partition</module>
+    <module>storage/engine/protocol</module>
+
+    <module>runtime/platform/service</module>
+    <module>runtime/platform/cluster</module>
+
     <module>runtime/compute/servlet</module>
     <module>runtime/compute/servlet-javax</module>
     <module>runtime/compute/servlet-jakarta</module>
-    <module>runtime/platform/service</module>
-    <module>storage/engine/partition</module>
-    <module>storage/engine/protocol</module>
-    <module>storage/services/workflow</module>
     <module>runtime/compute/host</module>
     <module>runtime/compute/gateway</module>
-    <module>runtime/services/meter</module>
     <module>runtime/compute/fabric</module>
+    <module>runtime/compute/entity</module>
+
+    <module>runtime/services/meter</module>
     <module>runtime/services/backup</module>
     <module>runtime/services/console</module>
     <module>runtime/services/admin</module>
-    <module>runtime/platform/cluster</module>
-    <module>runtime/compute/entity</module>
     <module>runtime/services/workflow-link</module>
     <module>runtime/services/certs</module>
     <module>runtime/services/vault</module>
@@ -46,15 +51,20 @@
     <module>runtime/services/database</module>
     <module>runtime/services/audit</module>
     <module>runtime/services/monitor</module>
+
+    <module>storage/services/workflow</module>
     <module>storage/services/service</module>
     <module>storage/services/webdav</module>
+
     <module>runtime/client/sync</module>
     <module>runtime/client/cli</module>
+
     <module>samples/word-count</module>
     <module>samples/guestbook</module>
     <module>samples/cart</module>
     <module>samples/order</module>
     <module>samples/soap</module>
+
     <module>runtime/node</module>
     <module>runtime/testing</module>
     <module>runtime/dist</module>

@@ -10,6 +10,7 @@ import static com.tngtech.archunit.core.domain.properties.HasOwner.Predicates.Wi
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.classes;
 import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -57,6 +58,30 @@ class ArchitectureTest {
     @BeforeAll
     static void read() {
         ours = new ClassFileImporter().withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS).importPackages("io.lazuli");
+    }
+
+    @Test
+    void aLayerImportsOnlyItselfAndTheLayersBelow() {
+        // The servlet containers and the test kit are not on a node's class path.
+        JavaClasses others = new ClassFileImporter().importPaths(modulesInLayers().stream()
+                .filter(module -> !module.classNames().stream().allMatch(ours::contain)).map(MavenModule::classesDirectory).toList());
+        DescribedPredicate<JavaClass> forbidden = resideInAPackage(OURS);
+        for (Layer layer : Layer.values()) {
+            DescribedPredicate<JavaClass> inLayer = layer.classes();
+            forbidden = forbidden.and(not(inLayer)).as("are above it");
+            ArchRule rule = noClasses().that(inLayer).should().dependOnClassesThat(forbidden);
+            check(rule);
+            rule.allowEmptyShould(true).check(others);
+        }
+    }
+
+    @Test
+    void everyModuleOfTheProductIsInALayer() {
+        List<MavenModule> inLayers = modulesInLayers();
+
+        assertEquals(List.of("runtime/bench", "runtime/dist", "runtime/test-support", "runtime/testing", "storage/conformance"),
+                MavenModule.all().stream().filter(module -> !inLayers.contains(module) && !module.isIn("samples"))
+                        .map(MavenModule::path).sorted().toList());
     }
 
     @Test
@@ -294,6 +319,10 @@ class ArchitectureTest {
     @Test
     void packagesFormNoCycles() {
         check(slices().matching("io.lazuli.(**)").should().beFreeOfCycles());
+    }
+
+    private static List<MavenModule> modulesInLayers() {
+        return Stream.of(Layer.values()).flatMap(layer -> layer.modules().stream()).toList();
     }
 
     private static void check(ArchRule rule) {

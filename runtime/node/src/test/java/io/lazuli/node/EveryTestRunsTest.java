@@ -29,6 +29,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 class EveryTestRunsTest {
 
     private static final Path ROOT = Path.of("../..");
+    /** {@code .ci/run} looks no deeper either. */
+    private static final int MODULE_DEPTH = 3;
     /** It tests a cloud that a person names. */
     private static final String OF_GIVEN_ENDPOINT = "GivenEndpointConformanceTest";
     /** These start a cloud in {@code mvn verify}. */
@@ -67,6 +69,12 @@ class EveryTestRunsTest {
             SOURCES_BY_MODULE.put(module, sources);
         }
         assertFalse(SOURCES_BY_MODULE.isEmpty());
+    }
+
+    @Test
+    void theTestsOfEveryModuleAreFound() {
+        assertEquals(List.of(), MavenModule.all().stream().map(MavenModule::directory)
+                .filter(module -> Files.isDirectory(tests(module)) && !SOURCES_BY_MODULE.containsKey(module)).toList());
     }
 
     @Test
@@ -206,7 +214,7 @@ class EveryTestRunsTest {
     }
 
     private static List<Path> modulesWithTests() throws IOException {
-        try (Stream<Path> directories = Files.find(ROOT, 2, (path, attributes) -> Files.isDirectory(tests(path)))) {
+        try (Stream<Path> directories = Files.find(ROOT, MODULE_DEPTH, (path, attributes) -> Files.isDirectory(tests(path)))) {
             return directories.toList();
         }
     }
