@@ -5,7 +5,9 @@ import io.lazuli.gateway.http.HopByHop;
 import io.lazuli.gateway.http.OwnCookies;
 import io.lazuli.gateway.http.RequestHead;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.handler.codec.http.DefaultHttpResponse;
+import io.netty.handler.codec.http.DefaultLastHttpContent;
 import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
@@ -63,6 +65,13 @@ final class AnswerRelay {
             return Progress.COMPLETE;
         }
         return Progress.MORE;
+    }
+
+    void passWhole(HttpResponse head, byte[] body) {
+        pass(head);
+        LastHttpContent content = new DefaultLastHttpContent(Unpooled.wrappedBuffer(body));
+        pass(content);
+        content.release();
     }
 
     private Progress passHead(HttpResponse head) {

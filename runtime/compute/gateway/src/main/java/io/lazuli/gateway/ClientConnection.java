@@ -78,7 +78,7 @@ final class ClientConnection extends Connection {
         } else if (state == State.EXCHANGING && message instanceof HttpContent content) {
             contentReceived(content);
         } else if (exchange != null && message instanceof ByteBuf tunnelled) {
-            exchange.forward(tunnelled, false);
+            exchange.tunnelReceived(tunnelled);
         }
     }
 

@@ -22,7 +22,7 @@ final class HeldRequestQueue {
     private final ProxyLoop loop;
     private final WebRoleInfo role;
     private final RoleDemand demand;
-    private final Set<Exchange> held = new LinkedHashSet<>();
+    private final Set<InstanceWait> held = new LinkedHashSet<>();
     private long batchEndNanos;
     /** Of this batch, and not yet answered. */
     private int released;
@@ -39,12 +39,12 @@ final class HeldRequestQueue {
         return demand;
     }
 
-    void add(Exchange exchange) {
-        held.add(exchange);
+    void add(InstanceWait request) {
+        held.add(request);
     }
 
-    void remove(Exchange exchange) {
-        held.remove(exchange);
+    void remove(InstanceWait request) {
+        held.remove(request);
     }
 
     boolean isEmpty() {
@@ -70,9 +70,9 @@ final class HeldRequestQueue {
             released = 0;
         }
         int count = instances * Math.max(1, BATCH_REQUESTS / loop.shared.settings.eventLoops()) - released;
-        List<Exchange> next = new ArrayList<>();
+        List<InstanceWait> next = new ArrayList<>();
         held.stream().limit(Math.max(0, count)).forEach(next::add);
         released += next.size();
-        next.forEach(Exchange::release);
+        next.forEach(InstanceWait::release);
     }
 }

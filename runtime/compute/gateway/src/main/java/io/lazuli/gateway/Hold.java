@@ -13,15 +13,15 @@ final class Hold {
 
     private final HeldRequestLimiter room;
     private final HeldRequestQueue line;
-    private final Exchange exchange;
+    private final InstanceWait request;
     private long bytes;
 
-    private Hold(HeldRequestLimiter room, HeldRequestQueue line, Exchange exchange, long bytes) {
+    private Hold(HeldRequestLimiter room, HeldRequestQueue line, InstanceWait request, long bytes) {
         this.room = room;
         this.line = line;
-        this.exchange = exchange;
+        this.request = request;
         this.bytes = bytes;
-        line.add(exchange);
+        line.add(request);
     }
 
     /**
@@ -29,13 +29,13 @@ final class Hold {
      *
      * @param otherBytes of the target, and of the body so far
      */
-    static Hold tryTake(ProxyLoop loop, ServedRole role, Exchange exchange, HttpHeaders headers, long otherBytes) {
+    static Hold tryTake(ProxyLoop loop, ServedRole role, InstanceWait request, HttpHeaders headers, long otherBytes) {
         long bytes = otherBytes;
         for (Map.Entry<String, String> header : headers) {
             bytes += header.getKey().length() + header.getValue().length() + BYTES_PER_HEADER;
         }
         HeldRequestLimiter room = loop.shared.holdRoom;
-        return room.tryEnter(role.demand(), bytes) ? new Hold(room, loop.lineOf(role), exchange, bytes) : null;
+        return room.tryEnter(role.demand(), bytes) ? new Hold(room, loop.lineOf(role), request, bytes) : null;
     }
 
     boolean isFor(RoleDemand demand) {
@@ -50,7 +50,7 @@ final class Hold {
 
     /** To be called once. */
     void leave() {
-        line.remove(exchange);
+        line.remove(request);
         room.leave(line.demand(), bytes);
     }
 

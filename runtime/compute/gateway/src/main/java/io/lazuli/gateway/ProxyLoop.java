@@ -44,7 +44,7 @@ final class ProxyLoop {
     final GatewaySettings.Times times;
     final ConnectionPool pool;
     final MessageEncoder encoder = new MessageEncoder();
-    final ShortcutAnswers shortcutAnswers = new ShortcutAnswers();
+    final ShortcutCommands shortcutCommands = new ShortcutCommands();
     final PrincipalHeaders principalHeaders = new PrincipalHeaders();
 
     private final EventLoop eventLoop;

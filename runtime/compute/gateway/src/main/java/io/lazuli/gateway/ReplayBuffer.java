@@ -57,6 +57,10 @@ final class ReplayBuffer {
         return discarded;
     }
 
+    int length() {
+        return length;
+    }
+
     ByteBuf content() {
         return Unpooled.wrappedBuffer(bytes, 0, length);
     }

@@ -13,12 +13,12 @@ import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** A connection to an instance. It serves one exchange, or waits in the pool. */
+/** A connection to an instance. It serves one request, or waits in the pool. */
 final class UpstreamConnection extends Connection {
 
     private final AnswerDecoder decoder = new AnswerDecoder();
     private Channel channel;
-    private Exchange exchange;
+    private RequestForwarder forwarder;
     private long expiresAtNanos;
 
     /** @param first adds the handlers that stand before HTTP */
@@ -39,13 +39,13 @@ final class UpstreamConnection extends Connection {
         return channel;
     }
 
-    void serve(Exchange next, RequestHead request) {
-        exchange = next;
+    void serve(RequestForwarder next, RequestHead request) {
+        forwarder = next;
         decoder.expectAnswerTo(request);
     }
 
     void rest(long untilNanos) {
-        exchange = null;
+        forwarder = null;
         expiresAtNanos = untilNanos;
         reading(true);
     }
@@ -56,7 +56,7 @@ final class UpstreamConnection extends Connection {
     }
 
     void close() {
-        exchange = null;
+        forwarder = null;
         if (channel.isRegistered()) {
             channel.close();
         }
@@ -64,7 +64,7 @@ final class UpstreamConnection extends Connection {
 
     /** Lets the instance read what is written first, but no longer than the time-out. */
     void closeWhenFlushed(long timeoutNanos) {
-        exchange = null;
+        forwarder = null;
         reading(false);
         ScheduledFuture<?> timeout = channel.eventLoop().schedule(this::close, timeoutNanos, TimeUnit.NANOSECONDS);
         channel.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> {
@@ -75,17 +75,17 @@ final class UpstreamConnection extends Connection {
 
     @Override
     void received(Object message) {
-        if (exchange == null) {
+        if (forwarder == null) {
             close();
         } else {
-            exchange.answerReceived(message);
+            forwarder.answerReceived(message);
         }
     }
 
     @Override
     public void channelReadComplete(ChannelHandlerContext context) {
-        if (exchange != null) {
-            exchange.flushAnswer();
+        if (forwarder != null) {
+            forwarder.flushAnswer();
             if (channel.isActive()) {
                 // A server without TCP_NODELAY holds the rest of its answer back until this part is acknowledged.
                 channel.config().setOption(EpollChannelOption.TCP_QUICKACK, true);
@@ -95,15 +95,15 @@ final class UpstreamConnection extends Connection {
 
     @Override
     void drained() {
-        if (exchange != null) {
-            exchange.upstreamDrained();
+        if (forwarder != null) {
+            forwarder.upstreamDrained();
         }
     }
 
     @Override
     void ended() {
-        if (exchange != null) {
-            exchange.upstreamEnded();
+        if (forwarder != null) {
+            forwarder.upstreamEnded();
         }
     }
 }
