@@ -1,7 +1,10 @@
 package io.lazuli.fabric.controller;
 
+import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.controller.Assignments.Assignment;
 import io.lazuli.fabric.controller.Controller.AssignmentAnswered;
+import io.lazuli.fabric.controller.ControllerReply.Refused;
+import io.lazuli.host.InstanceKey;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.NodeReport;
 import io.lazuli.host.WebCatalog;
@@ -86,6 +89,24 @@ final class Agents {
             assignments.timedOut(answered.node());
         }
         return current;
+    }
+
+    ControllerReply locate(InstanceKey instance) {
+        Optional<ActorRef<NodeAgentProtocol.Command>> agent = fleet.nodeOfLog(instance).map(agents::get);
+        if (agent.isPresent()) {
+            return new ControllerReply.Located(agent.get());
+        }
+        return fleet.wants(instance)
+                ? new Refused(FabricErrorCode.INSTANCE_NOT_RUNNING,
+                        "instance " + instance + " is not running on any node that answers; 'lazuli ps' shows why")
+                : new Refused(FabricErrorCode.INSTANCE_NOT_FOUND, "there is no instance " + instance);
+    }
+
+    void warnOfSilentNodes() {
+        if (!fleet.silentNodes().isEmpty()) {
+            context.getLog().warn("nodes {} have not reported since this controller started; what they may be running is "
+                    + "placed nowhere else until they do, or the cluster removes them", fleet.silentNodes());
+        }
     }
 
     /** Whether no node runs anything of the deployment, and none can still be told to. */

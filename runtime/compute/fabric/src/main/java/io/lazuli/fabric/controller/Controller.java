@@ -7,11 +7,9 @@ import io.lazuli.fabric.api.Quotas;
 import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.controller.ControllerReply.Acknowledged;
 import io.lazuli.fabric.controller.ControllerReply.Refused;
-import io.lazuli.fabric.deployment.BlobRoles;
 import io.lazuli.fabric.deployment.Deployment;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
-import io.lazuli.fabric.deployment.DeploymentState.Phase;
 import io.lazuli.fabric.deployment.Footprint;
 import io.lazuli.fabric.deployment.ProjectAssignment;
 import io.lazuli.fabric.job.JobCoordinators;
@@ -24,16 +22,11 @@ import io.lazuli.host.NodeReport;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.PackageSource;
 import io.lazuli.kernel.Clock;
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.wire.WireMessage;
-import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
@@ -59,8 +52,6 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
  * reads in flight by {@link DeploymentReader#MAX_READS}, one unanswered assignment for each node.
  */
 public final class Controller extends AbstractBehavior<Controller.Command> {
-
-    private static final Duration SETTLE_TICK = Duration.ofMillis(500);
 
     public sealed interface Command {}
 
@@ -156,42 +147,34 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
 
     record ReadAgain(String name) implements Command {}
 
-    private record StateDisposed(String name, long revision, Optional<Throwable> failure) implements Command {}
+    record StateDisposed(String name, long revision, Optional<Throwable> failure) implements Command {}
 
-    private record RemovalConfirmed(String name, Optional<DeploymentState> state) implements Command {}
+    record RemovalConfirmed(String name, Optional<DeploymentState> state) implements Command {}
 
     /** @param state empty if the directory did not answer */
-    private record DrainStored(Optional<DirectoryState> state, ActorRef<ControllerReply> replyTo) implements Command {}
+    record DrainStored(Optional<DirectoryState> state, ActorRef<ControllerReply> replyTo) implements Command {}
 
     private record Reported(NodeReport report) implements Command {}
 
     record AssignmentAnswered(NodeId node, ActorRef<NodeAgentProtocol.Command> agent, Optional<NodeReport> report)
             implements Command {}
 
-    private enum Tick implements Command { RAISE_EPOCH, SETTLE, SETTLE_TIMEOUT, PLAN, UPDATES, RESYNC }
-
-    private enum Stage { LOADING, SETTLING, RUNNING }
+    enum Tick implements Command { RAISE_EPOCH, SETTLE, SETTLE_TIMEOUT, PLAN, UPDATES, RESYNC }
 
     private final FabricSettings settings;
-    private final Clock clock;
-    private final TimerScheduler<Command> timers;
     private final DeploymentReader reader;
     private final Agents agents;
     private final ActorRef<Directory.Command> directory;
     private final ActorRef<PackageCollector.Command> collector;
     private final Names names;
     private final UpdateDriver updates;
-    private final StoredState storedState;
     private final JobCoordinators jobs;
-    private final Rebalancer rebalancer;
     private final ScaledRoles scaledRoles;
-    private final ActorRef<BlobFeeds.Wanted> feedKeeper;
     private final Fleet fleet = new Fleet();
-    private final Set<String> confirmingRemoval = new HashSet<>();
-
-    private Stage stage = Stage.LOADING;
-    private boolean superseded;
-    private long membersChangedNanos;
+    private final NodeDrains drains;
+    private final RemovalDriver removals;
+    private final PlanDriver plans;
+    private final ControllerStartup startup;
 
     /**
      * @param deployments the entity of a deployment, by its name
@@ -213,21 +196,22 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
             Function<ActorRef<? super MembersChanged>, Behavior<?>> watcher, PackageSource packages, StoredState storedState,
             Function<ActorRef<Command>, Scaler.Surroundings> scaler, BlobFeeds blobFeeds) {
         super(context);
-        this.feedKeeper = context.spawn(blobFeeds.keeper(), "blob-feeds");
+        ActorRef<BlobFeeds.Wanted> feedKeeper = context.spawn(blobFeeds.keeper(), "blob-feeds");
         this.scaledRoles = new ScaledRoles(context, fleet, scaler.apply(context.getSelf()), clock);
-        this.storedState = storedState;
-        this.timers = timers;
         this.settings = settings;
-        this.clock = clock;
         this.reader = new DeploymentReader(context, timers, settings, deployments);
         this.jobs = new JobCoordinators(context, settings, clock, context.messageAdapter(JobCoordinators.Notice.class, JobsHeard::new));
         this.updates = new UpdateDriver(
                 fleet, reader, clock, context.getSystem().settings().config(), FormatLevels.of(context.getSystem()));
-        this.rebalancer = new Rebalancer(RebalanceSettings.of(context.getSystem().settings().config()));
         this.agents = new Agents(context, settings.askTimeout(), fleet, context.messageAdapter(NodeReport.class, Reported::new));
         this.directory = context.spawn(Directory.create(clock), "directory");
         context.watch(directory);
         this.names = new Names(context, settings, clock, fleet, directory, this::checkAbsence);
+        this.drains = new NodeDrains(context, settings.askTimeout(), fleet, directory);
+        this.removals = new RemovalDriver(context, fleet, names, reader, storedState, this::takeNote);
+        this.plans = new PlanDriver(context, timers, settings.planDelay(), clock, fleet, names,
+                new PlanDriver.Targets(agents, jobs, scaledRoles, feedKeeper, removals, updates));
+        this.startup = new ControllerStartup(timers, settings, clock, fleet, reader, agents, plans::plan);
         this.collector = context.spawn(PackageCollector.create(settings, clock, deployments, packages), "packages");
         context.watch(context.spawn(watcher.apply(context.getSelf()), "members"));
         raiseEpoch();
@@ -241,11 +225,11 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     private Behavior<Command> onCommand(Command command) {
         switch (command) {
             case Register register -> onRegister(register);
-            case ClaimRoutes claim -> claim.replyTo().tell(stage == Stage.LOADING ? starting() : names.claimRoutes(claim));
-            case Admit admit -> admit.replyTo().tell(stage == Stage.LOADING ? starting() : names.admit(admit.growth()));
+            case ClaimRoutes claim -> claim.replyTo().tell(startup.isLoading() ? starting() : names.claimRoutes(claim));
+            case Admit admit -> admit.replyTo().tell(startup.isLoading() ? starting() : names.admit(admit.growth()));
             case Withdraw withdraw -> names.withdraw(withdraw);
             case ListHoldings list -> list.replyTo().tell(
-                    stage == Stage.LOADING ? starting() : new ControllerReply.Holdings(names.holdings(list.packageDigest())));
+                    startup.isLoading() ? starting() : new ControllerReply.Holdings(names.holdings(list.packageDigest())));
             case UpdateAnswered answered -> {
                 updates.onAnswered(answered.name());
                 answered.state().ifPresent(this::takeNote);
@@ -253,13 +237,13 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
             case CancelRegistration cancel -> names.cancel(cancel);
             case DesiredChanged changed -> onDesiredChanged(changed);
             case ListDeployments list -> list.replyTo().tell(
-                    stage == Stage.LOADING ? starting() : new ControllerReply.Deployments(fleet.deploymentInfos()));
+                    startup.isLoading() ? starting() : new ControllerReply.Deployments(fleet.deploymentInfos()));
             case ListInstances list -> list.replyTo().tell(
-                    stage == Stage.LOADING ? starting() : new ControllerReply.Instances(fleet.instanceInfos(list.deployment())));
-            case ListWork list -> list.replyTo().tell(stage == Stage.LOADING ? starting()
+                    startup.isLoading() ? starting() : new ControllerReply.Instances(fleet.instanceInfos(list.deployment())));
+            case ListWork list -> list.replyTo().tell(startup.isLoading() ? starting()
                     : jobs.work(names.all().stream().map(fleet::deployment).toList()).map(scaledRoles::added)
                             .<ControllerReply>map(ControllerReply.WorkListed::new).orElseGet(Controller::starting));
-            case Locate locate -> locate.replyTo().tell(stage == Stage.LOADING ? starting() : locate(locate.instance()));
+            case Locate locate -> locate.replyTo().tell(startup.isLoading() ? starting() : agents.locate(locate.instance()));
             case AskJobs ask when ProjectAssignment.isForeign(fleet.deployment(ask.deployment()), ask.admittedIn()) -> ask.replyTo()
                     .tell(new JobReply.Refused(FabricErrorCode.OTHER_PROJECT, ProjectAssignment.textOfForeign(ask.deployment())));
             case AskJobs ask -> jobs.ask(fleet.deployment(ask.deployment()), ask.request(), ask.replyTo());
@@ -270,9 +254,13 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
                     news();
                 }
             }
-            case SetDrained request -> onSetDrained(request);
+            case SetDrained request when !startup.isRunning() -> request.replyTo().tell(starting());
+            case SetDrained request -> drains.onSetDrained(request);
             case AskRebalancer ask -> onAskRebalancer(ask);
-            case DrainStored stored -> onDrainStored(stored);
+            case DrainStored stored -> {
+                drains.onDrainStored(stored);
+                news();
+            }
             case MembersChanged changed -> onMembersChanged(changed);
             case EpochRaised raised -> onEpochRaised(raised);
             case NameRegistered registered -> names.onRegistered(registered);
@@ -282,17 +270,17 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
             case ForgettingFailed failed -> names.onForgettingFailed(failed);
             case DeploymentRead read -> onDeploymentRead(read);
             case ReadAgain again -> reader.read(again.name());
-            case StateDisposed disposed -> onStateDisposed(disposed);
-            case RemovalConfirmed confirmed -> onRemovalConfirmed(confirmed);
+            case StateDisposed disposed -> removals.onStateDisposed(disposed);
+            case RemovalConfirmed confirmed -> removals.onRemovalConfirmed(confirmed);
             case Reported reported -> onReport(reported.report());
             case AssignmentAnswered answered -> onAssignmentAnswered(answered);
             case Tick tick -> {
                 switch (tick) {
                     case RAISE_EPOCH -> raiseEpoch();
-                    case SETTLE -> onSettleTick();
-                    case SETTLE_TIMEOUT -> onSettleTimeout();
-                    case PLAN -> plan();
-                    case UPDATES -> driveUpdates();
+                    case SETTLE -> startup.onSettleTick();
+                    case SETTLE_TIMEOUT -> startup.onSettleTimeout();
+                    case PLAN -> plans.plan();
+                    case UPDATES -> plans.driveUpdates();
                     case RESYNC -> onResync();
                 }
             }
@@ -301,9 +289,9 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     }
 
     private void onRegister(Register register) {
-        if (stage == Stage.LOADING) {
+        if (startup.isLoading()) {
             register.replyTo().tell(starting());
-        } else if (confirmingRemoval.contains(register.name()) && fleet.deployment(register.name()).phase() == Phase.ABSENT) {
+        } else if (removals.isFreeing(register.name())) {
             // The end of the removal would forget the new registration.
             register.replyTo().tell(Names.beingFreed());
         } else {
@@ -316,48 +304,8 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
         changed.replyTo().tell(new Acknowledged());
     }
 
-    private void onSetDrained(SetDrained request) {
-        if (stage != Stage.RUNNING) {
-            request.replyTo().tell(starting());
-        } else if (request.drained() && fleet.isNeeded(request.node())) {
-            request.replyTo().tell(new Refused(FabricErrorCode.NODE_NEEDED,
-                    "no other node can take the instances of " + request.node().value() + "; start or resume one first"));
-        } else {
-            getContext().ask(
-                    DirectoryState.class, directory, settings.askTimeout(),
-                    replyTo -> new Directory.SetDrained(request.node(), request.drained(), replyTo),
-                    (state, failure) -> new DrainStored(Optional.ofNullable(state), request.replyTo()));
-        }
-    }
-
     private void onAskRebalancer(AskRebalancer ask) {
-        if (stage != Stage.RUNNING || superseded) {
-            ask.replyTo().tell(starting());
-            return;
-        }
-        if (ask.begin()) {
-            rebalancer.request(fleet);
-            plan();
-        }
-        ask.replyTo().tell(new ControllerReply.RebalancingTold(rebalancer.status(names.epoch())));
-    }
-
-    private void onDrainStored(DrainStored stored) {
-        stored.state().ifPresent(state -> fleet.drained(state.drainedNodes()));
-        stored.replyTo().tell(stored.state().isPresent() ? new Acknowledged()
-                : new Refused(FabricErrorCode.UNAVAILABLE, "the fabric controller cannot store that at this moment; try again"));
-        news();
-    }
-
-    private ControllerReply locate(InstanceKey instance) {
-        Optional<ActorRef<NodeAgentProtocol.Command>> agent = fleet.nodeOfLog(instance).map(agents.byNode()::get);
-        if (agent.isPresent()) {
-            return new ControllerReply.Located(agent.get());
-        }
-        return fleet.wants(instance)
-                ? new Refused(FabricErrorCode.INSTANCE_NOT_RUNNING,
-                        "instance " + instance + " is not running on any node that answers; 'lazuli ps' shows why")
-                : new Refused(FabricErrorCode.INSTANCE_NOT_FOUND, "there is no instance " + instance);
+        ask.replyTo().tell(!startup.isRunning() || plans.isSuperseded() ? starting() : plans.rebalance(ask.begin()));
     }
 
     private static Refused starting() {
@@ -366,7 +314,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
 
     private void onMembersChanged(MembersChanged changed) {
         agents.onMembers(changed.members());
-        membersChangedNanos = clock.nanos();
+        startup.onMembersChanged();
         news();
     }
 
@@ -381,7 +329,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
         fleet.drained(raised.state().drainedNodes());
         getContext().getLog().info("fabric controller of epoch {} reads {} deployments", names.epoch(), names.all().size());
         reader.readFirst(names.all());
-        settleIfAllRead();
+        startup.settleIfAllRead();
     }
 
     private void checkAbsence(String name, long registration) {
@@ -396,7 +344,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     private void onDeploymentRead(DeploymentRead read) {
         reader.onRead(read);
         read.state().ifPresent(this::takeNote);
-        settleIfAllRead();
+        startup.settleIfAllRead();
     }
 
     private void takeNote(DeploymentState state) {
@@ -406,59 +354,9 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
         }
     }
 
-    private void settleIfAllRead() {
-        if (stage == Stage.LOADING && reader.hasReadAll()) {
-            stage = Stage.SETTLING;
-            fleet.inherit();
-            timers.startSingleTimer(Tick.SETTLE_TIMEOUT, Tick.SETTLE_TIMEOUT, settings.settleTimeout());
-            timers.startTimerWithFixedDelay(Tick.SETTLE, Tick.SETTLE, SETTLE_TICK);
-            runIfSettled();
-        }
-    }
-
-    private void onSettleTick() {
-        agents.askForMissingReports();
-        runIfSettled();
-    }
-
-    private void onSettleTimeout() {
-        if (stage == Stage.SETTLING) {
-            run();
-            warnOfSilentNodes();
-        }
-    }
-
-    private void runIfSettled() {
-        fleet.adopt();
-        boolean quiet = clock.nanos() - membersChangedNanos >= settings.quietTime().toNanos();
-        if (stage == Stage.SETTLING && fleet.hasNodes() && fleet.nodesWithoutReport().isEmpty()
-                && (fleet.runsAnything() || !fleet.wantsInstances() || quiet)) {
-            run();
-        }
-    }
-
-    private void run() {
-        stage = Stage.RUNNING;
-        timers.cancel(Tick.SETTLE);
-        timers.cancel(Tick.SETTLE_TIMEOUT);
-        timers.startTimerWithFixedDelay(Tick.RESYNC, Tick.RESYNC, settings.resyncInterval());
-        fleet.adopt();
-        fleet.holdBackForSilentNodes();
-        plan();
-    }
-
-    private void warnOfSilentNodes() {
-        if (!fleet.silentNodes().isEmpty()) {
-            getContext().getLog().warn("nodes {} have not reported since this controller started; what they may be running is placed nowhere else "
-                    + "until they do, or the cluster removes them", fleet.silentNodes());
-        }
-    }
-
     private void onReport(NodeReport report) {
-        if (stage != Stage.LOADING && report.controllerEpoch() > names.epoch() && !superseded) {
-            superseded = true;
-            getContext().getLog().error("node {} obeys a controller of epoch {}, this one has {}: it assigns nothing any more",
-                    report.node(), report.controllerEpoch(), names.epoch());
+        if (!startup.isLoading()) {
+            plans.checkEpoch(report);
         }
         if (fleet.report(report)) {
             news();
@@ -467,41 +365,10 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
 
     /** Something that matters has changed. */
     private void news() {
-        switch (stage) {
-            case LOADING -> { }
-            case SETTLING -> runIfSettled();
-            case RUNNING -> {
-                if (!timers.isTimerActive(Tick.PLAN)) {
-                    timers.startSingleTimer(Tick.PLAN, Tick.PLAN, settings.planDelay());
-                }
-            }
-        }
-    }
-
-    private void plan() {
-        Reconciler.Plan plan = fleet.replan();
-        // Nothing moves in the middle of an upgrade.
-        if (!superseded && FormatLevels.of(getContext().getSystem()).hasReached(FormatLevel.SCALING)
-                && rebalancer.step(fleet, TimeUnit.NANOSECONDS.toMillis(clock.nanos()), clock.epochMillis())) {
-            plan = fleet.replan();
-        }
-        if (superseded) {
-            jobs.close();
-        } else {
-            agents.assign(names.epoch(), plan);
-            updates.noteFirstStarts();
-            jobs.update(fleet.forJobs(names.epoch(), agents.byNode()), names.all().stream().map(fleet::deployment).toList());
-        }
-        scaledRoles.update(superseded);
-        feedKeeper.tell(new BlobFeeds.Wanted(
-                fleet.deployments().stream().flatMap(state -> BlobRoles.of(state).stream()).toList(), superseded));
-        fleet.deploymentsBeingRemoved().stream().filter(jobs::isCleared).forEach(this::confirmRemovalIfStopped);
-        driveUpdates();
-    }
-
-    private void driveUpdates() {
-        if (!superseded && updates.drive()) {
-            timers.startSingleTimer(Tick.UPDATES, UpdateDriver.TICK);
+        if (startup.isRunning()) {
+            plans.planSoon();
+        } else if (!startup.isLoading()) {
+            startup.runIfSettled();
         }
     }
 
@@ -512,42 +379,15 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
         }
     }
 
-    private void confirmRemovalIfStopped(DeploymentState state) {
-        String name = state.name();
-        if (!superseded && agents.areFreeOf(name) && confirmingRemoval.add(name)) {
-            getContext().pipeToSelf(storedState.endIdentity(name, state.createdAtMillis())
-                            .thenCompose(ended -> storedState.dispose(name, state.revision(), state.disposal())),
-                    (done, failure) -> new StateDisposed(name, state.revision(), Optional.ofNullable(failure)));
-        }
-    }
-
-    /** The name stays taken until the state is gone. The next plan repeats what has failed. */
-    private void onStateDisposed(StateDisposed disposed) {
-        if (disposed.failure().isPresent()) {
-            getContext().getLog().warn("the state of '{}' is not deleted yet: {}", disposed.name(), disposed.failure().get().toString());
-            confirmingRemoval.remove(disposed.name());
-        } else {
-            reader.ask(disposed.name(), new DeploymentRequest.ConfirmRemoved(disposed.revision()), RemovalConfirmed::new);
-        }
-    }
-
-    private void onRemovalConfirmed(RemovalConfirmed confirmed) {
-        confirmingRemoval.remove(confirmed.name());
-        confirmed.state().ifPresent(this::takeNote);
-        if (fleet.deployment(confirmed.name()).phase() == Phase.ABSENT) {
-            names.forget(confirmed.name());
-        }
-    }
-
     private void onResync() {
         names.all().forEach(reader::read);
         names.forgetAbandoned();
-        if (!superseded) {
+        if (!plans.isSuperseded()) {
             jobs.withPackagesOfRuns(fleet.packagesNeeded())
                     .ifPresent(needed -> collector.tell(new PackageCollector.Collect(names.all(), needed)));
         }
         agents.resync();
-        warnOfSilentNodes();
-        plan();
+        agents.warnOfSilentNodes();
+        plans.plan();
     }
 }
