@@ -1,10 +1,8 @@
 package io.lazuli.host.agent;
 
-import io.lazuli.host.CopyId;
 import io.lazuli.host.HostSettings;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
-import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
 import io.lazuli.host.JobProtocol;
 import io.lazuli.host.NodeAgentProtocol;
@@ -23,8 +21,10 @@ import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.RunListener;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.WebCatalog;
+import io.lazuli.host.agent.RunningInstances.InstanceHeard;
+import io.lazuli.host.agent.RunningInstances.InstanceTerminated;
+import io.lazuli.host.agent.SandboxMonitor.SandboxChanged;
 import io.lazuli.host.code.CodeRunner;
-import io.lazuli.host.code.Errors;
 import io.lazuli.host.code.PeerBoard;
 import io.lazuli.host.disk.DiskHolds;
 import io.lazuli.host.disk.DiskNeeds;
@@ -50,22 +50,13 @@ import io.lazuli.host.room.NodeResources;
 import io.lazuli.host.room.ResourceSampler;
 import io.lazuli.host.sandbox.Sandboxes;
 import io.lazuli.kernel.Clock;
-import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.NodeId;
-import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.support.link.TokenRequest;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -80,8 +71,6 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.actor.typed.receptionist.Receptionist;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Runs what the fabric controller assigns to its node, and goes on running it when no controller is reachable. One per
@@ -99,22 +88,15 @@ import org.slf4j.LoggerFactory;
  *  └─ RoleHost, one per generation of a role with isolation service: owns the role-host process
  * </pre>
  *
- * <p>Bounded: instances by {@code max-instances}, subscribers by {@link #MAX_SUBSCRIBERS}; changes are gathered for
+ * <p>Bounded: instances by {@code max-instances}, subscribers by {@link ReportSubscribers}; changes are gathered for
  * {@code report-delay} and then reported whole.
  */
 public final class NodeAgent extends AbstractBehavior<Command> {
 
-    static final int MAX_SUBSCRIBERS = 64;
     /** A node that hands over gives up if no controller answers for so long. */
     private static final Duration CONTROLLER_TIMEOUT = Duration.ofSeconds(6);
     /** What is left to requests under way when all instances have to stop. */
     private static final Duration LAST_REQUESTS_TIMEOUT = Duration.ofSeconds(3);
-    /** Gateways need a moment to hear of a stop, however short the role's stop timeout is. */
-    private static final long MIN_DRAIN_MILLIS = 2_000;
-    /** So a node notices that bubblewrap was installed. */
-    private static final Duration SANDBOX_RETRY = Duration.ofSeconds(30);
-    private static final String SANDBOX_WARNING = "sandbox";
-    private static final Logger LOG = LoggerFactory.getLogger(NodeAgent.class);
 
     /**
      * Before the node leaves: starts no instance any more, and stops all but the web instances, which serve until the controller
@@ -125,19 +107,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     /** Before the node leaves: stops every instance, and from then on starts none. Answers when none is left. */
     public record StopAll(ActorRef<Done> replyTo) implements LocalCommand {}
 
-    private record InstanceHeard(RoleInstance.Event event) implements LocalCommand {}
-
-    private record InstanceTerminated(CopyId copy, ActorRef<RoleInstance.Command> instance) implements LocalCommand {}
-
-    private record SubscriberGone(ActorRef<NodeReport> subscriber) implements LocalCommand {}
-
-    private enum Timeout implements LocalCommand { CONTROLLER, LAST_REQUESTS, SUSPENSION, PACKAGES, SANDBOX }
-
-    private record SandboxChanged() implements LocalCommand {}
-
-    private record SandboxTried(String problem, ActorRef<NodeReport> replyTo) implements LocalCommand {}
-
-    private record ReportNow() implements LocalCommand {}
+    private enum Timeout implements LocalCommand { CONTROLLER, LAST_REQUESTS, SUSPENSION, PACKAGES }
 
     private record Reconcile() implements LocalCommand {}
 
@@ -147,27 +117,22 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private final String faultDomain;
     private final String host;
     private final ActorRef<WebPublisher.Command> publisher;
-    private final Executor blocking;
     private final PackageSweeper packageSweeper;
-    private final InstanceLogs logs;
-    private final NameFiles files;
-    private final Sandboxes sandboxes;
-    private final ProgramFinder programFinder;
-    private final NodeWarnings warnings;
+    private final Executor blocking;
     private final PeerBoard peers = new PeerBoard();
     private final RoleInstance.Surroundings instanceSurroundings;
-    private final RoleHosts roleHosts;
     private final NodeServices services;
     private final LinkServer links;
     private final TokenEndpoint tokens;
+    private final HostFileRequests fileRequests;
+    private final SandboxMonitor sandboxMonitor;
+    private final ProgramFinder programFinder;
+    private final RoleHosts roleHosts;
     private final NodeJobs jobs;
     private final DiskHolds diskHolds;
     private final NodeResources room;
-    private final ActorRef<RoleInstance.Event> instanceEvents;
-    private final Map<CopyId, Running> running = new TreeMap<>();
-    private final Set<ActorRef<NodeReport>> subscribers = new LinkedHashSet<>();
-    /** Who waits until none of which instances runs. */
-    private final Map<ActorRef<Done>, Predicate<InstanceSpec>> waiting = new HashMap<>();
+    private final ReportSubscribers subscribers;
+    private final RunningInstances instances;
     private final Workload workload = new Workload();
     private long controllerEpoch;
     private WebCatalog catalog = WebCatalog.UNKNOWN;
@@ -177,6 +142,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
             Path dataDirectory, PackageFetcher source, StorageAccess storage, RoleNetwork network, NodeServices services,
             RunListener runs, DiskNeeds disk, ProjectResources supplies, NodeResources room) {
         super(context);
+        // Otherwise the part that logs first would give the logger its name.
+        context.setLoggerName(NodeAgent.class);
         this.room = room;
         context.watch(context.spawn(ResourceSampler.create(room), "room", DispatcherSelector.blocking()));
         this.timers = timers;
@@ -191,7 +158,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         this.packageSweeper = new PackageSweeper(packages, disk, blocking);
         timers.startTimerWithFixedDelay(Timeout.PACKAGES, Duration.ofMillis(settings.packageSweepIntervalMillis()));
         Path logDirectory = dataDirectory.resolve("log/instances");
-        this.logs = new InstanceLogs(logDirectory, settings.logMaxBytes());
+        InstanceLogs logs = new InstanceLogs(logDirectory, settings.logMaxBytes());
         CodeRunner runner = new CodeRunner(logs::of, peers, new QueueClient(storage, settings.queue()));
         this.services = services;
         this.links = new LinkServer(services.except(TokenRequest.class, new LinkedTokens(supplies)));
@@ -199,11 +166,11 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         RunAllocator places = new RunAllocator(settings.ports(), network, FormatLevels.of(context.getSystem()), links,
                 dataDirectory.resolve("host/instances"), blocking);
         ActorRef<Command> self = context.getSelf();
-        this.files = new NameFiles(dataDirectory);
-        this.sandboxes = new Sandboxes(
+        NameFiles files = new NameFiles(dataDirectory);
+        this.fileRequests = new HostFileRequests(logs, files, blocking);
+        Sandboxes sandboxes = new Sandboxes(
                 settings.sandbox(), settings.environment(), dataDirectory, blocking, () -> self.tell(new SandboxChanged()));
-        this.warnings = disk.warnings();
-        warnings.clear(SANDBOX_WARNING);
+        this.sandboxMonitor = new SandboxMonitor(context, timers, node, sandboxes, disk.warnings());
         this.instanceSurroundings = new RoleInstance.Surroundings(settings, packages, runner, logs, Clock.system(), places,
                 storage, runs, new Grants(supplies, sandboxes, files, tokens, blocking),
                 new RoleHostNames(context.getSystem().settings().config()),
@@ -213,7 +180,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
                 new RoleHost.Surroundings(settings, storage, logs, logDirectory, dataDirectory.resolve("host/work"), room));
         this.jobs = new NodeJobs(context, node, instanceSurroundings, dataDirectory, blocking);
         this.diskHolds = new DiskHolds(context, node, settings, dataDirectory.resolve("host"), disk, jobs);
-        this.instanceEvents = context.messageAdapter(RoleInstance.Event.class, InstanceHeard::new);
+        this.subscribers = new ReportSubscribers(context, timers, Duration.ofMillis(settings.reportDelayMillis()));
+        this.instances = new RunningInstances(context, instanceSurroundings, roleHosts, publisher, subscribers::reportSoon);
         context.getSystem().receptionist().tell(Receptionist.register(NodeAgentProtocol.SERVICE_KEY, context.getSelf()));
     }
 
@@ -241,27 +209,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     @Override
     public Receive<Command> createReceive() {
         return newReceiveBuilder()
-                .onMessage(Assign.class, this::onAssign)
-                .onMessage(Report.class, this::onReport)
-                .onMessage(ReadLog.class, this::onReadLog)
-                .onMessage(NodeAgentProtocol.ReadUse.class, this::onReadUse)
-                .onMessage(NodeAgentProtocol.Purge.class, this::onPurge)
-                .onMessage(NodeAgentProtocol.TrySandbox.class, this::onTrySandbox)
-                .onMessage(SandboxTried.class, this::onSandboxTried)
-                .onMessage(SandboxChanged.class, this::onSandboxChanged)
                 .onMessage(JobProtocol.Request.class, jobs::forward)
-                .onMessage(ProgramSearch.Request.class, this::onProgramSearch)
-                .onMessage(HandOver.class, this::onHandOver)
-                .onMessage(NodeAgentProtocol.Suspend.class, this::onSuspend)
-                .onMessage(Timeout.class, this::onTimeout)
-                .onMessage(StopAll.class, this::onStopAll)
-                .onMessage(InstanceHeard.class, this::onInstanceHeard)
-                .onMessage(InstanceTerminated.class, this::onInstanceTerminated)
-                .onMessage(RoleHosts.Terminated.class, this::onRoleHostTerminated)
-                .onMessage(SubscriberGone.class, this::onSubscriberGone)
-                .onMessage(DiskHolds.Message.class, this::onDisk)
-                .onMessage(ReportNow.class, this::onReportNow)
-                .onMessage(Reconcile.class, this::onReconcile)
+                .onMessage(Command.class, this::onCommand)
                 .onSignal(PostStop.class, signal -> {
                     // Closing takes the JDK's server a moment.
                     Thread.ofVirtual().start(tokens::close);
@@ -271,7 +220,43 @@ public final class NodeAgent extends AbstractBehavior<Command> {
                 .build();
     }
 
-    private Behavior<Command> onAssign(Assign assign) {
+    private Behavior<Command> onCommand(Command command) {
+        switch (command) {
+            case Assign assign -> onAssign(assign);
+            case Report report -> onReport(report);
+            case ReadLog read -> fileRequests.onReadLog(read);
+            case NodeAgentProtocol.ReadUse read -> onReadUse(read);
+            case NodeAgentProtocol.Purge purge -> fileRequests.onPurge(purge);
+            case NodeAgentProtocol.TrySandbox request -> sandboxMonitor.onTrySandbox(request);
+            case SandboxMonitor.SandboxTried tried -> tried.replyTo().tell(report(tried.problem()));
+            case SandboxChanged changed -> {
+                sandboxMonitor.updateWarning();
+                subscribers.reportSoon();
+            }
+            case SandboxMonitor.RetryDue due -> {
+                sandboxMonitor.retry();
+                reconcile();
+            }
+            case ProgramSearch.Request request -> programFinder.answer(request);
+            case HandOver handOver -> onHandOver(handOver);
+            case NodeAgentProtocol.Suspend suspend -> onSuspend(suspend);
+            case Timeout timeout -> onTimeout(timeout);
+            case StopAll stop -> onStopAll(stop);
+            case InstanceHeard heard -> onInstanceHeard(heard);
+            case InstanceTerminated terminated -> onInstanceTerminated(terminated);
+            case RoleHosts.Terminated terminated -> instances.onRoleHostTerminated(terminated);
+            case ReportSubscribers.SubscriberGone gone -> subscribers.onSubscriberGone(gone);
+            case DiskHolds.Message message -> onDisk(message);
+            case ReportSubscribers.ReportNow now -> onReportNow();
+            case Reconcile again -> reconcile();
+            default -> {
+                return Behaviors.unhandled();
+            }
+        }
+        return this;
+    }
+
+    private void onAssign(Assign assign) {
         if (assign.controllerEpoch() >= controllerEpoch) {
             controllerEpoch = assign.controllerEpoch();
             workload.assign(assign.instances());
@@ -281,192 +266,95 @@ public final class NodeAgent extends AbstractBehavior<Command> {
                 instanceSurroundings.hostNames().learn(catalog);
                 services.learn(catalog.callableRoles(), (digest, name) -> instanceSurroundings.packages().open(digest)
                         .thenApplyAsync(jars -> RoleClassLoader.finds(jars, name), blocking));
-                changed();
+                subscribers.reportSoon();
             }
             peers.set(assign.peers());
             roleHosts.setPeers(assign.peers());
             reconcile();
         }
         assign.replyTo().tell(report());
-        return this;
     }
 
-    private Behavior<Command> onReport(Report report) {
-        boolean known = subscribers.contains(report.subscriber());
-        if (!known && subscribers.size() < MAX_SUBSCRIBERS) {
-            subscribers.add(report.subscriber());
-            getContext().watchWith(report.subscriber(), new SubscriberGone(report.subscriber()));
-        } else if (!known) {
-            getContext().getLog().warn("More than {} subscribers; {} gets one report only", MAX_SUBSCRIBERS, report.subscriber());
-        }
+    private void onReport(Report report) {
+        subscribers.add(report.subscriber());
         report.subscriber().tell(report());
-        return this;
     }
 
-    private Behavior<Command> onReadLog(ReadLog read) {
-        blocking.execute(() -> read.replyTo().tell(hasTenure(read) ? logs.read(read.key(), read.offset(), read.maxBytes())
-                : new NodeAgentProtocol.LogPage(read.key(), Math.max(0, read.offset()), "")));
-        return this;
-    }
-
-    private Behavior<Command> onReadUse(NodeAgentProtocol.ReadUse read) {
+    private void onReadUse(NodeAgentProtocol.ReadUse read) {
         read.replyTo().tell(new NodeUse(
-                node, room.useOf(running.values().stream().map(Running::status).toList()), room.capacity(), room.limitProblem()));
-        return this;
+                node, room.useOf(instances.all().map(Running::status).toList()), room.capacity(), room.limitProblem()));
     }
 
-    private boolean hasTenure(ReadLog read) {
-        try {
-            return InstanceKey.isName(read.key().deployment()) && files.tenureOf(read.key().deployment()) == read.tenure();
-        } catch (IOException e) {
-            LOG.warn("Cannot tell whose the logs of {} are: {}", read.key().deployment(), e.toString());
-            return false;
-        }
-    }
-
-    private Behavior<Command> onPurge(NodeAgentProtocol.Purge purge) {
-        blocking.execute(() -> {
-            try {
-                files.purge(purge.deployment(), purge.tenure());
-                purge.replyTo().tell(Done.getInstance());
-            } catch (IOException | UncheckedIOException e) {
-                LOG.warn("The files of the purged deployment {} are not deleted yet: {}", purge.deployment(), e.toString());
-            }
-        });
-        return this;
-    }
-
-    private Behavior<Command> onTrySandbox(NodeAgentProtocol.TrySandbox request) {
-        getContext().pipeToSelf(sandboxes.tryOne(), (problem, failure) ->
-                new SandboxTried(failure == null ? problem : Errors.describe(Failures.cause(failure)), request.replyTo()));
-        return this;
-    }
-
-    private Behavior<Command> onProgramSearch(ProgramSearch.Request request) {
-        programFinder.answer(request);
-        return this;
-    }
-
-    private Behavior<Command> onSandboxTried(SandboxTried tried) {
-        tried.replyTo().tell(report(tried.problem()));
-        return this;
-    }
-
-    private Behavior<Command> onSandboxChanged(SandboxChanged changed) {
-        if (sandboxes.problem().isEmpty()) {
-            timers.cancel(Timeout.SANDBOX);
-            warnings.clear(SANDBOX_WARNING);
-        } else {
-            timers.startTimerWithFixedDelay(Timeout.SANDBOX, SANDBOX_RETRY);
-            warnings.raise(SANDBOX_WARNING, node + " cannot run the sandbox that a project needs: " + sandboxes.problem());
-        }
-        changed();
-        return this;
-    }
-
-    private Behavior<Command> onStopAll(StopAll stop) {
+    private void onStopAll(StopAll stop) {
         workload.leave(spec -> false);
         timers.startSingleTimer(Timeout.LAST_REQUESTS, LAST_REQUESTS_TIMEOUT);
-        return answerWhenStopped(jobs.close(Optional.empty(), stop.replyTo()), spec -> true);
+        answerWhenStopped(jobs.close(Optional.empty(), stop.replyTo()), spec -> true);
     }
 
-    private Behavior<Command> onHandOver(HandOver handOver) {
-        workload.leave(spec -> spec.kind().overlaps() && running.containsKey(spec.copy()));
+    private void onHandOver(HandOver handOver) {
+        workload.leave(spec -> spec.kind().overlaps() && instances.has(spec.copy()));
         timers.startSingleTimer(Timeout.CONTROLLER, CONTROLLER_TIMEOUT);
-        return answerWhenStopped(
+        answerWhenStopped(
                 jobs.close(Optional.empty(), handOver.replyTo()),
                 spec -> spec.kind() == RoleKind.QUEUE || spec.kind() == RoleKind.WORKFLOW
                         || (spec.kind().overlaps() && !workload.isSuspended()));
     }
 
-    private Behavior<Command> onSuspend(NodeAgentProtocol.Suspend suspend) {
+    private void onSuspend(NodeAgentProtocol.Suspend suspend) {
         workload.suspend(true);
         timers.startSingleTimer(Timeout.SUSPENSION, suspend.duration());
         timers.startSingleTimer(Timeout.LAST_REQUESTS, LAST_REQUESTS_TIMEOUT);
-        return answerWhenStopped(jobs.close(Optional.of(suspend.duration()), suspend.replyTo()), spec -> true);
+        answerWhenStopped(jobs.close(Optional.of(suspend.duration()), suspend.replyTo()), spec -> true);
     }
 
-    private Behavior<Command> answerWhenStopped(ActorRef<Done> replyTo, Predicate<InstanceSpec> awaited) {
-        waiting.put(replyTo, awaited);
+    private void answerWhenStopped(ActorRef<Done> replyTo, Predicate<InstanceSpec> awaited) {
         reconcile();
-        changed();
-        answerWaiting();
-        return this;
+        subscribers.reportSoon();
+        instances.answerWhenStopped(replyTo, awaited);
     }
 
-    private Behavior<Command> onTimeout(Timeout timeout) {
+    private void onTimeout(Timeout timeout) {
         switch (timeout) {
             case CONTROLLER -> workload.leave(spec -> false);
             case LAST_REQUESTS -> publisher.tell(new WebPublisher.CutShort());
             case PACKAGES -> packageSweeper.sweep(jobs::withPackagesOfRuns, catalog.keptPackages());
-            case SANDBOX -> sandboxes.tryOne();
             case SUSPENSION -> workload.suspend(false);
         }
         reconcile();
-        return this;
     }
 
-    private Behavior<Command> onInstanceHeard(InstanceHeard heard) {
+    private void onInstanceHeard(InstanceHeard heard) {
         switch (heard.event()) {
             case RoleInstance.Changed changed -> {
-                Running instance = current(changed.status().copy(), changed.instance());
-                if (instance != null) {
-                    running.put(changed.status().copy(),
-                            new Running(instance.spec(), instance.instance(), changed.status(), instance.stopping()));
-                    changed();
-                    if (changed.status().state() == InstanceState.READY && instance.status().state() != InstanceState.READY) {
-                        publishIfAwaited(instance.spec().key());
-                    }
+                if (instances.update(changed)) {
+                    publishIfAwaited(changed.status().key());
                 }
             }
             case RoleInstance.Finished finished -> {
-                if (current(finished.status().copy(), finished.instance()) != null) {
-                    forget(finished.status().copy());
+                if (instances.removeFinished(finished)) {
                     reconcile();
                 }
             }
         }
-        return this;
     }
 
     /** Without having finished: the supervisor itself failed. Its instance is started anew, after a wait. */
-    private Behavior<Command> onInstanceTerminated(InstanceTerminated terminated) {
-        if (current(terminated.copy(), terminated.instance()) != null) {
-            getContext().getLog().error("The supervisor of {} failed", terminated.copy());
-            forget(terminated.copy());
+    private void onInstanceTerminated(InstanceTerminated terminated) {
+        if (instances.removeFailed(terminated)) {
             timers.startSingleTimer(Reconcile.class, new Reconcile(), Duration.ofMillis(settings.restart().minBackoffMillis()));
         }
-        return this;
     }
 
-    /** Without having been closed: it failed, and its process ended with it. Its instances are started anew as above. */
-    private Behavior<Command> onRoleHostTerminated(RoleHosts.Terminated terminated) {
-        if (roleHosts.forget(terminated)) {
-            getContext().getLog().error("The owner of the role host of {} failed", terminated.role());
-            running.values().stream().filter(instance -> terminated.role().hosts(instance.spec()))
-                    .forEach(instance -> getContext().stop(instance.instance()));
-        }
-        return this;
-    }
-
-    private Behavior<Command> onSubscriberGone(SubscriberGone gone) {
-        subscribers.remove(gone.subscriber());
-        return this;
-    }
-
-    private Behavior<Command> onDisk(DiskHolds.Message message) {
+    private void onDisk(DiskHolds.Message message) {
         if (diskHolds.hear(message, workload.instances())) {
             reconcile();
-            changed();
+            subscribers.reportSoon();
         }
-        return this;
     }
 
-    private Behavior<Command> onReportNow(ReportNow now) {
+    private void onReportNow() {
         publish();
-        NodeReport report = report();
-        subscribers.forEach(subscriber -> subscriber.tell(report));
-        return this;
+        subscribers.send(report());
     }
 
     /** Gateways may hold requests for this instance, so they hear of it without the delay of reports. */
@@ -478,92 +366,26 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     }
 
     private void publish() {
-        publisher.tell(new WebPublisher.Publish(catalog, running.values().stream()
+        publisher.tell(new WebPublisher.Publish(catalog, instances.all()
                 .filter(instance -> instance.spec().servesHttp()).map(instance -> instance.published(host)).toList()));
-    }
-
-    private Behavior<Command> onReconcile(Reconcile reconcile) {
-        reconcile();
-        return this;
     }
 
     private void reconcile() {
         List<InstanceSpec> assigned = workload.instances().stream().filter(spec -> !diskHolds.isHeld(spec)).toList();
-        packageSweeper.use(Stream.concat(assigned.stream(), running.values().stream().map(Running::spec)));
-        roleHosts.reconcile(assigned, running.values().stream().map(Running::spec).toList());
-        List<AssignmentPlan.Held> held = running.values().stream().map(Running::held).toList();
-        AssignmentPlan plan = AssignmentPlan.of(assigned, held, settings.maxInstances());
-        plan.toStop().forEach(this::stop);
-        plan.toStart().forEach(this::start);
-        long count = assigned.stream().map(InstanceSpec::key).distinct().count();
-        if (count > settings.maxInstances()) {
-            getContext().getLog().warn("Assigned {} instances, more than the {} that this node takes", count,
-                    settings.maxInstances());
-        }
-    }
-
-    private void start(InstanceSpec spec) {
-        Behavior<RoleInstance.Command> behavior = switch (spec.isolation()) {
-            case NODE -> RoleInstance.inNode(spec, instanceSurroundings, instanceEvents);
-            case SERVICE -> RoleInstance.inRoleHost(spec, instanceSurroundings, instanceEvents, roleHosts.of(spec));
-            case PROCESS -> RoleInstance.asProgram(spec, instanceSurroundings, instanceEvents);
-        };
-        ActorRef<RoleInstance.Command> instance = getContext().spawnAnonymous(behavior);
-        getContext().watchWith(instance, new InstanceTerminated(spec.copy(), instance));
-        InstanceStatus status = new InstanceStatus(
-                spec.key(), spec.generation(), InstanceState.STARTING, 0, Clock.system().epochMillis(), "", 0);
-        running.put(spec.copy(), new Running(spec, instance, status, false));
-        changed();
-    }
-
-    private void stop(CopyId copy) {
-        Running instance = running.get(copy);
-        running.put(copy, new Running(instance.spec(), instance.instance(), instance.status(), true));
-        if (instance.status().port() == 0) {
-            instance.instance().tell(new RoleInstance.Stop());
-        } else {
-            Duration timeout = Duration.ofMillis(Math.max(MIN_DRAIN_MILLIS, instance.spec().stopTimeoutMillis()));
-            publisher.tell(new WebPublisher.Drain(copy.key(), instance.status().port(), timeout, instance.instance()));
-            changed();
-        }
-    }
-
-    private void forget(CopyId copy) {
-        running.remove(copy);
-        changed();
-        answerWaiting();
-    }
-
-    private void answerWaiting() {
-        Map.copyOf(waiting).forEach((replyTo, awaited) -> {
-            if (running.values().stream().map(Running::spec).noneMatch(awaited)) {
-                waiting.remove(replyTo);
-                replyTo.tell(Done.getInstance());
-            }
-        });
-    }
-
-    private Running current(CopyId copy, ActorRef<RoleInstance.Command> instance) {
-        Running held = running.get(copy);
-        return held != null && held.instance().equals(instance) ? held : null;
-    }
-
-    private void changed() {
-        if (!timers.isTimerActive(ReportNow.class)) {
-            timers.startSingleTimer(ReportNow.class, new ReportNow(), Duration.ofMillis(settings.reportDelayMillis()));
-        }
+        packageSweeper.use(Stream.concat(assigned.stream(), instances.all().map(Running::spec)));
+        instances.reconcile(assigned);
     }
 
     private NodeReport report() {
-        return report(sandboxes.problem());
+        return report(sandboxMonitor.problem());
     }
 
     private NodeReport report(String sandboxProblem) {
         Stream<InstanceStatus> held = workload.instances().stream()
-                .filter(spec -> diskHolds.isHeld(spec) && !running.containsKey(spec.copy())).map(diskHolds::status);
+                .filter(spec -> diskHolds.isHeld(spec) && !instances.has(spec.copy())).map(diskHolds::status);
         return new NodeReport(
                 node, faultDomain, controllerEpoch, settings.maxInstances(),
-                Stream.concat(running.values().stream().map(Running::shown), held).toList(),
+                Stream.concat(instances.all().map(Running::shown), held).toList(),
                 catalog.drainedNodes().contains(node), workload.isLeaving(), sandboxProblem, room.capacity());
     }
 }
