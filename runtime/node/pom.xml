@@ -120,7 +120,8 @@
               <sync todir="${lazuli.distribution}/servlet/jakarta"><fileset dir="${root}/runtime/compute/servlet-jakarta/target/lib"/></sync>
               <copy todir="${lazuli.distribution}/feeder-lib" preservelastmodified="true"><fileset dir="${sample}/feeder-lib"/></copy>
               <copy todir="${lazuli.distribution}/conf" preservelastmodified="true"><fileset dir="${root}/conf"/></copy>
-              <!-- The manual, and all that it links to. -->
+              <!-- The manual, and all that it links to. Pages of an earlier build may have moved since. -->
+              <delete includeEmptyDirs="true"><fileset dir="${lazuli.distribution}" includes="runtime/**,storage/**,samples/**/*.md"/></delete>
               <copy todir="${lazuli.distribution}" preservelastmodified="true" includeEmptyDirs="false">
                 <fileset dir="${root}">
                   <include name="LICENSE"/><include name="README.md"/>
@@ -132,6 +133,7 @@
                   <include name="storage/conformance/clients/nginx.conf"/><include name="storage/conformance/clients/jobs.sh"/>
                   <include name="storage/engine/protocol/src/main/resources/reference.conf"/>
                   <include name="storage/services/workflow/src/main/protobuf/lazuli/workflow/stored.proto"/>
+                  <exclude name="*/*/target/**"/>
                 </fileset>
               </copy>
               <copy todir="${lazuli.distribution}/bin" preservelastmodified="true"><fileset dir="${root}/runtime/bin"/></copy>

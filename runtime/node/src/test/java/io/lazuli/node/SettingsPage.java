@@ -24,7 +24,7 @@ final class SettingsPage {
 
             These are all keys of a node's configuration file, with their defaults. A key's full name is its heading, a dot and
             its name. Durations and sizes are written as in `500ms`, `30 s` and `64 KiB`.
-            [Configuration](configuration.md) says where the file is and which keys are often changed.
+            [Configuration](reference/configuration.md) says where the file is and which keys are often changed.
             """.formatted(WRITE);
 
     private final StringBuilder markdown = new StringBuilder(HEAD);

@@ -30,7 +30,7 @@ class RoleQuantitiesTest {
     @Test
     void theDurationsAndSizesOfTheManualAreAcceptedInFilesAndOptions() throws IOException {
         Set<String> texts = new TreeSet<>();
-        try (Stream<Path> manual = Files.list(Path.of("../../docs"))) {
+        try (Stream<Path> manual = Files.walk(Path.of("../../docs"))) {
             Stream<Path> pages = Stream.concat(manual, Stream.of(Path.of("../../../README.md")));
             for (Path page : pages.filter(file -> file.toString().endsWith(".md")).toList()) {
                 Files.readAllLines(page).forEach(line -> (line.startsWith("| `") ? IN_ROW : EXAMPLE).matcher(line).results()
