@@ -82,7 +82,7 @@ class ServiceContractTest {
 
     @Test
     void everyPortIsInTheManualsTableForFirewalls() throws IOException {
-        String table = Files.readAllLines(Path.of("../docs/operate/several-machines.md")).stream().filter(line -> line.startsWith("| "))
+        String table = Files.readAllLines(Path.of("../docs/reference/ports.md")).stream().filter(line -> line.startsWith("| "))
                 .map(line -> line.split("\\|")[1]).collect(Collectors.joining());
         PORTS.forEach(port -> assertTrue(table.contains(Integer.toString(port.usualNumber())), port::name));
     }
