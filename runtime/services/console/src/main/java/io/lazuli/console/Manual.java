@@ -21,8 +21,8 @@ import java.util.regex.Pattern;
 
 /**
  * The manual as files of JSON: {@code contents.json}, {@code pages/NAME.json}, and {@code text.json}, in which the browser
- * searches. Its pages are the README, those of the README's table in that order, and what they link, as far as it is shipped.
- * Pictures are served under their path in the repository.
+ * searches. Its pages are those of the index, in its groups and order, and then the shipped pages of samples that they link.
+ * A page is named by its file name without the folder. Pictures are served under their path in the repository.
  */
 final class Manual {
 
@@ -30,9 +30,11 @@ final class Manual {
     static final String PICTURE = ".png";
     static final String RESOURCES = "/io/lazuli/console/manual/";
     private static final String README = "README.md";
-    /** A row of the README's table: a link to a page, and the questions that it answers. */
-    private static final Pattern ROW = Pattern.compile("(?m)^\\| \\[[^]]+]\\(([^)#]+\\.md)\\) \\| (.*) \\|\\s*$");
-    private static final Pattern LINK = Pattern.compile("\\[([^]]+)]\\([^)]+\\)");
+    private static final String INDEX = "runtime/docs/README.md";
+    /** A heading of the index, which begins a group, or a link to a page with the page's summary as its title. */
+    private static final Pattern GROUP_OR_PAGE =
+            Pattern.compile("(?m)^## (?<group>.+)$|]\\((?<page>[\\w./-]+\\.md)\\s+\"(?<summary>[^\"]+)\"\\)");
+    private static final IndexEntry SAMPLE = new IndexEntry("Samples", "");
     private static Manual shipped;
 
     private final Function<String, Optional<String>> sources;
@@ -41,15 +43,13 @@ final class Manual {
     private final Deque<String> unrendered = new ArrayDeque<>();
     private final Map<String, byte[]> files = new HashMap<>();
 
+    private record IndexEntry(String group, String summary) {}
+
     /** @param sources gives the text of a file by its path in the repository */
     Manual(Function<String, Optional<String>> sources) {
         this.sources = sources;
-        Map<String, String> summaries = new HashMap<>(Map.of(README, "What is Lazuli? What are the first steps?"));
-        include(README);
-        for (Matcher row = ROW.matcher(markdown.getOrDefault(README, "")); row.find(); ) {
-            include(row.group(1));
-            summaries.put(row.group(1), LINK.matcher(row.group(2)).replaceAll("$1").replace("`", ""));
-        }
+        Map<String, IndexEntry> index = parseIndex(sources.apply(INDEX).orElse(""));
+        index.keySet().forEach(this::include);
         JsonArray contents = new JsonArray();
         JsonArray text = new JsonArray();
         while (!unrendered.isEmpty()) {
@@ -57,7 +57,8 @@ final class Manual {
             ManualPage page = ManualPage.render(markdown.get(path), destination -> link(path, destination));
             String title = path.equals(README) ? "Introduction" : page.title();
             String name = name(path);
-            contents.add(JsonObject.of("name", name, "title", title, "summary", summaries.getOrDefault(path, "")));
+            IndexEntry entry = index.getOrDefault(path, SAMPLE);
+            contents.add(JsonObject.of("name", name, "title", title, "summary", entry.summary(), "group", entry.group()));
             page.sections().forEach(section -> text.add(JsonObject.of(
                     "page", name, "pageTitle", title, "id", section.id(), "title", section.title(), "text", section.text())));
             put("pages/" + name, JsonObject.of("title", title, "html", page.html()));
@@ -77,6 +78,21 @@ final class Manual {
     /** @param path begins with {@link #PATH} */
     Optional<byte[]> file(String path) {
         return Optional.ofNullable(files.get(path));
+    }
+
+    /** Returns the entries in their order, by the page's path in the repository. */
+    private static Map<String, IndexEntry> parseIndex(String text) {
+        Map<String, IndexEntry> entries = new LinkedHashMap<>();
+        String group = "";
+        for (Matcher found = GROUP_OR_PAGE.matcher(text); found.find(); ) {
+            if (found.group("group") != null) {
+                group = found.group("group");
+            } else {
+                entries.put(URI.create(INDEX).resolve(found.group("page")).getPath(),
+                        new IndexEntry(group, found.group("summary")));
+            }
+        }
+        return entries;
     }
 
     private void put(String name, JsonObject json) {
@@ -110,6 +126,9 @@ final class Manual {
         String section = target.getRawFragment() == null ? "" : "?section=" + target.getRawFragment();
         // A sample's folder stands for its README.
         String path = target.getPath().endsWith(".md") ? target.getPath() : target.getPath().replaceFirst("/?$", "/" + README);
+        if (path.equals(INDEX)) {
+            return Optional.of("#/manual" + section);
+        }
         return include(path) ? Optional.of("#/manual/" + name(path) + section) : Optional.empty();
     }
 

@@ -9,7 +9,9 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -19,30 +21,39 @@ import org.junit.jupiter.api.Test;
 class ManualTest {
 
     private static final Map<String, String> SOURCES = Map.of(
-            "README.md", """
-                    # Product
+            "README.md", "# Product\n\n[Manual](runtime/docs/README.md#operate), [sample](samples/shop)\n",
+            "samples/shop/README.md", "# Shop\n",
+            "runtime/docs/README.md", """
+                    # Manual
 
-                    | Page | Answers |
-                    |---|---|
-                    | [Second](docs/b.md) | What is [a link](docs/c.md)? |
-                    | [First](docs/a.md) | Why? |
+                    ## Start
+
+                    Read [this](../../README.md "What?") and [the
+                    second](start/b.md "What is a link?").
+
+                    ## Operate
+
+                    [First](operate/a.md "Why?"), [third](c.md "How?")
                     """,
-            "docs/a.md", """
+            "runtime/docs/operate/a.md", """
                     # Page `A`
 
                     <!-- generated -->
 
-                    [B](b.md#two-words), [up](#top), [the *code*](../src/Main.java), [notes](../DESIGN.md), <script>x</script>
+                    [B](../start/b.md#two-words), [up](#top), \
+                    [the *code*](../src/Main.java), [notes](../DESIGN.md), <script>x</script>
                     """,
-            "docs/b.md", "# B\n\nBefore.\n\n## Two `words`\n\nSee [A](a.md)\nand `x`.\n\n- one\n- two\n",
-            "docs/c.md", "# C\n\n[site](https://example.org/) [run](javascript:alert)\n");
+            "runtime/docs/start/b.md",
+            "# B\n\nBefore.\n\n## Two `words`\n\nSee [A](../operate/a.md)\nand `x`.\n\n- one\n- two\n",
+            "runtime/docs/c.md", "# C\n\n[site](https://example.org/) [run](javascript:alert)\n");
 
     private final Manual manual = new Manual(path -> Optional.ofNullable(SOURCES.get(path)));
 
     @Test
-    void theTableGivesTheOrderAndLinkedPagesFollow() {
+    void theIndexGivesGroupsAndOrderAndLinkedPagesFollow() {
         List<JsonObject> pages = list(manual, "contents", "pages");
-        assertEquals(List.of("introduction", "b", "a", "c"), pages.stream().map(page -> page.getString("name")).toList());
+        assertEquals(List.of("Start/introduction", "Start/b", "Operate/a", "Operate/c", "Samples/sample-shop"),
+                pages.stream().map(ManualTest::groupAndName).toList());
         assertEquals("What is a link?", pages.get(1).getString("summary"));
         assertEquals("Page A", pages.get(2).getString("title"));
         assertTrue(manual.file("manual/pages/d.json").isEmpty());
@@ -65,13 +76,33 @@ class ManualTest {
     }
 
     @Test
-    void everyShippedPageIsThereAndEveryLinkFindsItsSection() throws IOException {
+    void aLinkToTheIndexLeadsToItsGroupInTheContents() {
+        assertTrue(html(manual, "introduction").contains("href=\"#/manual?section=operate\""));
+    }
+
+    /** Released configuration files name {@code settings.md}, so it stays outside the folder of its group. */
+    @Test
+    void everyPageIsInTheIndexInTheGroupOfItsFolder() throws IOException {
+        List<String> listed = list(Manual.shipped(), "contents", "pages").stream()
+                .map(page -> groupAndName(page).toLowerCase(Locale.ROOT) + ".md").toList();
+        Path docs = Path.of("../../docs");
+        try (Stream<Path> files = Files.walk(docs)) {
+            assertEquals(List.of("README.md", "settings.md"), files.map(file -> docs.relativize(file).toString())
+                    .filter(file -> file.endsWith(".md") && !listed.contains(file)).sorted().toList());
+        }
+        assertTrue(listed.containsAll(List.of("start/introduction.md", "reference/settings.md")));
+    }
+
+    @Test
+    void noTwoPagesHaveTheSameFileName() {
+        List<String> names = list(Manual.shipped(), "contents", "pages").stream().map(page -> page.getString("name")).toList();
+        assertEquals(List.of(), names.stream().filter(name -> Collections.frequency(names, name) > 1).toList());
+    }
+
+    @Test
+    void everyLinkOfAShippedPageFindsItsSection() {
         Manual shipped = Manual.shipped();
         List<String> names = list(shipped, "contents", "pages").stream().map(page -> page.getString("name")).toList();
-        try (Stream<Path> docs = Files.list(Path.of("../../docs"))) {
-            assertEquals(List.of(), docs.map(file -> file.getFileName().toString()).filter(file -> file.endsWith(".md"))
-                    .filter(file -> !names.contains(file.replace(".md", ""))).toList());
-        }
         Pattern link = Pattern.compile("href=\"#/manual/([^\"?]+)\\?section=([^\"]+)\"");
         for (String name : names) {
             link.matcher(html(shipped, name)).results().forEach(found -> assertTrue(
@@ -91,6 +122,10 @@ class ManualTest {
         assertEquals(List.of(), pictures.stream()
                 .filter(path -> Manual.class.getResource(path.replace("/console/" + Manual.PATH, Manual.RESOURCES)) == null)
                 .toList());
+    }
+
+    private static String groupAndName(JsonObject page) {
+        return page.getString("group") + "/" + page.getString("name");
     }
 
     private static String html(Manual from, String name) {

@@ -124,6 +124,18 @@ abstract class ShellTests extends ConsoleTests {
     }
 
     @Test
+    void theManualShowsItsGroupsAndAPageLeadsBackToItsGroup() {
+        open("/manual");
+        assertThat(page.locator(".manual-group h2")).hasText(new String[] {
+            "Start", "Applications", "Storage", "Databases", "Access", "Operate", "Reference", "Internals", "Samples"});
+        page.locator(".manual-group:has([data-section=operate]) a[href='#/manual/upgrading']").click();
+        assertThat(heading()).hasText("Upgrading");
+        link("Operate").click();
+        assertThat(page.locator(".manual-group h2:focus")).hasText("Operate");
+        assertThat(page.locator(".manual-group h2:focus")).isInViewport();
+    }
+
+    @Test
     void theManualsSearchLeadsToTheSection() {
         open("/manual");
         page.getByLabel("Search the manual").fill("poison queue");

@@ -44,11 +44,16 @@ async function contentsView(view) {
   view.root.append(pageHeader({ title: 'Manual', subtitle: 'For the version that this node runs.' }),
     h('div', { class: 'toolbar' }, filter), body);
   await body.reload();
+  showSection(view);
 }
 
-const contents = pages => h('ul', { class: 'manual-contents' }, pages.map(({ name, title, summary }) =>
+const contents = pages => [...new Set(pages.map(page => page.group))].map(group =>
+  h('section', { class: 'manual-group' }, h('h2', { 'data-section': group.toLowerCase() }, group),
+    h('ul', { class: 'manual-contents' }, pages.filter(page => page.group === group).map(pageCard))));
+
+const pageCard = ({ name, title, summary }) =>
   h('li', h('a', { class: 'card', href: href(['manual', name]) }, h('strong', title),
-    h('span', { class: 'muted small' }, summary)))));
+    h('span', { class: 'muted small' }, summary)));
 
 async function results(query) {
   const hits = find((await file('text')).sections, query);
@@ -75,6 +80,8 @@ async function pageView(view) {
         action: button('Show the contents', { href: '#/manual' }) }));
     return;
   }
+  const { group } = pages[position];
+  crumbs.push({ label: group, href: href(['manual'], { section: group.toLowerCase() }) });
   const { title, html } = await file(`pages/${name}`);
   const article = prose(html);
   if (name === API_PAGE) article.append(...await reference());
@@ -88,6 +95,12 @@ async function pageView(view) {
       headings.map(heading => h('a', {
         class: heading.tagName !== 'H2' && 'deeper', href: href(['manual', name], { section: heading.dataset.section }),
       }, heading.textContent)))));
+  showSection(view);
+}
+
+/** Scrolls to the heading that the address names, and focuses it. */
+function showSection(view) {
+  const headings = [...view.root.querySelectorAll('[data-section]')];
   const wanted = headings.find(heading => heading.dataset.section === view.query.section);
   if (wanted && !view.signal.aborted) {
     wanted.tabIndex = -1;
