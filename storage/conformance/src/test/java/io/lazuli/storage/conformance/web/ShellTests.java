@@ -76,9 +76,12 @@ abstract class ShellTests extends ConsoleTests {
 
     private int statusOfFormPost(String site, String action) {
         page.navigate(site);
-        return page.waitForResponse(action, () -> page.evaluate("""
+        int status = page.waitForResponse(action, () -> page.evaluate("""
                 action => document.body.appendChild(Object.assign(document.createElement('form'), { action, method: 'POST' }))
                     .submit()""", action)).status();
+        // An unfinished navigation would interrupt the next one.
+        page.waitForURL(action);
+        return status;
     }
 
     @Test
