@@ -1,8 +1,8 @@
 package io.lazuli.node;
 
 import io.lazuli.kernel.MemberFacts;
-import io.lazuli.kernel.SharedPorts;
 import io.lazuli.kernel.files.SystemErrors;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
@@ -38,7 +38,7 @@ final class NodeLoopbackGuard implements Service {
         if (!Set.of("127.0.0.1", "localhost").contains(node.place().bindHost())) {
             return;
         }
-        Set<Integer> shared = SharedPorts.of(node.config());
+        Set<Integer> shared = PortTable.sharedNumbers(node.config());
         Set<Integer> ports = new TreeSet<>(shared);
         node.endpoints().values().stream().filter(address -> address.contains("://"))
                 .forEach(address -> ports.add(Integer.valueOf(address.substring(address.lastIndexOf(':') + 1))));

@@ -9,9 +9,9 @@ import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.SettingsReader;
-import io.lazuli.kernel.WorkflowPorts;
 import io.lazuli.kernel.config.MovedAddresses;
 import io.lazuli.kernel.files.VoterName;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.service.NodePlace;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -63,7 +63,7 @@ record NodeSettings(
         Ports ports = ports(reader);
         List<HostPort> queueEndpoints = roleQueueEndpoints(reader, roles, new HostPort(host, ports.queue()));
         HostPort nearestGateway = new HostPort(queueEndpoints.isEmpty() ? host : queueEndpoints.getFirst().host(), ports.gateway());
-        HostPort nearestWorkflows = new HostPort(nearestGateway.host(), WorkflowPorts.own(config));
+        HostPort nearestWorkflows = new HostPort(nearestGateway.host(), PortTable.WORKFLOW.number(config));
         return new NodeSettings(
                 cloudName, development, id(reader), Path.of(dataDirectory).toAbsolutePath().normalize(), host, bindHost, roles,
                 reader.stringOrEmpty("lazuli.node.fault-domain"), ports, addresses(reader, "lazuli.join"),

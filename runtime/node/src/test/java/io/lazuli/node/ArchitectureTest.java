@@ -18,15 +18,11 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchRule;
-import io.lazuli.kernel.DatabasePorts;
 import io.lazuli.kernel.DevelopmentMode;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatRange;
-import io.lazuli.kernel.IdentityPorts;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.SettingsException;
-import io.lazuli.kernel.WebDavPorts;
-import io.lazuli.kernel.WorkflowPorts;
 import java.util.List;
 import java.util.Timer;
 import java.util.concurrent.ScheduledExecutorService;
@@ -108,10 +104,10 @@ class ArchitectureTest {
     void commandLineSpeaksOnlyTheAdminApiAndKnowsWhereANodeKeepsItsData() {
         check(noClasses().that().resideInAPackage("io.lazuli.cli..").should().dependOnClassesThat(resideInAPackage(OURS)
                 .and(not(belongToAnyOf(FormatLevel.class, FormatRange.class, NodeId.class, SettingsException.class,
-                        DevelopmentMode.class, WorkflowPorts.class, DatabasePorts.class, IdentityPorts.class, WebDavPorts.class)))
+                        DevelopmentMode.class)))
                 .and(not(resideInAnyPackage("io.lazuli.cli..", "io.lazuli.kernel.files..", "io.lazuli.kernel.config..",
                         "io.lazuli.kernel.pacing..", "io.lazuli.backup..", "io.lazuli.api..", "io.lazuli.packing..",
-                        "io.lazuli.sync..", CLIENT, NET)))));
+                        "io.lazuli.kernel.ports..", "io.lazuli.sync..", CLIENT, NET)))));
     }
 
     @Test

@@ -6,9 +6,9 @@ import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.cli.local.LocalNode;
 import io.lazuli.cli.terminal.CliException;
-import io.lazuli.kernel.DatabasePorts;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.config.ConfigFile;
+import io.lazuli.kernel.ports.Port;
 import io.lazuli.security.ConfiguredAccounts;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -179,9 +179,9 @@ public interface Cloud extends AutoCloseable {
     }
 
     /** A node's own port for SQL databases. All nodes share that of the first. */
-    default HostPort databaseAddress(String nodeId, DatabasePorts port) {
+    default HostPort databaseAddress(String nodeId, Port port) {
         LocalNode node = localNode(nodeId);
-        return new HostPort(node.conf().host(), port.own(ConfigFile.parse(node.confFile()).withOnlyPath("lazuli.ports")));
+        return new HostPort(node.conf().host(), port.number(ConfigFile.parse(node.confFile()).withOnlyPath("lazuli.ports")));
     }
 
     /** What an Azure SDK is given to use this node's services. */

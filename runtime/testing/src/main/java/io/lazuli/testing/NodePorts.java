@@ -1,7 +1,8 @@
 package io.lazuli.testing;
 
 import io.lazuli.cli.local.PortPlan;
-import io.lazuli.kernel.DatabasePorts;
+import io.lazuli.kernel.ports.Port;
+import io.lazuli.kernel.ports.PortTable;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
@@ -20,9 +21,12 @@ final class NodePorts implements AutoCloseable {
     static final String HOST = "127.0.0.1";
     /** Above the ports of clouds of processes, and below those of role instances and of outgoing connections. */
     private static final int FIRST_PORT = 17_000;
-    private static final int BLOCKS = 180;
-    private static final int BLOCK_PORTS = 16;
-    private static final List<String> NAMES = List.copyOf(PortPlan.ports(1, 0).keySet());
+    private static final int PORTS_OF_ALL_BLOCKS = 2_880;
+    /** The order of the table leaves the two ports behind that of chunks free for those that are derived from it. */
+    private static final List<String> NAMES =
+            PortTable.all().stream().filter(port -> !port.equals(PortTable.CONSOLE)).map(Port::name).toList();
+    private static final int BLOCK_PORTS = 1 + NAMES.size();
+    private static final int BLOCKS = PORTS_OF_ALL_BLOCKS / BLOCK_PORTS;
 
     private final Socket claim;
 
@@ -53,32 +57,13 @@ final class NodePorts implements AutoCloseable {
     /** By their names in {@code lazuli.ports}. */
     Map<String, Integer> byName() {
         Map<String, Integer> ports = new LinkedHashMap<>();
-        NAMES.forEach(name -> ports.put(name, of(name)));
+        PortTable.all().stream().filter(port -> port.numbering() != Port.Numbering.DERIVED)
+                .forEach(port -> ports.put(port.name(), of(port.name())));
         return ports;
     }
 
     int of(String name) {
         return claim.getLocalPort() + 1 + NAMES.indexOf(name);
-    }
-
-    /** The last of the block. */
-    int workflow() {
-        return claim.getLocalPort() + BLOCK_PORTS - 1;
-    }
-
-    /** Those before the workflow port. */
-    int database(DatabasePorts port) {
-        return workflow() - (port == DatabasePorts.WRITE ? 2 : 1);
-    }
-
-    /** The one before those of databases. */
-    int identity() {
-        return workflow() - 3;
-    }
-
-    /** The one before that of sign-ins. */
-    int webDav() {
-        return identity() - 1;
     }
 
     boolean contains(int port) {

@@ -1,9 +1,10 @@
 package io.lazuli.testing;
 
-import io.lazuli.kernel.DatabasePorts;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.MasterKey;
 import io.lazuli.kernel.files.MasterKeyFile;
+import io.lazuli.kernel.ports.Port;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.node.NodeRunner;
 import io.lazuli.node.NodeSurroundings;
 import io.lazuli.service.Service;
@@ -61,15 +62,8 @@ final class TestNode {
         lines.add("lazuli.node { id = " + id + ", data-dir = ${" + DataDirectory.HERE + "} }");
         ports.byName().forEach((name, port) -> lines.add("lazuli.ports." + name + " = " + port));
         lines.add("lazuli.ports.shared-gateway = " + first.orElse(this).ports.of("gateway"));
-        lines.add("lazuli.ports.workflow = " + ports.workflow());
-        lines.add("lazuli.ports.shared-workflow = " + first.orElse(this).ports.workflow());
-        lines.add("lazuli.ports.identity = " + ports.identity());
-        lines.add("lazuli.ports.shared-identity = " + first.orElse(this).ports.identity());
-        lines.add("lazuli.ports.webdav = " + ports.webDav());
-        lines.add("lazuli.ports.shared-webdav = " + first.orElse(this).ports.webDav());
-        for (DatabasePorts port : DatabasePorts.values()) {
-            lines.add("lazuli.ports." + port.key() + " = " + ports.database(port));
-            lines.add("lazuli.ports.shared-" + port.key() + " = " + first.orElse(this).ports.database(port));
+        for (Port port : PortTable.numbered(Port.Numbering.FOLLOWING)) {
+            lines.add("lazuli.ports.shared-" + port.name() + " = " + first.orElse(this).ports.of(port.name()));
         }
         first.ifPresent(node -> lines.add("lazuli.join = [\"" + NodePorts.HOST + ":" + node.ports.of("cluster") + "\"]"));
         lines.add(settings);

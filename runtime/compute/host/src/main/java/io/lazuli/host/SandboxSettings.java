@@ -5,7 +5,7 @@ import com.typesafe.config.ConfigList;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import io.lazuli.kernel.SettingsReader;
-import io.lazuli.kernel.SharedPorts;
+import io.lazuli.kernel.ports.PortTable;
 import java.io.File;
 import java.util.List;
 import java.util.Set;
@@ -27,7 +27,7 @@ public record SandboxSettings(String program, List<String> readOnly, List<String
         Set<String> hidden = new TreeSet<>(paths(reader, "hidden"));
         config.getObject("lazuli").forEach((key, value) -> collect(value, !PUBLIC_KEYS.contains(key), hidden));
         return new SandboxSettings(reader.string("program"), paths(reader, "read-only"), List.copyOf(hidden),
-                !SharedPorts.of(config).isEmpty());
+                !PortTable.sharedNumbers(config).isEmpty());
     }
 
     private static List<String> paths(SettingsReader reader, String key) {

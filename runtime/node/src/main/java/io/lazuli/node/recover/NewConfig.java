@@ -13,6 +13,7 @@ import io.lazuli.kernel.config.MovedAddresses;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.kernel.files.MasterKeyFile;
+import io.lazuli.kernel.ports.PortTable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -57,8 +58,13 @@ record NewConfig(Optional<Path> oldFile, String cloudName, Config cloud, Map<Str
             Config known = old.withFallback(ConfigFactory.defaultReferenceUnresolved())
                     .resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
             String name = newName(known);
-            Config cloud = !second ? old
-                    : old.withoutPath("lazuli.backup").withoutPath("lazuli.identity.url").withoutPath("lazuli.webdav.url");
+            Config cloud = old;
+            if (second) {
+                cloud = cloud.withoutPath("lazuli.backup");
+                for (String key : PortTable.publicUrlKeys()) {
+                    cloud = cloud.withoutPath(key);
+                }
+            }
             // The old nodes' certificates are not those of the new node, and their places may be gone.
             boolean lostTls = !cloud.withoutPath("lazuli.tls").equals(cloud);
             cloud = cloud.withoutPath("lazuli.tls");

@@ -9,10 +9,10 @@ import io.lazuli.cluster.voters.Replicas;
 import io.lazuli.kernel.CloudClock;
 import io.lazuli.kernel.FormatWatch;
 import io.lazuli.kernel.config.MovedAddresses;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.tls.CloudTls;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.NodePlace;
-import io.lazuli.service.Port;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.periodic.Periodic;
@@ -27,7 +27,7 @@ public final class NodeCluster implements Service {
 
     @Override
     public Descriptor describe() {
-        return Descriptor.named("cluster").listeningOn(Port.betweenNodes("cluster", 25_520));
+        return Descriptor.named("cluster").listeningOn(PortTable.CLUSTER);
     }
 
     @Override

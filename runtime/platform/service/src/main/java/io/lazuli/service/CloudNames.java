@@ -1,6 +1,7 @@
 package io.lazuli.service;
 
 import com.typesafe.config.Config;
+import io.lazuli.kernel.ports.PortTable;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -12,8 +13,8 @@ import org.apache.pekko.actor.typed.ActorSystem;
 /** The host names under which people reach the cloud itself. A role on one of them would get its cookies, or pass for it. */
 public final class CloudNames {
 
-    private static final List<String> URL_KEYS = List.of("lazuli.identity.url", "lazuli.webdav.url",
-            "lazuli.admin.console-origins", "lazuli.admin.public-urls");
+    private static final List<String> URL_KEYS = Stream.concat(PortTable.publicUrlKeys().stream(),
+            Stream.of("lazuli.admin.console-origins", "lazuli.admin.public-urls")).toList();
     private static final String CUSTOM_DOMAINS = "lazuli.http.custom-domains";
     private static final Pattern HOST_OF_URL = Pattern.compile("(?i)https?://([a-z0-9._-]+)");
 

@@ -1,6 +1,7 @@
 package io.lazuli.service;
 
 import io.lazuli.api.backup.ItemKind;
+import io.lazuli.kernel.ports.Port;
 import io.lazuli.service.usage.Meter;
 import java.util.List;
 import java.util.Optional;

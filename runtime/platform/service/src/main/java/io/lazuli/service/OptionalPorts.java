@@ -2,6 +2,7 @@ package io.lazuli.service;
 
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.HostPort;
+import io.lazuli.kernel.ports.Port;
 import io.lazuli.service.periodic.Periodic;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;

@@ -3,13 +3,15 @@ package io.lazuli.service;
 import com.typesafe.config.Config;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.kernel.ports.Port;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.tls.TlsSettings;
 import java.util.Optional;
 
 /** The port at which other nodes' gateways reach the web instances of a node. Only nodes that speak TLS have it. */
 public final class RelayPort {
 
-    public static final Port PORT = Port.betweenNodes("instances", 26_051).derivedBy(RelayPort::number);
+    public static final Port PORT = PortTable.INSTANCES.derivedBy(RelayPort::number);
 
     private RelayPort() {}
 

@@ -1,6 +1,8 @@
 package io.lazuli.service;
 
 import io.lazuli.kernel.Asking;
+import io.lazuli.kernel.ports.Port;
+import io.lazuli.net.tls.PortAddresses;
 import io.lazuli.service.periodic.Periodic;
 import io.lazuli.service.periodic.PeriodicActor;
 import java.time.Duration;
@@ -90,7 +92,7 @@ public final class ServiceHost {
     Map<String, String> endpoints() {
         return services.stream().flatMap(service -> service.describe().ports().stream())
                 .filter(port -> port.number(core.config()) != 0)
-                .collect(Collectors.toMap(Port::name, port -> port.address(core.place().host(), core.config())));
+                .collect(Collectors.toMap(Port::name, port -> PortAddresses.own(port, core.place().host(), core.config())));
     }
 
     /** See {@link ServiceContext#closeBeforeActors}. */

@@ -13,6 +13,8 @@ import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.SettingsReader;
 import io.lazuli.kernel.config.ConsolePort;
+import io.lazuli.kernel.ports.Port;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.listen.ClientPorts;
 import io.lazuli.security.AccountKeys;
 import io.lazuli.security.StorageService;
@@ -21,7 +23,6 @@ import io.lazuli.security.identity.BrowserSignIn;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
 import io.lazuli.service.NodePlace;
-import io.lazuli.service.Port;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.Steps;
@@ -43,9 +44,9 @@ import org.slf4j.LoggerFactory;
 public final class NodeAdmin implements Service {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeAdmin.class);
-    private static final Port ADMIN = Port.http("admin", 10_080);
+    private static final Port ADMIN = PortTable.ADMIN;
     /** The same again, for browsers that refuse the first port. */
-    static final Port CONSOLE = Port.http("console", 10_081).derivedBy(NodeAdmin::consolePort);
+    static final Port CONSOLE = PortTable.CONSOLE.derivedBy(NodeAdmin::consolePort);
     private static final String UPLOADS = "lazuli.admin.upload-directory";
     private static final long BIND_TIMEOUT_MILLIS = 10_000;
     private static final Duration SIGN_OUT_RETRY = Duration.ofSeconds(2);

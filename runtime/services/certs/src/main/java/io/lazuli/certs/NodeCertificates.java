@@ -1,8 +1,8 @@
 package io.lazuli.certs;
 
 import io.lazuli.api.certs.CertificateApi;
-import io.lazuli.kernel.DatabasePorts;
 import io.lazuli.kernel.MemberFacts;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.certificate.Certificates;
 import io.lazuli.net.client.TrustFiles;
 import io.lazuli.net.tls.CloudTls;
@@ -61,7 +61,7 @@ public final class NodeCertificates implements Service {
     /** Present if the node's roles reach databases by a port on loopback. */
     private static Optional<X509Certificate> loopbackRoot(ServiceContext node, CloudTls tls) {
         boolean served = node.place().hasRole(MemberFacts.EDGE)
-                && TlsMode.ofPort(node.config(), DatabasePorts.WRITE.key()) == TlsMode.REQUIRED;
+                && TlsMode.ofPort(node.config(), PortTable.DATABASE.name()) == TlsMode.REQUIRED;
         return served ? Optional.of(tls.loopbackAuthority().root()) : Optional.empty();
     }
 

@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.cli.local.PortPlan;
+import io.lazuli.kernel.ports.Port;
 import io.lazuli.meter.price.PriceSheet;
 import io.lazuli.meter.price.PriceUnit;
 import io.lazuli.node.Services;
 import io.lazuli.service.Descriptor;
-import io.lazuli.service.Port;
 import io.lazuli.service.RowKind;
 import io.lazuli.service.RowKind.Lifetime;
 import io.lazuli.service.Service;

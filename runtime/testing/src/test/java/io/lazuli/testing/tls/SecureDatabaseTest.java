@@ -11,7 +11,8 @@ import io.lazuli.database.proxy.DatabaseEdge;
 import io.lazuli.database.proxy.DatabaseEndpoint;
 import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.Blocking;
-import io.lazuli.kernel.DatabasePorts;
+import io.lazuli.kernel.ports.Port;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.certificate.KeyStores;
 import io.lazuli.net.client.TrustFiles;
 import io.lazuli.service.Descriptor;
@@ -83,7 +84,7 @@ class SecureDatabaseTest {
         @Override
         public void start(ServiceContext node) {
             if (node.place().id().value().equals("node-1")) {
-                forRoles = DatabaseEndpoint.forRoles(node, DatabasePorts.WRITE);
+                forRoles = DatabaseEndpoint.forRoles(node, PortTable.DATABASE);
                 rootsOfRoles = TrustFiles.in(node.place().directory()).bundle();
             }
         }
@@ -99,7 +100,7 @@ class SecureDatabaseTest {
             return new Socket() {
                 @Override
                 public void connect(SocketAddress address, int timeoutMillis) throws IOException {
-                    super.connect(connected ? new InetSocketAddress(HOST, port("node-3", DatabasePorts.WRITE)) : address,
+                    super.connect(connected ? new InetSocketAddress(HOST, port("node-3", PortTable.DATABASE)) : address,
                             timeoutMillis);
                     connected = true;
                 }
@@ -135,7 +136,7 @@ class SecureDatabaseTest {
         cloud = TestCloud.startWith(() -> List.of(new RoleView()), 3, SecureCloud.in(ca, 3).settings(),
                 "lazuli.tls { nodes = required, database = required }",
                 "lazuli.store.max-groups = 1", "lazuli.ports.shared-database-read = " + stranger.getLocalPort());
-        for (int unused : List.of(port("node-1", DatabasePorts.WRITE), SecureCloud.port(cloud, "node-1", "chunk") + 2)) {
+        for (int unused : List.of(port("node-1", PortTable.DATABASE), SecureCloud.port(cloud, "node-1", "chunk") + 2)) {
             assertThrows(ConnectException.class, () -> new Socket(HOST, unused).close());
         }
         AdminClient admin = cloud.admin().impatient(Await.PATIENCE);
@@ -149,10 +150,10 @@ class SecureDatabaseTest {
         for (String node : cloud.nodeIds()) {
             assertEquals(1, execute(node, "create table \"" + node + "\" as select 1"));
         }
-        Await.until("a standby has the tables", () -> holds(DatabasePorts.READ,
+        Await.until("a standby has the tables", () -> holds(PortTable.DATABASE_READ,
                 "select pg_is_in_recovery() and count(*) = 3 from pg_tables where tablename like 'node-%'"));
         assertEquals("28000",
-                assertThrows(SQLException.class, () -> connect("node-2", DatabasePorts.WRITE, "&sslmode=disable")).getSQLState());
+                assertThrows(SQLException.class, () -> connect("node-2", PortTable.DATABASE, "&sslmode=disable")).getSQLState());
     }
 
     @Test
@@ -175,13 +176,13 @@ class SecureDatabaseTest {
         Await.until("the edges know each other", () -> Blocking.await(Asking.<DatabaseEdge.Cancel, DatabaseEdge.Cancelled>askAll(
                 DatabaseEdge.SERVICE_KEY, replyTo -> new DatabaseEdge.Cancel("", replyTo), Await.PATIENCE,
                 cloud.system("node-3"))).size() == 3);
-        try (Connection session = connect("node-2", DatabasePorts.WRITE, "&socketFactory=" + CancelElsewhere.class.getName());
+        try (Connection session = connect("node-2", PortTable.DATABASE, "&socketFactory=" + CancelElsewhere.class.getName());
                 Statement statement = session.createStatement()) {
             CompletableFuture<SQLException> ended = CompletableFuture.supplyAsync(
                     () -> assertThrows(SQLException.class, () -> statement.execute("select pg_sleep(60)")),
                     Thread::startVirtualThread);
             Await.until("the query runs",
-                    () -> holds(DatabasePorts.WRITE, "select count(*) = 1 from pg_stat_activity where wait_event = 'PgSleep'"));
+                    () -> holds(PortTable.DATABASE, "select count(*) = 1 from pg_stat_activity where wait_event = 'PgSleep'"));
             statement.cancel();
             assertEquals("57014", ended.join().getSQLState());
             assertTrue(statement.execute("select 1"));
@@ -231,12 +232,12 @@ class SecureDatabaseTest {
     }
 
     private static int execute(String node, String sql) throws SQLException {
-        try (Connection writer = connect(node, DatabasePorts.WRITE, ""); Statement statement = writer.createStatement()) {
+        try (Connection writer = connect(node, PortTable.DATABASE, ""); Statement statement = writer.createStatement()) {
             return statement.executeUpdate(sql);
         }
     }
 
-    private static boolean holds(DatabasePorts port, String condition) {
+    private static boolean holds(Port port, String condition) {
         try (Connection session = connect("node-3", port, ""); Statement statement = session.createStatement();
                 ResultSet rows = statement.executeQuery(condition)) {
             return rows.next() && rows.getBoolean(1);
@@ -245,12 +246,12 @@ class SecureDatabaseTest {
         }
     }
 
-    private static Connection connect(String node, DatabasePorts port, String options) throws SQLException {
+    private static Connection connect(String node, Port port, String options) throws SQLException {
         return DriverManager.getConnection("jdbc:postgresql://" + cloud.databaseAddress(node, port)
                 + "/shop?sslmode=verify-full&sslrootcert=" + ca.resolve("ca.pem") + options, login.user(), login.password());
     }
 
-    private static int port(String node, DatabasePorts port) {
+    private static int port(String node, Port port) {
         return cloud.databaseAddress(node, port).port();
     }
 }

@@ -12,7 +12,6 @@ import io.lazuli.api.Target;
 import io.lazuli.api.View;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 
 /** The state of the cloud as a whole. */
@@ -87,12 +86,11 @@ public final class StatusApi {
             Map<String, String> endpoints, List<String> warnings, @Omittable Room room) {
 
         private static final String EDGE = "edge";
-        private static final Set<String> FOR_CLIENTS = Set.of("blob", "queue", "table", "workflow", "database", "database-read",
-                "admin", "console", "gateway", "identity", "webdav");
 
+        /** The address of a port between nodes has no scheme. */
         private Node forClients() {
             Map<String, String> open = new TreeMap<>(endpoints);
-            open.keySet().retainAll(FOR_CLIENTS);
+            open.values().removeIf(address -> !address.contains("://"));
             return new Node(id, 0, state, List.of(EDGE), "", 0, open, List.of(), null);
         }
     }

@@ -1,19 +1,16 @@
 package io.lazuli.net.listen;
 
 import com.typesafe.config.Config;
+import io.lazuli.kernel.ports.Port;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.tls.CloudTls;
 import io.lazuli.net.tls.TlsMode;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** What protects each port for clients, during one life of a node. Any thread. */
 public final class ClientPorts implements AutoCloseable {
-
-    /** Those that roles or the console use. */
-    private static final Set<String> WITH_LOOPBACK =
-            Set.of("blob", "queue", "table", "gateway", "workflow", "database", "database-read");
 
     private final Config config;
     private final CloudTls tls;
@@ -28,10 +25,10 @@ public final class ClientPorts implements AutoCloseable {
     public PortSecurity of(String port) {
         return ports.computeIfAbsent(port, name -> {
             TlsMode mode = TlsMode.ofPort(config, name);
+            boolean withLoopback = PortTable.named(name).filter(row -> row.has(Port.Trait.LOOPBACK)).isPresent();
             return new PortSecurity(mode, Optional.of(tls.certificates()).filter(any -> mode != TlsMode.OFF),
                     tls.settings().limits(),
-                    mode == TlsMode.REQUIRED && WITH_LOOPBACK.contains(name) ? Optional.of(new LoopbackPort())
-                    : Optional.empty());
+                    mode == TlsMode.REQUIRED && withLoopback ? Optional.of(new LoopbackPort()) : Optional.empty());
         });
     }
 

@@ -3,6 +3,8 @@ package io.lazuli.net.tls;
 import com.typesafe.config.Config;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.kernel.ports.Port;
+import io.lazuli.kernel.ports.PortTable;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -19,23 +21,18 @@ public enum TlsMode {
     /**
      * That of a port. The configuration may lack the defaults.
      *
-     * @param port the last part of its key {@code lazuli.ports.NAME}, or {@code console}
+     * @param port its name in the {@link PortTable}, or the last part of a key {@code lazuli.tls.KEY}
      * @throws SettingsException if a value is none of the three
      */
     public static TlsMode ofPort(Config config, String port) {
-        String key = switch (port) {
-            case "blob", "queue", "table" -> "storage";
-            case "console" -> "admin";
-            case "database-read" -> "database";
-            default -> port;
-        };
+        String key = PortTable.named(port).map(Port::tlsKey).orElse(port);
         return read(config, key).or(() -> read(config, "clients")).orElse(OFF);
     }
 
-    /** Of the addresses of a port. Outside development mode WebDAV takes no plain requests, whatever its mode. */
-    public static String schemeOf(Config config, String port) {
+    /** The scheme of the addresses of an HTTP port. */
+    public static String schemeOf(Config config, Port port) {
         boolean production = config.hasPath("lazuli.mode") && !config.getString("lazuli.mode").equals("development");
-        return (port.equals("webdav") && production ? REQUIRED : ofPort(config, port)).scheme();
+        return (port.has(Port.Trait.HTTPS_IN_PRODUCTION) && production ? REQUIRED : ofPort(config, port.tlsKey())).scheme();
     }
 
     /** Empty if the key says nothing. */

@@ -5,6 +5,8 @@ import com.typesafe.config.ConfigException;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.SettingsReader;
 import io.lazuli.kernel.files.DataDirectory;
+import io.lazuli.kernel.ports.Port;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.certificate.CaDirectory;
 import io.lazuli.net.certificate.IdentityFiles;
 import java.nio.file.InvalidPathException;
@@ -13,6 +15,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * {@code lazuli.tls}, which {@code reference.conf} explains. All paths are absolute.
@@ -32,7 +35,9 @@ public record TlsSettings(
         SettingsReader keys = new SettingsReader(config).under("lazuli.tls");
         Optional<Path> directory = path(config, "lazuli.tls.directory");
         Map<String, TlsMode> modes = new LinkedHashMap<>();
-        List.of("storage", "admin", "metrics", "gateway", "workflow", "database", "identity", "webdav")
+        // The port of metrics has no row in the table. Reports show its mode in the third place.
+        Stream.concat(Stream.of("storage", "admin", "metrics"),
+                        PortTable.all().stream().filter(Port::isForClients).map(Port::tlsKey))
                 .forEach(key -> modes.put(key, TlsMode.ofPort(config, key)));
         TlsSettings settings = new TlsSettings(modes, TlsMode.read(config, "nodes"), authoritiesOf(config),
                 identity(config, config, "lazuli.tls.node.")
@@ -50,7 +55,8 @@ public record TlsSettings(
         modes.forEach((key, mode) -> {
             boolean ordered = key.equals("gateway") && !text(config, "lazuli.tls.acme.directory").isBlank();
             // A file that has switched off all other ports one by one stays valid.
-            boolean inherited = (key.equals("database") || key.equals("webdav")) && TlsMode.read(config, key).isEmpty();
+            boolean inherited = TlsMode.read(config, key).isEmpty()
+                    && PortTable.all().stream().anyMatch(port -> port.tlsKey().equals(key) && !port.has(Port.Trait.CHECKED_TLS));
             if (mode != TlsMode.OFF && !hasCertificates && !ordered && !inherited) {
                 throw keys.wrong(key,
                         "is " + mode.word() + ", but neither lazuli.tls.directory nor lazuli.tls.certificates is set");

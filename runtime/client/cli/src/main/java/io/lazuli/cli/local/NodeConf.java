@@ -4,17 +4,16 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.cli.terminal.CliException;
-import io.lazuli.kernel.DatabasePorts;
 import io.lazuli.kernel.DevelopmentMode;
-import io.lazuli.kernel.IdentityPorts;
 import io.lazuli.kernel.SettingsException;
-import io.lazuli.kernel.WebDavPorts;
-import io.lazuli.kernel.WorkflowPorts;
 import io.lazuli.kernel.config.ConfigFile;
 import io.lazuli.kernel.config.ConsolePort;
 import io.lazuli.kernel.config.MovedAddresses;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.kernel.ports.Port;
+import io.lazuli.kernel.ports.PortTable;
+import io.lazuli.net.tls.PortAddresses;
 import io.lazuli.net.tls.TlsMode;
 import io.lazuli.net.tls.TlsSettings;
 import java.io.IOException;
@@ -27,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * What the command line needs to know of a node's {@code node.conf}. It is written once, when the node is added, and
@@ -36,11 +34,7 @@ import java.util.stream.Stream;
  * @param dataDirectory {@code lazuli.node.data-dir} as it is written; see {@link DataDirectory#locate}
  * @param join cluster addresses that the node asks besides those that it is started with
  * @param ports by name: blob, queue, table, admin, gateway, cluster, raft, chunk
- * @param workflowPort its own, which is in no plan because it may be taken
- * @param sharedWorkflowPort that the nodes of this machine have together; 0 if they have none
- * @param databasePort that clients are told
- * @param signIn the ports of the issuer, and its address if one is set
- * @param drives the port of WebDAV
+ * @param followingPorts by name; they are in no plan because they may be taken
  * @param sharedGatewayPort that the nodes of this machine have together; 0 if this node has none
  * @param adminToken what requests to the management API must carry
  * @param moved the entries of {@code lazuli.cloud.moved}
@@ -49,19 +43,15 @@ import java.util.stream.Stream;
 public record NodeConf(
         String id, String dataDirectory, String host, List<String> roles, List<String> join, Map<String, Integer> ports,
         int sharedGatewayPort, Optional<String> adminToken, List<String> moved, boolean development, Tls tls,
-        int workflowPort, int sharedWorkflowPort, int databasePort, SignIn signIn, Drives drives, Secured secured) {
+        Map<String, FollowingPort> followingPorts, Secured secured) {
 
     /** Beside the files of a recovered cloud's nodes, which include it: the cloud's name, accounts and settings. */
     public static final String CLOUD_FILE = "cloud.conf";
 
     static final String FILE = "node.conf";
     private static final String SHARED_GATEWAY = "lazuli.ports.shared-gateway";
-    private static final String IDENTITY_URL = "lazuli.identity.url";
-    private static final String WEBDAV_URL = "lazuli.webdav.url";
     /** Up to so many nodes {@code lazuli.cluster.expected-nodes} changes nothing. */
     private static final int FEW_NODES = 8;
-    /** Ports that speak no HTTP. */
-    private static final List<String> BETWEEN_NODES = List.of("cluster", "raft", "chunk");
 
     /**
      * What {@code lazuli.tls} says.
@@ -72,27 +62,23 @@ public record NodeConf(
     public record Tls(Map<String, TlsMode> modes, boolean betweenNodes, Optional<Path> ca) {
 
         static Tls of(Config config) {
-            return new Tls(Stream.concat(PortPlan.ports(1, 0).keySet().stream(), Stream.of("workflow", "identity"))
-                    .filter(port -> !BETWEEN_NODES.contains(port))
-                    .collect(Collectors.toMap(port -> port, port -> TlsMode.ofPort(config, port))),
+            return new Tls(PortTable.all().stream().filter(port -> port.has(Port.Trait.CHECKED_TLS))
+                    .collect(Collectors.toMap(Port::name, port -> TlsMode.ofPort(config, port.name()))),
                     TlsSettings.isBetweenNodes(config), TlsSettings.authoritiesOf(config));
         }
     }
 
-    /** @param sharedPort 0 if the nodes of this machine share none */
-    public record SignIn(int port, int sharedPort, String url) {
+    /** The node's own address at a following port, and the number and address that clients are given. */
+    public record FollowingPort(String ownUrl, int advertisedNumber, String advertisedUrl) {
 
-        static SignIn of(Config config) {
-            return new SignIn(IdentityPorts.own(config), IdentityPorts.shared(config), config.getString(IDENTITY_URL));
-        }
-    }
-
-    /** @param url the address that devices are told, if one is set */
-    public record Drives(String scheme, int port, int advertisedPort, String url) {
-
-        static Drives of(Config config) {
-            return new Drives(TlsMode.schemeOf(config, "webdav"), WebDavPorts.own(config), WebDavPorts.advertised(config),
-                    config.getString(WEBDAV_URL));
+        static Map<String, FollowingPort> allOf(Config config) {
+            String host = config.getString("lazuli.node.host");
+            Map<String, FollowingPort> ports = new LinkedHashMap<>();
+            for (Port port : PortTable.numbered(Port.Numbering.FOLLOWING)) {
+                ports.put(port.name(), new FollowingPort(PortAddresses.own(port, host, config), port.advertised(config),
+                        PortAddresses.advertised(port, host, config)));
+            }
+            return ports;
         }
     }
 
@@ -115,6 +101,7 @@ public record NodeConf(
         roles = List.copyOf(roles);
         join = List.copyOf(join);
         ports = Map.copyOf(ports);
+        followingPorts = Map.copyOf(followingPorts);
     }
 
     /** Where the command line sends the token. */
@@ -138,29 +125,19 @@ public record NodeConf(
     /** By name, as the cloud's own status shows them. */
     public Map<String, String> endpoints() {
         Map<String, String> endpoints = new LinkedHashMap<>();
-        for (String name : PortPlan.ports(1, 0).keySet()) {
-            endpoints.put(name, BETWEEN_NODES.contains(name) ? host + ":" + ports.get(name) : url(name));
+        for (Port port : PortTable.all()) {
+            String name = port.name();
+            if (port.numbering() == Port.Numbering.PLANNED) {
+                endpoints.put(name, port.isHttp() ? url(name) : host + ":" + ports.get(name));
+            } else if (port.numbering() == Port.Numbering.FOLLOWING && port.isHttp()) {
+                endpoints.put(name, following(port).ownUrl());
+            }
         }
-        endpoints.put("workflow", scheme("workflow") + "://" + host + ":" + workflowPort);
-        endpoints.put("identity", scheme("identity") + "://" + host + ":" + signIn.port());
-        endpoints.put("webdav", drives.scheme() + "://" + host + ":" + drives.port());
         return endpoints;
     }
 
-    /** Where devices mount containers. */
-    public String webDavUrl() {
-        return !drives.url().isEmpty() ? drives.url() : drives.scheme() + "://" + host + ":" + drives.advertisedPort();
-    }
-
-    /** Where people and programs sign in. */
-    public String signInUrl() {
-        return !signIn.url().isEmpty() ? signIn.url()
-                : scheme("identity") + "://" + host + ":" + (signIn.sharedPort() == 0 ? signIn.port() : signIn.sharedPort());
-    }
-
-    /** The one address that an SDK is given. */
-    public String workflowUrl() {
-        return scheme("workflow") + "://" + host + ":" + (sharedWorkflowPort == 0 ? workflowPort : sharedWorkflowPort);
+    public FollowingPort following(Port port) {
+        return followingPorts.get(port.name());
     }
 
     private String url(String port) {
@@ -181,8 +158,6 @@ public record NodeConf(
             defaults.put("lazuli.node.id", directory.getFileName().toString());
             defaults.put("lazuli.node.host", "127.0.0.1");
             defaults.put("lazuli.admin.token", "");
-            defaults.put(IDENTITY_URL, "");
-            defaults.put(WEBDAV_URL, "");
             defaults.put("lazuli.mode", "development");
             defaults.put("lazuli.node.roles", List.of("storage", "compute", "edge"));
             defaults.put("lazuli.node.data-dir", directory.toString());
@@ -201,8 +176,7 @@ public record NodeConf(
                     config.getStringList("lazuli.node.roles"), config.getStringList("lazuli.join"), ports, shared,
                     Optional.of(config.getString("lazuli.admin.token")).filter(token -> !token.isBlank()),
                     config.getStringList(MovedAddresses.KEY), config.getString("lazuli.mode").equals("development"),
-                    Tls.of(config), WorkflowPorts.own(config), WorkflowPorts.shared(config),
-                    DatabasePorts.WRITE.advertised(config), SignIn.of(config), Drives.of(config),
+                    Tls.of(config), FollowingPort.allOf(config),
                     new Secured(DevelopmentMode.isSecured(config), DevelopmentMode.accountKey(config)));
         } catch (ConfigException | SettingsException e) {
             throw new CliException("cannot use " + file + ": " + e.getMessage());

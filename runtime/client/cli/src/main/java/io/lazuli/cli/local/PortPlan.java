@@ -1,5 +1,7 @@
 package io.lazuli.cli.local;
 
+import io.lazuli.kernel.ports.Port;
+import io.lazuli.kernel.ports.PortTable;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -19,22 +21,16 @@ public final class PortPlan {
     /** The highest port of the last node must stay below 65536. */
     public static final int MAX_OFFSET = 30_000;
 
-    private static final int DISTANCE = 100;
+    private static final int DISTANCE = Port.NODE_DISTANCE;
 
     private PortPlan() {}
 
     /** Ports by name for node {@code number} (from 1). */
     public static Map<String, Integer> ports(int number, int offset) {
         Map<String, Integer> ports = new LinkedHashMap<>();
-        ports.put("blob", 10_000);
-        ports.put("queue", 10_001);
-        ports.put("table", 10_002);
-        ports.put("admin", 10_080);
-        ports.put("gateway", 10_088);
-        ports.put("cluster", 25_520);
-        ports.put("raft", 26_000);
-        ports.put("chunk", 26_050);
-        ports.replaceAll((name, port) -> port + DISTANCE * (number - 1) + offset);
+        for (Port port : PortTable.numbered(Port.Numbering.PLANNED)) {
+            ports.put(port.name(), port.usualNumber() + DISTANCE * (number - 1) + offset);
+        }
         return ports;
     }
 

@@ -21,7 +21,7 @@ import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.DataDisk;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.MemberFacts;
-import io.lazuli.kernel.WorkflowPorts;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.client.TrustFiles;
 import io.lazuli.net.listen.ClientPorts;
 import io.lazuli.net.listen.LoopbackPort;
@@ -103,7 +103,7 @@ public final class NodeRoles implements Service {
 
     /** Where TLS is required, roles speak plain HTTP only to their own node, on loopback. */
     private static String url(ServiceContext node, String port, HostPort endpoint) {
-        int number = port.equals("workflow") ? WorkflowPorts.own(node.config()) : node.config().getInt("lazuli.ports." + port);
+        int number = PortTable.named(port).orElseThrow().number(node.config());
         boolean own = node.place().hasRole(MemberFacts.EDGE) && endpoint.equals(new HostPort(node.place().host(), number));
         Optional<LoopbackPort> loopback = own ? node.require(ClientPorts.class).of(port).loopback() : Optional.empty();
         return loopback.map(plain -> ConnectionString.root("http", LoopbackPort.HOST, plain.number())).orElseGet(

@@ -17,6 +17,8 @@ import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.WebUrls;
 import io.lazuli.kernel.DevelopmentMode;
 import io.lazuli.kernel.MemberFacts;
+import io.lazuli.kernel.ports.Port;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.listen.ClientPorts;
 import io.lazuli.net.listen.PortSecurity;
 import io.lazuli.net.tls.CloudTls;
@@ -27,7 +29,6 @@ import io.lazuli.security.identity.ManagedIdentities;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
 import io.lazuli.service.NodePlace;
-import io.lazuli.service.Port;
 import io.lazuli.service.RelayPort;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
@@ -44,7 +45,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 /** The gateway of an edge node, and what the management API sees of it. It listens when it knows the routes. */
 public final class NodeGateway implements Service {
 
-    private static final Port PORT = Port.http("gateway", 10_088);
+    private static final Port PORT = PortTable.GATEWAY;
     private static final long START_TIMEOUT_MILLIS = 60_000;
     private static final int HTTP_PORT = 80;
     private static final int HTTPS_PORT = 443;

@@ -1,8 +1,8 @@
 package io.lazuli.cluster.voters;
 
 import io.lazuli.kernel.MemberFacts;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.service.Descriptor;
-import io.lazuli.service.Port;
 import io.lazuli.service.RowKind;
 import io.lazuli.service.RowKind.Lifetime;
 import io.lazuli.service.Service;
@@ -20,7 +20,7 @@ public final class NodeReplicas implements Service {
     @Override
     public Descriptor describe() {
         return Descriptor.named("replicas").onlyOn(MemberFacts.STORAGE)
-                .listeningOn(Port.betweenNodes("raft", 26_000), Port.betweenNodes("chunk", 26_050))
+                .listeningOn(PortTable.RAFT, PortTable.CHUNK)
                 .storing(Stream.of("groups", "formats", "retirements", "digests", "holds")
                         .map(name -> RowKind.notBackedUp(PartitionKind.MAP, name, Lifetime.CLOUD, OWN_STATE))
                         .toArray(RowKind[]::new));

@@ -5,8 +5,8 @@ import io.lazuli.database.model.Databases;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.ExtraLogin;
 import io.lazuli.database.proxy.DatabaseEndpoint;
-import io.lazuli.kernel.DatabasePorts;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.client.TrustFiles;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.databases.DatabaseBindings;
@@ -45,7 +45,7 @@ record CatalogBindings(ServiceContext node) implements DatabaseBindings {
     public CompletionStage<Optional<Login>> login(String project, String name, String login) {
         return CompletableFuture.supplyAsync(() -> find(project, name, login).map(database -> {
             Databases.Logins logins = catalog().logins(database.id(), login);
-            DatabaseEndpoint endpoint = DatabaseEndpoint.forRoles(node, DatabasePorts.WRITE);
+            DatabaseEndpoint endpoint = DatabaseEndpoint.forRoles(node, PortTable.DATABASE);
             return new Login(endpoint.host(), endpoint.port(), Definition.login(name, login, logins.activeIndex()),
                     logins.passwords().get(logins.activeIndex()), endpoint.requiresTls() ? tlsParameters() : Map.of());
         }), WAITING);

@@ -9,9 +9,9 @@ import io.lazuli.database.model.SeededDatabases;
 import io.lazuli.database.model.ServerSetting;
 import io.lazuli.database.model.Supervisors;
 import io.lazuli.database.routes.DatabaseRoutes;
-import io.lazuli.kernel.DatabasePorts;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.tls.TlsMode;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
@@ -74,8 +74,8 @@ public final class NodeDatabases implements Service {
 
     private static DatabaseApi.Address address(Config config, String host) {
         return new DatabaseApi.Address(host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host,
-                DatabasePorts.WRITE.advertised(config), DatabasePorts.READ.advertised(config),
-                TlsMode.ofPort(config, DatabasePorts.WRITE.key()).word());
+                PortTable.DATABASE.advertised(config), PortTable.DATABASE_READ.advertised(config),
+                TlsMode.ofPort(config, PortTable.DATABASE.name()).word());
     }
 
     private record Retiring(NodeIntentSync nodes) implements Hooks.Retire {

@@ -1,6 +1,6 @@
 package io.lazuli.database.proxy;
 
-import io.lazuli.kernel.DatabasePorts;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.listen.RefusalLog;
 import java.nio.charset.StandardCharsets;
 import java.security.SecureRandom;
@@ -33,7 +33,7 @@ final class Cancels {
     private final SecureRandom random = new SecureRandom();
     private final Map<String, Target> targets = new ConcurrentHashMap<>();
     private final Semaphore searches = new Semaphore(MAX_SEARCHES);
-    private final RefusalLog log = new RefusalLog(DatabasePorts.WRITE.key());
+    private final RefusalLog log = new RefusalLog(PortTable.DATABASE.name());
     private final Function<String, CompletionStage<Boolean>> otherEdges;
 
     /** @param otherEdges runs {@link #atThisEdge} on them, within a time limit */

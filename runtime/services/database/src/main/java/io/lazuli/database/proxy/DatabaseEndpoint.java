@@ -1,10 +1,11 @@
 package io.lazuli.database.proxy;
 
-import io.lazuli.kernel.DatabasePorts;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.kernel.ports.Port;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.listen.ClientPorts;
 import io.lazuli.net.listen.LoopbackPort;
 import io.lazuli.net.tls.TlsMode;
@@ -25,11 +26,11 @@ public record DatabaseEndpoint(String host, int port, boolean requiresTls) {
      *
      * @throws SettingsException if the configured endpoint is malformed
      */
-    public static DatabaseEndpoint forRoles(ServiceContext node, DatabasePorts port) {
+    public static DatabaseEndpoint forRoles(ServiceContext node, Port port) {
         if (node.place().hasRole(MemberFacts.EDGE)) {
-            return node.require(ClientPorts.class).of(port.key()).loopback()
+            return node.require(ClientPorts.class).of(port.name()).loopback()
                     .map(loopback -> new DatabaseEndpoint(LoopbackPort.HOST, loopback.number(), false))
-                    .orElseGet(() -> at(node, port, node.place().host(), port.own(node.config())));
+                    .orElseGet(() -> at(node, port, node.place().host(), port.number(node.config())));
         }
         SettingsReader settings = new SettingsReader(node.config());
         String configured = settings.stringOrEmpty(ROLE_ENDPOINT);
@@ -40,13 +41,13 @@ public record DatabaseEndpoint(String host, int port, boolean requiresTls) {
         }
         try {
             HostPort edge = HostPort.parse(configured);
-            return at(node, port, edge.host(), edge.port() + (port == DatabasePorts.READ ? 1 : 0));
+            return at(node, port, edge.host(), edge.port() + (port.equals(PortTable.DATABASE_READ) ? 1 : 0));
         } catch (IllegalArgumentException e) {
             throw new SettingsException(ROLE_ENDPOINT, "must be host:port; " + e.getMessage());
         }
     }
 
-    private static DatabaseEndpoint at(ServiceContext node, DatabasePorts port, String host, int number) {
-        return new DatabaseEndpoint(host, number, TlsMode.ofPort(node.config(), port.key()) == TlsMode.REQUIRED);
+    private static DatabaseEndpoint at(ServiceContext node, Port port, String host, int number) {
+        return new DatabaseEndpoint(host, number, TlsMode.ofPort(node.config(), port.name()) == TlsMode.REQUIRED);
     }
 }

@@ -2,7 +2,8 @@ package io.lazuli.database.proxy;
 
 import io.lazuli.database.model.ServerAddress;
 import io.lazuli.database.model.Topology.Route;
-import io.lazuli.kernel.DatabasePorts;
+import io.lazuli.kernel.ports.Port;
+import io.lazuli.kernel.ports.PortTable;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -17,8 +18,8 @@ public record Destination(String database, String id, long epoch, ServerAddress 
      * @param turn spreads connections over the standbys
      */
     public static Optional<Destination> choose(
-            String database, Route route, DatabasePorts port, Set<ServerAddress> failed, int turn) {
-        List<ServerAddress> standbys = port == DatabasePorts.WRITE ? List.of()
+            String database, Route route, Port port, Set<ServerAddress> failed, int turn) {
+        List<ServerAddress> standbys = port.equals(PortTable.DATABASE) ? List.of()
                 : route.standbys().stream().filter(standby -> !failed.contains(standby)).toList();
         return route.primary().filter(any -> !route.draining()).map(primary -> new Destination(database, route.id(),
                 route.epoch(), standbys.isEmpty() ? primary : standbys.get(Math.floorMod(turn, standbys.size())),

@@ -2,9 +2,10 @@ package io.lazuli.database.proxy;
 
 import io.lazuli.database.model.Topology;
 import io.lazuli.kernel.AddressRange;
-import io.lazuli.kernel.DatabasePorts;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.SettingsException;
+import io.lazuli.kernel.ports.Port;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.listen.ClientPorts;
 import io.lazuli.net.listen.LoopbackPort;
 import io.lazuli.net.listen.PortSecurity;
@@ -40,7 +41,7 @@ final class EdgePorts implements AutoCloseable {
         this.settings = ProxySettings.of(node.config());
         this.cancels = cancels;
         this.binder = new PortBinder(node.warnings(), "database", "databases", PortBinder.WhenNotShareable.WARN);
-        Stream.of(DatabasePorts.values()).forEach(port -> port.shared(node.config()));
+        Stream.of(PortTable.DATABASE, PortTable.DATABASE_READ).forEach(port -> port.shared(node.config()));
     }
 
     /** Blocks. False if a port is to be tried again. */
@@ -54,14 +55,14 @@ final class EdgePorts implements AutoCloseable {
             proxy = new DatabaseProxy(settings, node.require(Topology.class), cancels, node.place().id().value(),
                     node.require(CloudTls.class).nodes());
             // The shared ports come last, because their probe may take long.
-            Stream.of(DatabasePorts.values()).flatMap(this::bindings).sorted(Comparator.comparing(Binding::shared))
+            Stream.of(PortTable.DATABASE, PortTable.DATABASE_READ).flatMap(this::bindings).sorted(Comparator.comparing(Binding::shared))
                     .forEach(binder::add);
         }
     }
 
-    private Stream<Binding> bindings(DatabasePorts port) {
-        String identity = PortOwner.identity(node, port.key());
-        PortSecurity security = node.require(ClientPorts.class).of(port.key());
+    private Stream<Binding> bindings(Port port) {
+        String identity = PortOwner.identity(node, port.name());
+        PortSecurity security = node.require(ClientPorts.class).of(port.name());
         Entrance entrance = Entrance.of(port, identity, security, settings.maxConnections(), List.of());
         int shared = port.shared(node.config());
         Stream<Binding> forRoles = security.loopback().stream().map(loopback -> binding(
@@ -69,13 +70,13 @@ final class EdgePorts implements AutoCloseable {
                         security.withOptionalTls(node.require(CloudTls.class).loopbackAuthority().certificates()),
                         settings.maxConnections(), EVERYBODY),
                 new HostPort(LoopbackPort.HOST, loopback.release()), false));
-        return Stream.concat(forRoles, Stream.of(port.own(node.config()), shared).distinct().filter(number -> number != 0)
+        return Stream.concat(forRoles, Stream.of(port.number(node.config()), shared).distinct().filter(number -> number != 0)
                 .map(number -> binding(entrance, new HostPort(node.place().bindHost(), number), number == shared)));
     }
 
     private Binding binding(Entrance entrance, HostPort address, boolean shared) {
         boolean reserved = entrance.port().isOfAnotherService(node.config(), address.port());
-        return new Binding(entrance.port().key(), address, shared, reserved, () -> probe(address, entrance.identity()),
+        return new Binding(entrance.port().name(), address, shared, reserved, () -> probe(address, entrance.identity()),
                 () -> listen(entrance, address, shared));
     }
 

@@ -1,7 +1,7 @@
 package io.lazuli.database.proxy;
 
 import io.lazuli.kernel.AddressRange;
-import io.lazuli.kernel.DatabasePorts;
+import io.lazuli.kernel.ports.Port;
 import io.lazuli.net.listen.AddressShares;
 import io.lazuli.net.listen.ClientAcceptor;
 import io.lazuli.net.listen.PortSecurity;
@@ -12,7 +12,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 
 /** The limits and the TLS of one port. A node's own number and the shared one have the same entrance. Any thread. */
-record Entrance(DatabasePorts port, String identity, ClientAcceptor acceptor, AddressShares sessions, RefusalLog log) {
+record Entrance(Port port, String identity, ClientAcceptor acceptor, AddressShares sessions, RefusalLog log) {
 
     static final String ALPN = "postgresql";
     /** Beyond twice the sessions. A full port still takes a cancel, and tells a client that it is full. */
@@ -23,11 +23,11 @@ record Entrance(DatabasePorts port, String identity, ClientAcceptor acceptor, Ad
      * @param unlimited addresses that may take more than their share
      */
     static Entrance of(
-            DatabasePorts port, String identity, PortSecurity security, int maxSessions, List<AddressRange> unlimited) {
+            Port port, String identity, PortSecurity security, int maxSessions, List<AddressRange> unlimited) {
         ClientAcceptor acceptor =
-                new ClientAcceptor(port.key(), security, 2 * maxSessions + SPARE_CONNECTIONS, unlimited, () -> false);
+                new ClientAcceptor(port.name(), security, 2 * maxSessions + SPARE_CONNECTIONS, unlimited, () -> false);
         return new Entrance(port, identity, acceptor.withProtocol(ALPN), new AddressShares(maxSessions, unlimited),
-                new RefusalLog(port.key()));
+                new RefusalLog(port.name()));
     }
 
     /** The place is free again when the channel closes. */

@@ -1,14 +1,12 @@
 package io.lazuli.database.proxy;
 
 import io.lazuli.database.model.Topology;
-import io.lazuli.kernel.DatabasePorts;
 import io.lazuli.kernel.MemberFacts;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.service.Descriptor;
-import io.lazuli.service.Port;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.StopStage;
-import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** The address of all SQL databases on an edge node. It has no port and no thread until there is a database. */
@@ -17,11 +15,7 @@ public final class NodeDatabasePorts implements Service {
     @Override
     public Descriptor describe() {
         return Descriptor.named("database-ports").onlyOn(MemberFacts.EDGE).at(Descriptor.Stage.FRONT)
-                .listeningOn(declared(DatabasePorts.WRITE), declared(DatabasePorts.READ));
-    }
-
-    private static Port declared(DatabasePorts port) {
-        return new Port(port.key(), port.usualNumber(), "postgresql://", Optional.of(port::own));
+                .listeningOn(PortTable.DATABASE, PortTable.DATABASE_READ);
     }
 
     @Override

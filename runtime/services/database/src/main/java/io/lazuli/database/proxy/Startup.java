@@ -3,7 +3,8 @@ package io.lazuli.database.proxy;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.ReaderLogin;
 import io.lazuli.database.model.Topology.Route;
-import io.lazuli.kernel.DatabasePorts;
+import io.lazuli.kernel.ports.Port;
+import io.lazuli.kernel.ports.PortTable;
 import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
@@ -63,10 +64,10 @@ record Startup(int version, Map<String, String> parameters) {
     }
 
     /** Tools create their databases from {@code postgres}, but the cloud relies on having that for itself. */
-    Packet packetFor(DatabasePorts port) {
+    Packet packetFor(Port port) {
         Map<String, String> sent = new LinkedHashMap<>(parameters);
         sent.replace("database", "postgres", Definition.SCRATCH_ENTRY);
-        if (port == DatabasePorts.READ) {
+        if (port.equals(PortTable.DATABASE_READ)) {
             sent.putIfAbsent("default_transaction_read_only", "on");
         }
         StringBuilder body = new StringBuilder();

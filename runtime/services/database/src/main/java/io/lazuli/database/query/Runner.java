@@ -9,7 +9,7 @@ import io.lazuli.database.model.Topology;
 import io.lazuli.database.model.Topology.Route;
 import io.lazuli.database.proxy.Destination;
 import io.lazuli.database.query.Servers.Found;
-import io.lazuli.kernel.DatabasePorts;
+import io.lazuli.kernel.ports.PortTable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;
@@ -56,7 +56,7 @@ final class Runner {
         Set<ServerAddress> failed = new HashSet<>();
         try {
             while (true) {
-                Destination server = Destination.choose(database.definition().name(), route, DatabasePorts.READ, failed,
+                Destination server = Destination.choose(database.definition().name(), route, PortTable.DATABASE_READ, failed,
                         turns.getAndIncrement()).orElseThrow(Runner::changing);
                 QueryExecution reading = new QueryExecution(sql, limits, sink);
                 try {

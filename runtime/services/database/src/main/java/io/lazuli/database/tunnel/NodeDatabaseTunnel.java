@@ -4,11 +4,12 @@ import com.typesafe.config.Config;
 import io.lazuli.database.model.ServerLinks;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.kernel.ports.Port;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.tls.CloudTls;
 import io.lazuli.net.tls.TlsSettings;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.NodePlace;
-import io.lazuli.service.Port;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.vertx.core.Vertx;
@@ -17,7 +18,7 @@ import io.vertx.core.Vertx;
 public final class NodeDatabaseTunnel implements Service {
 
     private static final String NAME = "database-tunnel";
-    private static final Port PORT = Port.betweenNodes(NAME, 26_052).derivedBy(NodeDatabaseTunnel::number);
+    private static final Port PORT = PortTable.DATABASE_TUNNEL.derivedBy(NodeDatabaseTunnel::number);
     private static final int BEHIND_CHUNK = 2;
 
     @Override

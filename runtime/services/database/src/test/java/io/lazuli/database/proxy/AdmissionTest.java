@@ -10,8 +10,8 @@ import static io.lazuli.database.proxy.ProxyFixture.logIn;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lazuli.database.model.Topology.Route;
-import io.lazuli.kernel.DatabasePorts;
 import io.lazuli.kernel.HostPort;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.service.PortOwner;
 import java.nio.file.Path;
 import java.util.List;
@@ -132,7 +132,7 @@ class AdmissionTest {
     @Test
     void readersGetAStandbyOrElseThePrimary() throws Exception {
         start("");
-        Peer client = edge.connect(edge.address(DatabasePorts.READ)).send(STARTUP.encode());
+        Peer client = edge.connect(edge.address(PortTable.DATABASE_READ)).send(STARTUP.encode());
         edge.accept(edge.second, READ_ONLY).socket().close();
         logIn(client, edge.accept(edge.first, READ_ONLY));
     }
@@ -140,8 +140,8 @@ class AdmissionTest {
     @Test
     void aPortTellsWhoseItIs() throws Exception {
         start("");
-        assertEquals(PortOwner.STRANGER, EdgePorts.probe(edge.address(DatabasePorts.WRITE), "theirs"));
-        assertEquals(PortOwner.OWN_CLOUD, EdgePorts.probe(edge.address(DatabasePorts.WRITE), "ours"));
+        assertEquals(PortOwner.STRANGER, EdgePorts.probe(edge.address(PortTable.DATABASE), "theirs"));
+        assertEquals(PortOwner.OWN_CLOUD, EdgePorts.probe(edge.address(PortTable.DATABASE), "ours"));
         assertEquals(PortOwner.NOBODY, EdgePorts.probe(new HostPort(HOST, edge.reservePort()), "ours"));
     }
 }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.Topology.Route;
 import io.lazuli.database.proxy.Conversation.Doubt;
-import io.lazuli.kernel.DatabasePorts;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.testsupport.TestSeed;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
@@ -64,7 +64,7 @@ class ProtocolTest {
             String body = text(14);
             Optional<Startup> read = Startup.parse(new Packet(ProxyFixture.VERSION + random.nextInt(3), body));
             assertEquals(wellFormed.matcher(body).matches(), read.isPresent(), body);
-            assertEquals(read, read.flatMap(startup -> Startup.parse(startup.packetFor(DatabasePorts.WRITE))));
+            assertEquals(read, read.flatMap(startup -> Startup.parse(startup.packetFor(PortTable.DATABASE))));
         }
     }
 
@@ -147,7 +147,7 @@ class ProtocolTest {
                 .forEach((user, name) -> assertEquals(name,
                         new Startup(ProxyFixture.VERSION, Map.of("user", user, "database", "other")).routeName(routes)));
         Packet sent = new Startup(ProxyFixture.VERSION, Map.of("user", "shop_a", "database", "postgres"))
-                .packetFor(DatabasePorts.WRITE);
+                .packetFor(PortTable.DATABASE);
         assertEquals(Definition.SCRATCH_ENTRY, Startup.parse(sent).orElseThrow().database());
     }
 

@@ -9,9 +9,10 @@ import io.lazuli.database.model.Topology;
 import io.lazuli.database.model.Topology.Route;
 import io.lazuli.database.tunnel.Tunnel;
 import io.lazuli.kernel.Clock;
-import io.lazuli.kernel.DatabasePorts;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.kernel.ports.Port;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.certificate.CaDirectory;
 import io.lazuli.net.certificate.KeyStores;
 import io.lazuli.net.listen.ClientPorts;
@@ -33,7 +34,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -73,7 +74,7 @@ final class ProxyFixture implements Topology {
     final Tunnel tunnel;
     private final CaDirectory ca;
     private final Deque<AutoCloseable> opened = new ArrayDeque<>();
-    private final Map<DatabasePorts, Integer> ports = new EnumMap<>(DatabasePorts.class);
+    private final Map<Port, Integer> ports = new HashMap<>();
     private final BlockingQueue<CompletableFuture<Void>> barriers = new LinkedBlockingQueue<>();
     private volatile Map<String, Route> routes = Map.of();
     private Runnable listener;
@@ -98,8 +99,8 @@ final class ProxyFixture implements Topology {
         proxy = own(new DatabaseProxy(ProxySettings.of(config), this,
                 new Cancels(key -> CompletableFuture.completedStage(false)), node.value(), tls.nodes()));
         ClientPorts security = own(new ClientPorts(config, tls));
-        for (DatabasePorts port : DatabasePorts.values()) {
-            Entrance entrance = Entrance.of(port, "ours", security.of(port.key()), proxy.settings().maxConnections(), List.of());
+        for (Port port : List.of(PortTable.DATABASE, PortTable.DATABASE_READ)) {
+            Entrance entrance = Entrance.of(port, "ours", security.of(port.name()), proxy.settings().maxConnections(), List.of());
             ports.put(port, proxy.listen(entrance, new HostPort(HOST, 0), false).boundPort());
         }
         route(1, first, second);
@@ -129,7 +130,7 @@ final class ProxyFixture implements Topology {
         listener.run();
     }
 
-    HostPort address(DatabasePorts port) {
+    HostPort address(Port port) {
         return new HostPort(HOST, ports.get(port));
     }
 
@@ -138,7 +139,7 @@ final class ProxyFixture implements Topology {
     }
 
     Peer connect(Packet... packets) throws IOException {
-        return connect(address(DatabasePorts.WRITE)).send(Stream.of(packets).map(Packet::encode).toArray(ByteBuf[]::new));
+        return connect(address(PortTable.DATABASE)).send(Stream.of(packets).map(Packet::encode).toArray(ByteBuf[]::new));
     }
 
     Peer secure(Peer plain, String... protocols) throws IOException {

@@ -6,8 +6,9 @@ import io.lazuli.identity.directory.Randoms;
 import io.lazuli.identity.directory.Urls;
 import io.lazuli.identity.token.IssuerAddress;
 import io.lazuli.kernel.AddressRange;
-import io.lazuli.kernel.IdentityPorts;
+import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.listen.TrustedProxies;
 import io.lazuli.net.tls.TlsMode;
 import java.util.Locale;
@@ -34,9 +35,8 @@ record IdentitySettings(
                 && parsed.getRawPath().isEmpty() && parsed.getRawQuery() == null).isEmpty()) {
             throw keys.wrong("url", "must be an address without a path, such as https://login.example.org");
         }
-        int shared = IdentityPorts.shared(config);
         String own = TlsMode.ofPort(config, "identity").scheme() + "://" + (host.contains(":") ? "[" + host + "]" : host) + ":"
-                + (shared == 0 ? IdentityPorts.own(config) : shared);
+                + PortTable.IDENTITY.advertised(config);
         return new IdentitySettings(new IssuerAddress(url.isEmpty() ? own : url, !url.isEmpty(), tenant),
                 keys.millisIn("key-lifetime", TimeUnit.DAYS.toMillis(2), TimeUnit.DAYS.toMillis(3_660)),
                 keys.intIn("max-connections", 1, 1_000_000), new TrustedProxies(AddressRange.listOf(keys, "trusted-proxies")),

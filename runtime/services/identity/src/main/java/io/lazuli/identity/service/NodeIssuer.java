@@ -2,12 +2,12 @@ package io.lazuli.identity.service;
 
 import io.lazuli.identity.web.Issuer;
 import io.lazuli.identity.web.IssuerServer;
-import io.lazuli.kernel.IdentityPorts;
 import io.lazuli.kernel.MemberFacts;
+import io.lazuli.kernel.ports.Port;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.listen.ClientPorts;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.OptionalPorts;
-import io.lazuli.service.Port;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.vertx.core.Vertx;
@@ -15,7 +15,7 @@ import io.vertx.core.Vertx;
 /** The port at which an edge node signs people and programs in. The nodes of one machine also share one. */
 public final class NodeIssuer implements Service {
 
-    private static final Port PORT = Port.http("identity", 10_090).derivedBy(IdentityPorts::own);
+    private static final Port PORT = PortTable.IDENTITY;
 
     @Override
     public Descriptor describe() {
@@ -25,8 +25,8 @@ public final class NodeIssuer implements Service {
     @Override
     public void start(ServiceContext node) {
         IdentitySettings settings = IdentitySettings.of(node.config(), node.place().host());
-        OptionalPorts ports = new OptionalPorts(node, PORT, IdentityPorts.shared(node.config()), "sign-ins",
-                number -> IdentityPorts.isOfAnotherService(node.config(), number));
+        OptionalPorts ports = new OptionalPorts(node, PORT, PORT.shared(node.config()), "sign-ins",
+                number -> PORT.isOfAnotherService(node.config(), number));
         IssuerServer server = new IssuerServer(node.require(Vertx.class), node.require(Issuer.class),
                 node.require(ClientPorts.class).of(PORT.name()), settings.proxies(), settings.maxConnections(), ports.owner());
         ports.open(IssuerServer.OWNER_PATH, server::listen, server::stop);

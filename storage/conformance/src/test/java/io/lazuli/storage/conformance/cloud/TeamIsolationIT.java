@@ -14,6 +14,7 @@ import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.cli.local.ConnectionString;
 import io.lazuli.cli.local.NodeConf;
 import io.lazuli.cli.local.PortPlan;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.storage.conformance.web.Chromium;
 import io.lazuli.testing.Output;
 import io.lazuli.testsupport.Area;
@@ -240,7 +241,8 @@ class TeamIsolationIT {
     private static String targets() throws IOException {
         NodeConf conf = nodeConf();
         Map<String, Integer> ports = new HashMap<>(conf.ports());
-        ports.putAll(Map.of("identity", 10_090 + claim.offset(), "database", conf.databasePort(),
+        ports.putAll(Map.of("identity", 10_090 + claim.offset(),
+                "database", conf.following(PortTable.DATABASE).advertisedNumber(),
                 "other", otherService.getAddress().getPort(),
                 "instance", listeningPortsOf(cloud.command("ps", "site", "--json").json().findValue("pid").asLong()).getFirst()));
         List<Integer> listening = listeningPortsOf(cloud.pid(NODE));

@@ -6,8 +6,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.TextNode;
 import io.lazuli.database.model.DatabaseStatus.Health;
 import io.lazuli.database.model.Definition;
-import io.lazuli.kernel.DatabasePorts;
 import io.lazuli.kernel.HostPort;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.storage.conformance.cloud.MachineCloud;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.Cloud;
@@ -80,7 +80,7 @@ final class TrialDatabase {
     static TrialDatabase create(Cloud cloud) {
         Map<String, HostPort> edges = new ConcurrentHashMap<>();
         return new TrialDatabase(cloud::run,
-                node -> edges.computeIfAbsent(node, edge -> cloud.databaseAddress(edge, DatabasePorts.WRITE)),
+                node -> edges.computeIfAbsent(node, edge -> cloud.databaseAddress(edge, PortTable.DATABASE)),
                 cloud.data()::resolve);
     }
 

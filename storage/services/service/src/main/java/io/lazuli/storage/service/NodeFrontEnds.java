@@ -2,12 +2,13 @@ package io.lazuli.storage.service;
 
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.MemberFacts;
+import io.lazuli.kernel.ports.Port;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.listen.ClientPorts;
 import io.lazuli.security.AccountKeys;
 import io.lazuli.security.identity.Authenticator;
 import io.lazuli.security.identity.Delegations;
 import io.lazuli.service.Descriptor;
-import io.lazuli.service.Port;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.Steps;
@@ -31,14 +32,12 @@ import java.util.function.BiFunction;
 /** The ports at which an edge node speaks Azure's storage protocol. Each {@link RequestListener} that is provided sees all. */
 public final class NodeFrontEnds implements Service {
 
-    private static final Port BLOB = Port.http("blob", 10_000);
-    private static final Port QUEUE = Port.http("queue", 10_001);
-    private static final Port TABLE = Port.http("table", 10_002);
     private static final long BIND_TIMEOUT_MILLIS = 10_000;
 
     @Override
     public Descriptor describe() {
-        return Descriptor.named("front-ends").onlyOn(MemberFacts.EDGE).at(Descriptor.Stage.FRONT).listeningOn(BLOB, QUEUE, TABLE);
+        return Descriptor.named("front-ends").onlyOn(MemberFacts.EDGE).at(Descriptor.Stage.FRONT)
+                .listeningOn(PortTable.BLOB, PortTable.QUEUE, PortTable.TABLE);
     }
 
     @Override
@@ -55,14 +54,14 @@ public final class NodeFrontEnds implements Service {
         Partitions.Services services = node.require(Partitions.Services.class);
         Vertx vertx = node.require(Vertx.class);
         String host = node.place().bindHost();
-        HttpEdge blobs = listen(node, BLOB, (edge, port) -> BlobFrontEnd.start(
+        HttpEdge blobs = listen(node, PortTable.BLOB, (edge, port) -> BlobFrontEnd.start(
                 vertx, edge, host, port, services.blobs(), accounts, identities, node.require(RemoteSources.class), clock,
                 listeners));
         node.metrics("front-ends", samples ->
                 samples.gauge("lazuli.storage.watchers", "Requests that wait for changes of containers", blobs.watching()));
-        listen(node, QUEUE, (edge, port) ->
+        listen(node, PortTable.QUEUE, (edge, port) ->
                 QueueFrontEnd.start(vertx, edge, host, port, services.queues(), accounts, identities, clock, listeners));
-        listen(node, TABLE, (edge, port) ->
+        listen(node, PortTable.TABLE, (edge, port) ->
                 TableFrontEnd.start(vertx, edge, host, port, services.tables(), accounts, identities, clock, listeners));
     }
 

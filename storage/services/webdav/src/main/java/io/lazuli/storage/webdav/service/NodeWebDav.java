@@ -1,14 +1,14 @@
 package io.lazuli.storage.webdav.service;
 
 import io.lazuli.kernel.MemberFacts;
-import io.lazuli.kernel.WebDavPorts;
+import io.lazuli.kernel.ports.Port;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.listen.ClientPorts;
 import io.lazuli.net.listen.PortSecurity;
 import io.lazuli.security.AccountKeys;
 import io.lazuli.security.identity.DevicePasswords;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.OptionalPorts;
-import io.lazuli.service.Port;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.blobs.DriveAddress;
@@ -28,7 +28,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** The port at which an edge node serves containers as drives. The nodes of one machine also share one. */
 public final class NodeWebDav implements Service {
 
-    private static final Port PORT = Port.http("webdav", 10_091).derivedBy(WebDavPorts::own);
+    private static final Port PORT = PortTable.WEBDAV;
 
     @Override
     public Descriptor describe() {
@@ -42,8 +42,8 @@ public final class NodeWebDav implements Service {
         DavServer dav = server(node);
         DevicePasswords passwords = node.require(DevicePasswords.class);
         PortSecurity security = node.require(ClientPorts.class).of(PORT.name());
-        OptionalPorts ports = new OptionalPorts(node, PORT, WebDavPorts.shared(node.config()), "drives",
-                number -> WebDavPorts.isOfAnotherService(node.config(), number));
+        OptionalPorts ports = new OptionalPorts(node, PORT, PORT.shared(node.config()), "drives",
+                number -> PORT.isOfAnotherService(node.config(), number));
         String owner = ports.owner();
         List<HttpEdge> edges = new CopyOnWriteArrayList<>();
         ports.open(PortRules.OWNER_PATH, (address, shared) -> {

@@ -4,7 +4,7 @@ import com.typesafe.config.Config;
 import io.lazuli.kernel.AddressRange;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.SettingsReader;
-import io.lazuli.kernel.WebDavPorts;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.listen.TrustedProxies;
 import io.lazuli.net.tls.TlsMode;
 import io.lazuli.service.blobs.DriveAddress;
@@ -25,7 +25,7 @@ record PortRules(DriveAddress address, boolean refusesPlain, TrustedProxies prox
     /** @throws io.lazuli.kernel.SettingsException if a value is wrong */
     static PortRules of(Config config, String host) {
         SettingsReader keys = new SettingsReader(config).under("lazuli.webdav");
-        String scheme = TlsMode.schemeOf(config, "webdav");
+        String scheme = TlsMode.schemeOf(config, PortTable.WEBDAV);
         boolean refusesPlain = scheme.equals("https");
         String url = keys.stringOrEmpty("url").strip().replaceFirst("/$", "");
         if (!url.isEmpty() && !url.matches("(https|" + scheme + ")://[\\w.:\\[\\]-]+")) {
@@ -34,9 +34,8 @@ record PortRules(DriveAddress address, boolean refusesPlain, TrustedProxies prox
         TrustedProxies proxies =
                 new TrustedProxies(AddressRange.listOf(new SettingsReader(config).under("lazuli.http"), "trusted-proxies"));
         boolean shut = refusesPlain && TlsMode.ofPort(config, "webdav") == TlsMode.OFF && proxies.ranges().isEmpty();
-        return new PortRules(new DriveAddress(
-                url.isEmpty() ? scheme + "://" + new HostPort(host, WebDavPorts.advertised(config)) : url, shut ? NO_TLS : ""),
-                refusesPlain, proxies);
+        String advertised = url.isEmpty() ? scheme + "://" + new HostPort(host, PortTable.WEBDAV.advertised(config)) : url;
+        return new PortRules(new DriveAddress(advertised, shut ? NO_TLS : ""), refusesPlain, proxies);
     }
 
     /** @param owner the answer at {@link #OWNER_PATH} */

@@ -2,7 +2,8 @@ package io.lazuli.storage.workflow.service;
 
 import io.lazuli.kernel.DevelopmentMode;
 import io.lazuli.kernel.MemberFacts;
-import io.lazuli.kernel.WorkflowPorts;
+import io.lazuli.kernel.ports.Port;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.listen.ClientPorts;
 import io.lazuli.net.listen.PortSecurity;
 import io.lazuli.security.AccountKeys;
@@ -10,7 +11,6 @@ import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.security.identity.Authenticator;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.OptionalPorts;
-import io.lazuli.service.Port;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.Steps;
@@ -29,7 +29,7 @@ import java.util.Optional;
  */
 public final class NodeWorkflowPort implements Service {
 
-    public static final Port PORT = Port.http("workflow", 10_003).derivedBy(WorkflowPorts::own);
+    public static final Port PORT = PortTable.WORKFLOW;
 
     private static final int TIMEOUT_MILLIS = 5_000;
 
@@ -41,8 +41,8 @@ public final class NodeWorkflowPort implements Service {
     @Override
     public void start(ServiceContext node) {
         PortSecurity security = node.require(ClientPorts.class).of(PORT.name());
-        OptionalPorts ports = new OptionalPorts(node, PORT, WorkflowPorts.shared(node.config()), "workflows",
-                number -> WorkflowPorts.isOfAnotherService(node.config(), number));
+        OptionalPorts ports = new OptionalPorts(node, PORT, PORT.shared(node.config()), "workflows",
+                number -> PORT.isOfAnotherService(node.config(), number));
         String identity = ports.owner();
         WorkflowPort port = new WorkflowPort(node.require(Vertx.class), security, identity, () -> gateOf(node));
         ports.open(WorkflowPort.IDENTITY_PATH, port::listen, port::stop);

@@ -1,4 +1,4 @@
-package io.lazuli.service;
+package io.lazuli.net.tls;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -7,15 +7,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.kernel.SettingsException;
+import io.lazuli.kernel.ports.Port;
 import org.junit.jupiter.api.Test;
 
 class PortTest {
 
-    private static final Port NEW = Port.http("toy", 10_003);
+    private static final Port NEW = Port.http("toy", 10_003, Port.Numbering.PLANNED);
 
     @Test
     void aPortThatAReleasedFileLacksFollowsTheOffsetOfTheOthers() {
-        assertEquals("http://host:10503", NEW.address("host", ports("queue = 10501")));
+        assertEquals("http://host:10503", PortAddresses.own(NEW, "host", ports("queue = 10501")));
     }
 
     @Test
