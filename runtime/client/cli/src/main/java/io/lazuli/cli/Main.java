@@ -1,54 +1,21 @@
 package io.lazuli.cli;
 
-import io.lazuli.cli.account.AccountCommand;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminUrl;
-import io.lazuli.cli.audit.AuditCommands;
-import io.lazuli.cli.backup.BackupCommands;
-import io.lazuli.cli.billing.BillingCommands;
-import io.lazuli.cli.blob.BlobCommand;
-import io.lazuli.cli.certs.CertsCommand;
+import io.lazuli.cli.command.CliService;
 import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.command.GlobalOptions;
 import io.lazuli.cli.context.ContextChoice;
 import io.lazuli.cli.context.ContextFile;
 import io.lazuli.cli.context.Contexts;
-import io.lazuli.cli.database.DatabaseCommand;
-import io.lazuli.cli.database.ReportCommand;
-import io.lazuli.cli.demo.DemoCommand;
-import io.lazuli.cli.deployment.DeploymentCommands;
-import io.lazuli.cli.deployment.RemoveCommand;
-import io.lazuli.cli.deployment.RestartCommand;
 import io.lazuli.cli.distribution.BuildVersion;
-import io.lazuli.cli.distribution.DistributionCommands;
-import io.lazuli.cli.doctor.DoctorCommands;
-import io.lazuli.cli.entity.EntityCommands;
-import io.lazuli.cli.events.EventsCommand;
-import io.lazuli.cli.identity.IdentityCommands;
-import io.lazuli.cli.instance.LogsCommand;
-import io.lazuli.cli.job.JobCommands;
 import io.lazuli.cli.job.RunCommand;
-import io.lazuli.cli.key.KeyCommands;
 import io.lazuli.cli.local.CloudDirectory;
-import io.lazuli.cli.login.LoginCommand;
-import io.lazuli.cli.login.LogoutCommand;
-import io.lazuli.cli.machine.MachineCommands;
-import io.lazuli.cli.node.NodeCommand;
-import io.lazuli.cli.node.RebalanceCommand;
-import io.lazuli.cli.project.ProjectCommands;
-import io.lazuli.cli.queue.QueueCommand;
-import io.lazuli.cli.secret.SecretCommands;
 import io.lazuli.cli.shell.CompletionCommand;
-import io.lazuli.cli.shell.ShellCommands;
-import io.lazuli.cli.status.StatusCommand;
-import io.lazuli.cli.sync.SyncCommand;
-import io.lazuli.cli.team.TeamCommands;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.InputText;
 import io.lazuli.cli.terminal.NumberOptions;
-import io.lazuli.cli.top.TopCommand;
-import io.lazuli.cli.workflow.WorkflowCommand;
 import io.lazuli.net.certificate.Pem;
 import io.lazuli.net.client.Trust;
 import java.io.IOException;
@@ -59,7 +26,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -84,43 +50,9 @@ import picocli.CommandLine.Spec;
         versionProvider = BuildVersion.class)
 public final class Main implements Runnable, GlobalOptions {
 
-    /** In the order of {@code --help}. A new part of the command line adds one line. */
-    private static final List<List<Class<?>>> COMMANDS = List.of(
-            MachineCommands.ALL,
-            List.of(StatusCommand.class),
-            DeploymentCommands.ALL,
-            JobCommands.ALL,
-            EntityCommands.ALL,
-            ProjectCommands.ALL,
-            List.of(RestartCommand.class, LogsCommand.class),
-            List.of(RemoveCommand.class),
-            List.of(AccountCommand.class),
-            List.of(QueueCommand.class),
-            List.of(BlobCommand.class),
-            List.of(SyncCommand.class),
-            List.of(WorkflowCommand.class),
-            List.of(DatabaseCommand.class, ReportCommand.class),
-            List.of(TopCommand.class, EventsCommand.class),
-            ShellCommands.ALL,
-            List.of(LoginCommand.class, LogoutCommand.class),
-            TeamCommands.ALL,
-            IdentityCommands.ALL,
-            SecretCommands.ALL,
-            KeyCommands.ALL,
-            AuditCommands.ALL,
-            BillingCommands.ALL,
-            BackupCommands.ALL,
-            List.of(CertsCommand.class),
-            DoctorCommands.ALL,
-            List.of(DemoCommand.class),
-            List.of(NodeCommand.class, RebalanceCommand.class),
-            DistributionCommands.ALL);
-    /** They act on all projects at once, so they refuse {@code --project}. */
-    private static final Set<String> OF_WHOLE_CLOUD =
-            Set.of("up", "down", "secure", "key", "prices", "backup", "recover", "certs", "support-bundle", "demo", "node",
-                    "rebalance", "user", "group", "client", "provider", "issuer");
     private static final int DEFAULT_COLUMNS = 80;
 
+    private final List<CliService> services;
     private final Console console;
     private final Map<String, String> environment;
     private final AtomicBoolean contextIsTold = new AtomicBoolean();
@@ -154,7 +86,8 @@ public final class Main implements Runnable, GlobalOptions {
             description = "The project to work in (default: the context's, or the token's only one).")
     private String projectName;
 
-    Main(Console console, Map<String, String> environment) {
+    Main(List<CliService> services, Console console, Map<String, String> environment) {
+        this.services = services;
         this.console = console;
         this.environment = environment;
     }
@@ -178,8 +111,13 @@ public final class Main implements Runnable, GlobalOptions {
      * at the working directory of this process.
      */
     public static int run(Console console, Map<String, String> environment, String... arguments) {
+        return run(CliServices.ALL, console, environment, arguments);
+    }
+
+    /** The same with other services than the shipped ones. */
+    public static int run(List<CliService> services, Console console, Map<String, String> environment, String... arguments) {
         Failure failure = new Failure(console, arguments);
-        return new Main(console, environment).commandLine(arguments).setOut(console.writer())
+        return new Main(services, console, environment).commandLine(arguments).setOut(console.writer())
                 .setCaseInsensitiveEnumValuesAllowed(true)
                 // The arguments of a job reach it as they are.
                 .setExpandAtFiles(!List.of(arguments).contains(RunCommand.NAME))
@@ -192,17 +130,21 @@ public final class Main implements Runnable, GlobalOptions {
     private static int executeParsed(ParseResult given) {
         Main main = given.commandSpec().commandLine().getCommand();
         if (main.projectName != null && given.hasSubcommand()
-                && OF_WHOLE_CLOUD.contains(given.subcommand().commandSpec().name())) {
+                && main.actsOnWholeCloud(given.subcommand().commandSpec().name())) {
             throw new ParameterException(given.asCommandLineList().getLast(),
                     "'" + given.subcommand().commandSpec().name() + "' acts on the whole cloud, and takes no --project");
         }
         return new CommandLine.RunLast().execute(given);
     }
 
+    private boolean actsOnWholeCloud(String command) {
+        return services.stream().anyMatch(service -> service.wholeCloudCommands().contains(command));
+    }
+
     /** Has only the command that the first word names, if that is enough: to describe all takes longer than most of them run. */
     CommandLine commandLine(String... arguments) {
         String first = arguments.length == 0 || arguments[0].equals(CompletionCommand.NAME) ? "" : arguments[0];
-        List<Class<?>> all = COMMANDS.stream().flatMap(List::stream).toList();
+        List<Class<?>> all = services.stream().flatMap(service -> service.commands().stream()).toList();
         CommandLine line = new CommandLine(this);
         all.stream().filter(command -> command.getAnnotation(Command.class).name().equals(first)).findFirst()
                 .<List<Class<?>>>map(List::of).orElse(all).forEach(line::addSubcommand);
@@ -323,6 +265,11 @@ public final class Main implements Runnable, GlobalOptions {
     }
 
     @Override
+    public List<CliService> services() {
+        return services;
+    }
+
+    @Override
     public Console console() {
         return console;
     }
@@ -334,8 +281,8 @@ public final class Main implements Runnable, GlobalOptions {
         endpoints.forEach(endpoint -> line.add("--endpoint=" + endpoint));
         givenCa().ifPresent(file -> line.add("--ca=" + file));
         givenToken().ifPresent(given -> line.add("--token=" + given));
-        givenProject().filter(given -> !OF_WHOLE_CLOUD.contains(command[0])).ifPresent(given -> line.add("--project=" + given));
-        return run(console, environment, line.toArray(String[]::new));
+        givenProject().filter(given -> !actsOnWholeCloud(command[0])).ifPresent(given -> line.add("--project=" + given));
+        return run(services, console, environment, line.toArray(String[]::new));
     }
 
     @Override

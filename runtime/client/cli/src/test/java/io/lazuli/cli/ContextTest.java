@@ -101,7 +101,7 @@ class ContextTest {
                 "issuer roll-keys --revoke", "issuer revoke-delegations",
                 "secret rm", "key change --lost",
                 "prices rm", "budget rm", "restore", "certs revoke", "node remove", "node replace"),
-                destroying(new Main(null, Map.of()).commandLine()).toList());
+                destroying(new Main(CliServices.ALL, null, Map.of()).commandLine()).toList());
     }
 
     private static Stream<String> destroying(CommandLine command) {

@@ -50,6 +50,8 @@ public interface GlobalOptions {
 
     Console console();
 
+    List<CliService> services();
+
     /** Runs another command for the same cloud. It tells its failures itself. Returns its exit status. */
     int execute(String... command);
 }

@@ -1,7 +1,9 @@
 package io.lazuli.cli.doctor;
 
-import static io.lazuli.cli.doctor.Finding.Severity.WARNING;
+import static io.lazuli.cli.diagnosis.Finding.Severity.WARNING;
 
+import io.lazuli.cli.diagnosis.Check;
+import io.lazuli.cli.diagnosis.Diagnosis;
 import io.lazuli.kernel.config.AgreedSetting;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -1,9 +1,11 @@
 package io.lazuli.cli.doctor;
 
-import io.lazuli.cli.admin.Reply;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Reply;
+import io.lazuli.cli.diagnosis.Diagnosis;
+import io.lazuli.cli.diagnosis.Finding;
 import io.lazuli.cli.terminal.ByteCount;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.kernel.config.Redactor;
@@ -64,7 +66,8 @@ final class Bundle {
         try (zip) {
             Facts facts = examination.facts();
             Diagnosis diagnosis = Judge.judge(facts);
-            examination.troubles(facts, false).ifPresent(troubles -> WorkRules.judge(troubles, Finding.Severity.NOTE, diagnosis));
+            examination.troubles(facts, false)
+                    .ifPresent(troubles -> WorkRules.judge(troubles, examination.checks(), Finding.Severity.NOTE, diagnosis));
             put("doctor.txt", examination.scrub(diagnosis.text()) + "\n");
             put("doctor.json", json(diagnosis.json(examination::scrub)));
             Optional<Reply<StatusApi.Status>> status = examination.contacts().status();

@@ -1,10 +1,13 @@
 package io.lazuli.cli.doctor;
 
-import static io.lazuli.cli.doctor.Finding.Severity.FAILURE;
-import static io.lazuli.cli.doctor.Finding.Severity.NOTE;
-import static io.lazuli.cli.doctor.Finding.Severity.WARNING;
+import static io.lazuli.cli.diagnosis.Finding.Severity.FAILURE;
+import static io.lazuli.cli.diagnosis.Finding.Severity.NOTE;
+import static io.lazuli.cli.diagnosis.Finding.Severity.WARNING;
 
 import io.lazuli.api.certs.CertificateApi;
+import io.lazuli.cli.diagnosis.Check;
+import io.lazuli.cli.diagnosis.Diagnosis;
+import io.lazuli.cli.diagnosis.Words;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

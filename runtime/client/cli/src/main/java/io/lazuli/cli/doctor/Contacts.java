@@ -101,7 +101,7 @@ final class Contacts {
         }
     }
 
-    static boolean hasInCloud(AccessApi.Identity caller, String... roles) {
+    private static boolean hasInCloud(AccessApi.Identity caller, String... roles) {
         return caller.grants().stream()
                 .anyMatch(grant -> grant.scope().equals(Resource.CLOUD.toString()) && List.of(roles).contains(grant.role()));
     }

@@ -1,8 +1,11 @@
 package io.lazuli.cli.doctor;
 
-import static io.lazuli.cli.doctor.Finding.Severity.FAILURE;
-import static io.lazuli.cli.doctor.Finding.Severity.WARNING;
+import static io.lazuli.cli.diagnosis.Finding.Severity.FAILURE;
+import static io.lazuli.cli.diagnosis.Finding.Severity.WARNING;
 
+import io.lazuli.cli.diagnosis.Check;
+import io.lazuli.cli.diagnosis.Diagnosis;
+import io.lazuli.cli.diagnosis.Words;
 import io.lazuli.cli.terminal.ByteCount;
 import io.lazuli.kernel.files.DiskProbe.Disk;
 import java.time.Duration;

@@ -1,5 +1,7 @@
 package io.lazuli.cli.doctor;
 
+import io.lazuli.cli.diagnosis.Diagnosis;
+import io.lazuli.cli.diagnosis.Finding;
 import io.lazuli.cli.terminal.Console;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -21,7 +23,7 @@ public final class DoctorCommand extends ExaminingCommand {
         Facts facts = examination.facts();
         Diagnosis diagnosis = Judge.judge(facts);
         Finding.Severity severity = strict ? Finding.Severity.WARNING : Finding.Severity.NOTE;
-        examination.troubles(facts, true).ifPresent(troubles -> WorkRules.judge(troubles, severity, diagnosis));
+        examination.troubles(facts, true).ifPresent(troubles -> WorkRules.judge(troubles, examination.checks(), severity, diagnosis));
         examination.isolation(facts).ifPresent(told -> IsolationRules.judge(told, severity, diagnosis));
         if (json) {
             printJson(diagnosis.json(examination::scrub));

@@ -3,24 +3,18 @@ package io.lazuli.cli.doctor;
 import static java.util.Objects.requireNonNullElse;
 
 import com.typesafe.config.ConfigFactory;
-import io.lazuli.api.access.AccessApi;
 import io.lazuli.api.access.IsolationApi;
 import io.lazuli.api.certs.CertificateApi;
 import io.lazuli.api.certs.CertificateApi.NodeTlsReport;
-import io.lazuli.api.identity.DeviceApi;
-import io.lazuli.api.identity.IssuerApi;
-import io.lazuli.api.identity.UserApi;
-import io.lazuli.api.monitor.DatabaseFacts;
-import io.lazuli.api.monitor.HubFacts;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.api.monitor.TroubleApi;
 import io.lazuli.api.monitor.TroubleApi.Trouble;
 import io.lazuli.api.monitor.TroubleApi.Troubles;
-import io.lazuli.api.project.ProjectApi;
 import io.lazuli.api.storage.PartitionApi;
 import io.lazuli.api.storage.QueueApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.diagnosis.ServiceCheck;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.config.JvmFacts;
@@ -57,15 +51,21 @@ final class Examination {
     private final Trust trust;
     private final List<NodeSite> sites;
     private final List<String> certificates;
+    private final List<ServiceCheck<?>> checks;
     /** Is written nowhere, so the digests of secrets cannot be tried against guesses afterwards. */
     private final String salt = UUID.randomUUID().toString();
     private final Redactor redactor = new Redactor(ConfigFactory.empty(), Map.of(), List.of());
 
-    Examination(Contacts contacts, Trust trust, List<NodeSite> sites, List<String> certificates) {
+    Examination(Contacts contacts, Trust trust, List<NodeSite> sites, List<String> certificates, List<ServiceCheck<?>> checks) {
         this.contacts = contacts;
         this.trust = trust;
         this.sites = sites;
         this.certificates = certificates;
+        this.checks = checks;
+    }
+
+    List<ServiceCheck<?>> checks() {
+        return checks;
     }
 
     Contacts contacts() {
@@ -99,15 +99,12 @@ final class Examination {
         Optional<Facts.Cloud> cloud = contacts.status().map(status -> cloud(status.value()));
         List<Facts.Node> nodes = Contacts.inParallel(patients, this::examine);
         List<Facts.Certificate> read = Contacts.inParallel(certificates, source -> CertificateProbe.read(source, trust));
-        return new Facts(System.currentTimeMillis(), cloud, contacts.silence(), nodes, read,
+        long nowMillis = System.currentTimeMillis();
+        return new Facts(nowMillis, cloud, contacts.silence(), nodes, read,
                 Contacts.inParallel(nodes.stream().filter(Facts.Node::answered).toList(), this::tls).stream()
                         .flatMap(Optional::stream).toList(),
-                cloud.filter(found -> found.notServing().isEmpty()).map(serving -> hubs(nodes)).orElse(Facts.Hubs.NONE),
-                cloud.filter(found -> found.notServing().isEmpty()).map(serving -> access(nodes)).orElse(Facts.Access.NONE),
-                cloud.filter(found -> found.notServing().isEmpty()).map(serving -> databases(nodes))
-                        .orElse(Facts.Databases.NONE),
-                cloud.filter(found -> found.notServing().isEmpty()).map(serving -> identities(nodes))
-                        .orElse(Facts.Identities.NONE));
+                cloud.filter(found -> found.notServing().isEmpty())
+                        .map(serving -> new ServiceExamination(contacts, nodes, nowMillis).gatherAll(checks)).orElse(List.of()));
     }
 
     /**
@@ -162,70 +159,8 @@ final class Examination {
         }
     }
 
-    /** There are no projects and tokens before every node knows them. */
-    private Facts.Access access(List<Facts.Node> nodes) {
-        if (!allKnow(nodes, FormatLevel.TEAMS)) {
-            return Facts.Access.NONE;
-        }
-        AdminClient admin = contacts.best();
-        try {
-            AccessApi.Identity caller = admin.call(AccessApi.WHOAMI);
-            if (!Contacts.hasInCloud(caller, "owner")) {
-                return Facts.Access.untold("only an owner of the cloud sees all tokens");
-            }
-            return new Facts.Access(admin.call(ProjectApi.LIST).projects(), admin.call(AccessApi.TOKENS).tokens(),
-                    admin.call(AccessApi.GRANTS, new AccessApi.ListGrants(null, null)).grants(),
-                    caller.by().equals("loopback") && !allKnow(nodes, FormatLevel.ISOLATION), "");
-        } catch (AdminException | CliException untold) {
-            return Facts.Access.untold(Contacts.reason(untold));
-        }
-    }
-
-    /** Any node tells of all hubs. There are none before every node knows workflows. */
-    private Facts.Hubs hubs(List<Facts.Node> nodes) {
-        List<Facts.Node> answered = nodes.stream().filter(Facts.Node::answered).toList();
-        if (answered.isEmpty() || answered.stream().anyMatch(node -> node.formatLevel() < FormatLevel.WORKFLOWS)) {
-            return Facts.Hubs.NONE;
-        }
-        try {
-            return new Facts.Hubs(Optional.of(contacts.ask(answered.getFirst().id(), HubFacts.TOPIC, "", 0, HubFacts.class)), "");
-        } catch (AdminException | CliException untold) {
-            return new Facts.Hubs(Optional.empty(), Contacts.reason(untold));
-        }
-    }
-
-    /** Any node tells of all databases. There are none before every node knows them. */
-    private Facts.Databases databases(List<Facts.Node> nodes) {
-        List<Facts.Node> answered = nodes.stream().filter(Facts.Node::answered).toList();
-        if (answered.isEmpty() || answered.stream().anyMatch(node -> node.formatLevel() < FormatLevel.DATABASES)) {
-            return Facts.Databases.NONE;
-        }
-        try {
-            String node = answered.getFirst().id();
-            return new Facts.Databases(contacts.ask(node, DatabaseFacts.TOPIC, "", 0, DatabaseFacts.class), "");
-        } catch (AdminException | CliException untold) {
-            return Facts.Databases.untold(Contacts.reason(untold));
-        }
-    }
-
-    private Facts.Identities identities(List<Facts.Node> nodes) {
-        if (!allKnow(nodes, FormatLevel.IDENTITIES)) {
-            return Facts.Identities.NONE;
-        }
-        AdminClient admin = contacts.best();
-        try {
-            List<IssuerApi.Provider> providers = admin.call(IssuerApi.PROVIDERS).providers();
-            boolean inUse = !providers.isEmpty() || !admin.call(IssuerApi.CLIENTS).clients().isEmpty()
-                    || !admin.call(UserApi.USERS, new UserApi.Search(null, null, 1)).users().isEmpty();
-            return new Facts.Identities(admin.call(IssuerApi.ISSUER).url(), inUse, providers, "",
-                    inUse && allKnow(nodes, FormatLevel.SYNC) ? Optional.of(admin.call(DeviceApi.WEBDAV)) : Optional.empty());
-        } catch (AdminException | CliException untold) {
-            return Facts.Identities.untold(Contacts.reason(untold));
-        }
-    }
-
     /** Of the nodes that have answered. False if none has. */
-    private static boolean allKnow(List<Facts.Node> nodes, int formatLevel) {
+    static boolean allKnow(List<Facts.Node> nodes, int formatLevel) {
         return nodes.stream().filter(Facts.Node::answered).mapToInt(Facts.Node::formatLevel).min().orElse(0) >= formatLevel;
     }
 

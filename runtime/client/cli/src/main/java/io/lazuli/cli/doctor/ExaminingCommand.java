@@ -49,6 +49,7 @@ abstract class ExaminingCommand extends CloudCommand {
             trust = trust.and(site.ca());
         }
         return new Examination(Contacts.ask(tokens, trust), trust, sites,
-                Stream.concat(endpoints.stream().filter(CertificateProbe::isHttps), certificates.stream()).distinct().toList());
+                Stream.concat(endpoints.stream().filter(CertificateProbe::isHttps), certificates.stream()).distinct().toList(),
+                options().services().stream().flatMap(service -> service.checks().stream()).toList());
     }
 }

@@ -1,13 +1,8 @@
 package io.lazuli.cli.doctor;
 
-import io.lazuli.api.access.AccessApi;
 import io.lazuli.api.certs.CertificateApi;
-import io.lazuli.api.identity.DeviceApi;
-import io.lazuli.api.identity.IssuerApi;
-import io.lazuli.api.monitor.DatabaseFacts;
-import io.lazuli.api.monitor.HubFacts;
 import io.lazuli.api.monitor.StatusApi.Group;
-import io.lazuli.api.project.ProjectApi;
+import io.lazuli.cli.diagnosis.ServiceCheck;
 import io.lazuli.kernel.config.JvmFacts;
 import io.lazuli.kernel.files.DiskProbe;
 import java.util.List;
@@ -22,55 +17,15 @@ import java.util.Set;
  * @param silence why none answers; empty also if none was asked
  */
 record Facts(long nowMillis, Optional<Cloud> cloud, String silence, List<Node> nodes, List<Certificate> certificates,
-        List<Tls> tls, Hubs hubs, Access access, Databases databases, Identities identities) {
+        List<Tls> tls, List<OfService<?>> services) {
 
-    /** Of nodes that tell nothing of TLS, hubs, access, databases and identities. */
+    /** Of nodes that tell nothing of TLS and services. */
     Facts(long nowMillis, Optional<Cloud> cloud, String silence, List<Node> nodes, List<Certificate> certificates) {
-        this(nowMillis, cloud, silence, nodes, certificates, List.of(), Hubs.NONE, Access.NONE, Databases.NONE,
-                Identities.NONE);
+        this(nowMillis, cloud, silence, nodes, certificates, List.of(), List.of());
     }
 
-    /** @param byLoopback whether the cloud has no admin token, and is of a version that does not tell that itself */
-    record Access(
-            List<ProjectApi.Project> projects, List<AccessApi.Token> tokens, List<AccessApi.Grant> grants, boolean byLoopback,
-            String silence) {
-
-        static final Access NONE = untold("");
-
-        static Access untold(String silence) {
-            return new Access(List.of(), List.of(), List.of(), false, silence);
-        }
-    }
-
-    /** @param facts empty if the cloud did not tell, or is of a version without workflows */
-    record Hubs(Optional<HubFacts> facts, String silence) {
-
-        static final Hubs NONE = new Hubs(Optional.empty(), "");
-    }
-
-    record Databases(DatabaseFacts facts, String silence) {
-
-        static final Databases NONE = untold("");
-
-        static Databases untold(String silence) {
-            return new Databases(new DatabaseFacts(List.of(), List.of()), silence);
-        }
-    }
-
-    /**
-     * @param url of the issuer, as one node tells it
-     * @param inUse whether the cloud has a user, a client or a provider
-     * @param webDav empty before all nodes know it
-     */
-    record Identities(String url, boolean inUse, List<IssuerApi.Provider> providers, String silence,
-            Optional<DeviceApi.WebDav> webDav) {
-
-        static final Identities NONE = untold("");
-
-        static Identities untold(String silence) {
-            return new Identities("", false, List.of(), silence, Optional.empty());
-        }
-    }
+    /** The facts of one service's check, or why they could not be gathered. */
+    record OfService<F>(ServiceCheck<F> check, Optional<F> facts, String failure) {}
 
     /** @param exposed instances that listen beyond loopback although they were told not to */
     record Tls(String node, CertificateApi.NodeTlsReport report, List<CertificateApi.ExposedInstance> exposed) {}

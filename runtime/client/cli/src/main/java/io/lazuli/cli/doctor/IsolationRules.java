@@ -1,6 +1,9 @@
 package io.lazuli.cli.doctor;
 
 import io.lazuli.api.access.IsolationApi;
+import io.lazuli.cli.diagnosis.Check;
+import io.lazuli.cli.diagnosis.Diagnosis;
+import io.lazuli.cli.diagnosis.Finding;
 import java.util.List;
 
 /** What fails to keep teams apart. */

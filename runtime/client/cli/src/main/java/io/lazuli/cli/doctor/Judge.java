@@ -1,8 +1,10 @@
 package io.lazuli.cli.doctor;
 
-import static io.lazuli.cli.doctor.Finding.Severity.NOTE;
-import static io.lazuli.cli.doctor.Finding.Severity.WARNING;
+import static io.lazuli.cli.diagnosis.Finding.Severity.NOTE;
+import static io.lazuli.cli.diagnosis.Finding.Severity.WARNING;
 
+import io.lazuli.cli.diagnosis.Check;
+import io.lazuli.cli.diagnosis.Diagnosis;
 import io.lazuli.kernel.files.MasterKeyFile;
 import java.util.Map;
 
@@ -16,7 +18,7 @@ final class Judge {
     private Judge() {}
 
     static Diagnosis judge(Facts facts) {
-        Diagnosis diagnosis = new Diagnosis();
+        Diagnosis diagnosis = new Diagnosis(facts.services().stream().map(service -> service.check().check()).toList());
         NodeRules.judge(facts, diagnosis);
         WaitRules.judge(facts, diagnosis);
         CopyRules.judge(facts, diagnosis);
@@ -24,10 +26,7 @@ final class Judge {
         PortRules.judge(facts, diagnosis);
         AgreementRules.judge(facts, diagnosis);
         CertificateRules.judge(facts, diagnosis);
-        HubRules.judge(facts.hubs(), diagnosis);
-        DatabaseRules.judge(facts.databases(), diagnosis);
-        AccessRules.judge(facts.access(), facts.nowMillis(), diagnosis);
-        IdentityRules.judge(facts.identities(), facts.nodes(), diagnosis);
+        facts.services().forEach(service -> judgeService(service, diagnosis));
         for (Facts.Node node : facts.nodes()) {
             DiskRules.judge(node, diagnosis);
             JvmRules.judge(node, facts.nowMillis(), diagnosis);
@@ -43,11 +42,16 @@ final class Judge {
         return diagnosis;
     }
 
+    private static <F> void judgeService(Facts.OfService<F> service, Diagnosis diagnosis) {
+        service.facts().ifPresentOrElse(facts -> service.check().judge(facts, diagnosis),
+                () -> diagnosis.unchecked("", service.failure(), service.check().failsAs()));
+    }
+
     private static void passOnWarnings(Facts.Node node, Diagnosis diagnosis) {
         for (String warning : node.member().warnings()) {
             boolean told = diagnosis.findings().stream().anyMatch(finding -> finding.node().equals(node.id())
                     && TOLD_BY_CHECK.entrySet().stream()
-                            .anyMatch(words -> words.getValue() == finding.check() && warning.contains(words.getKey())));
+                            .anyMatch(words -> words.getValue().equals(finding.check()) && warning.contains(words.getKey())));
             if (!told && !WaitRules.tells(warning)) {
                 int advice = warning.indexOf("; ");
                 // A cloud that never had a master key is as well as it was before its upgrade.

@@ -1,8 +1,11 @@
 package io.lazuli.cli.doctor;
 
-import static io.lazuli.cli.doctor.Finding.Severity.FAILURE;
-import static io.lazuli.cli.doctor.Finding.Severity.NOTE;
+import static io.lazuli.cli.diagnosis.Finding.Severity.FAILURE;
+import static io.lazuli.cli.diagnosis.Finding.Severity.NOTE;
 
+import io.lazuli.cli.diagnosis.Check;
+import io.lazuli.cli.diagnosis.Diagnosis;
+import io.lazuli.cli.diagnosis.Words;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;

@@ -21,7 +21,6 @@ import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Keyboard;
 import io.lazuli.cli.terminal.NumberOptions;
 import io.lazuli.cli.terminal.Table;
-import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.tls.TlsMode;
 import java.util.ArrayList;
 import java.util.List;
@@ -160,13 +159,7 @@ public final class UpCommand extends CloudCommand {
             console().print("Web roles: " + result.nodes().getFirst().conf().scheme("gateway") + "://NAME.localhost:"
                     + gatewayPort + "/");
         }
-        console().print("Workflows: " + result.nodes().getFirst().conf().following(PortTable.WORKFLOW).advertisedUrl() + " (gRPC)");
-        console().print("SQL databases: port " + result.nodes().getFirst().conf().following(PortTable.DATABASE).advertisedNumber()
-                + "; 'lazuli database create NAME' makes one");
-        console().print("Sign-in: " + result.nodes().getFirst().conf().following(PortTable.IDENTITY).advertisedUrl()
-                + "; 'lazuli user create NAME' invites a user");
-        console().print("Drives: " + result.nodes().getFirst().conf().following(PortTable.WEBDAV).advertisedUrl()
-                + " (WebDAV); 'lazuli device add NAME' makes a password");
+        options().services().forEach(service -> service.upLines(result.nodes().getFirst().conf()).forEach(console()::print));
         NodeConf.Tls secured = result.nodes().getFirst().conf().tls();
         if (cloud.certificates().exists() && secured.modes().values().stream().anyMatch(mode -> mode != TlsMode.OFF)) {
             console().print("HTTPS: on the same ports; 'lazuli certs trust' tells how to trust the cloud's CA.");

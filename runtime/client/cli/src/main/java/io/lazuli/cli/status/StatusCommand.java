@@ -12,6 +12,7 @@ import io.lazuli.api.monitor.TroubleApi;
 import io.lazuli.api.storage.PartitionApi;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.admin.Reply;
+import io.lazuli.cli.command.CliService.StatusColumn;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.deployment.BlobsText;
 import io.lazuli.cli.deployment.ScalingText;
@@ -21,6 +22,7 @@ import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.Cores;
 import io.lazuli.cli.terminal.Table;
+import io.lazuli.kernel.ports.PortTable;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,6 +30,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -161,7 +164,8 @@ public final class StatusCommand extends CloudCommand {
         console().print("");
         for (TroubleApi.Trouble trouble : told.troubles().stream().limit(MAX_TROUBLES_SHOWN).toList()) {
             String cause = trouble.cause().isEmpty() ? "" : ": " + trouble.cause().replaceAll("\\R", " ");
-            String label = TroubleApi.Kind.DATABASE.isOf(trouble) ? "Warning: " : "Trouble: ";
+            boolean warning = options().services().stream().anyMatch(service -> service.isStatusWarning(trouble));
+            String label = warning ? "Warning: " : "Trouble: ";
             console().print(Console.plain(label + trouble.problem() + cause + "\n  What to do: " + trouble.remedy()));
         }
         int more = told.more() + Math.max(0, told.troubles().size() - MAX_TROUBLES_SHOWN);
@@ -199,20 +203,28 @@ public final class StatusCommand extends CloudCommand {
         }
     }
 
-    private void printForPeople(StatusApi.Status status) {
-        // The last columns, because scripts count the others. Nodes of earlier releases have no such ports.
-        boolean workflows = status.nodes().stream().anyMatch(node -> node.endpoints().containsKey("workflow"));
-        boolean signIn = status.nodes().stream().anyMatch(node -> node.endpoints().containsKey("identity"));
-        boolean webDav = status.nodes().stream().anyMatch(node -> node.endpoints().containsKey("webdav"));
-        Table nodes = new Table("NODE", "PID", "STATE", "ROLES", "BLOBS", "QUEUES", "TABLES", "ADMIN API", "CLUSTER",
-                workflows ? "WORKFLOWS" : "", signIn ? "SIGN-IN" : "", webDav ? "WEBDAV" : "");
-        for (StatusApi.Node node : status.nodes()) {
-            Map<String, String> endpoints = node.endpoints();
-            nodes.row(node.id(), node.pid() == 0 ? "-" : node.pid(), node.state(), String.join(",", node.roles()),
-                    endpoints.get("blob"), endpoints.get("queue"), endpoints.get("table"), endpoints.get("admin"),
-                    endpoints.get("cluster"), endpoints.get("workflow"), endpoints.get("identity"), endpoints.get("webdav"));
+    private Table nodeTable(List<StatusApi.Node> nodes) {
+        List<StatusColumn> columns = new ArrayList<>(List.of(new StatusColumn("BLOBS", PortTable.BLOB),
+                new StatusColumn("QUEUES", PortTable.QUEUE), new StatusColumn("TABLES", PortTable.TABLE),
+                new StatusColumn("ADMIN API", PortTable.ADMIN), new StatusColumn("CLUSTER", PortTable.CLUSTER)));
+        // The columns of services come last, because scripts count the others. Nodes of earlier releases lack their ports.
+        options().services().stream().flatMap(service -> service.statusColumns().stream()).forEach(column -> {
+            boolean served = nodes.stream().anyMatch(node -> node.endpoints().containsKey(column.port().name()));
+            columns.add(served ? column : new StatusColumn("", column.port()));
+        });
+        List<String> titles = new ArrayList<>(List.of("NODE", "PID", "STATE", "ROLES"));
+        columns.forEach(column -> titles.add(column.title()));
+        Table table = new Table(titles.toArray(String[]::new));
+        for (StatusApi.Node node : nodes) {
+            String pid = node.pid() == 0 ? "-" : Long.toString(node.pid());
+            table.row(Stream.concat(Stream.of(node.id(), pid, node.state(), String.join(",", node.roles())),
+                    columns.stream().map(column -> node.endpoints().get(column.port().name()))).toArray());
         }
-        console().print(nodes.toString());
+        return table;
+    }
+
+    private void printForPeople(StatusApi.Status status) {
+        console().print(nodeTable(status.nodes()).toString());
         for (StatusApi.Node node : status.nodes()) {
             node.warnings().forEach(warning -> console().print("Warning: " + warning));
         }

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.api.monitor.StatusApi;
+import io.lazuli.cli.diagnosis.Check;
+import io.lazuli.cli.diagnosis.Diagnosis;
+import io.lazuli.cli.diagnosis.Finding;
 import io.lazuli.kernel.config.JvmFacts;
 import io.lazuli.kernel.config.StoreWaits;
 import io.lazuli.kernel.files.DiskProbe.Disk;

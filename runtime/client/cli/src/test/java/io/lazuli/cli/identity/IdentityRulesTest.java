@@ -1,15 +1,15 @@
-package io.lazuli.cli.doctor;
+package io.lazuli.cli.identity;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.lazuli.api.identity.DeviceApi;
 import io.lazuli.api.identity.IssuerApi;
-import io.lazuli.kernel.FormatLevel;
+import io.lazuli.cli.diagnosis.CloudProbe.ProbedNode;
+import io.lazuli.cli.diagnosis.Diagnosis;
+import io.lazuli.cli.diagnosis.Finding;
+import io.lazuli.cli.identity.IdentityRules.IssuerFacts;
 import io.lazuli.kernel.files.MasterKeyFile;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class IdentityRulesTest {
@@ -20,8 +20,8 @@ class IdentityRulesTest {
     @Test
     void aCloudWithoutIdentitiesGetsNoLine() {
         Diagnosis diagnosis = new Diagnosis();
-        IdentityRules.judge(new Facts.Identities("http://10.0.0.1:10090", false, List.of(), "", Optional.empty()),
-                List.of(node("10.0.0.1:10090", "", NO_KEY), node("10.0.0.2:10090", "")), diagnosis);
+        new IdentityRules().judge(new IssuerFacts("http://10.0.0.1:10090", false, List.of(),
+                List.of(node("10.0.0.1:10090", "", NO_KEY), node("10.0.0.2:10090", ""))), diagnosis);
 
         assertEquals(new Diagnosis().text(), diagnosis.text());
     }
@@ -54,24 +54,11 @@ class IdentityRulesTest {
     @Test
     void aProviderThatIsAwayIsNamedOnOneLine() {
         assertEquals(List.of("the provider away cannot be reached: refused FAILURE"), problems(
-                new Facts.Identities(URL, true, List.of(provider("well", ""), provider("away", "refused\nFAILURE")), "",
-                        Optional.empty())));
+                new IssuerFacts(URL, true, List.of(provider("well", ""), provider("away", "refused\nFAILURE")), List.of())));
     }
 
-    @Test
-    void drivesAreJudgedOnlyOnceADeviceHasAPassword() {
-        assertEquals(List.of(), problems(drives("https://10.0.0.1:10091", "no TLS; add it", false)));
-        assertEquals(List.of("users have device passwords, but no TLS"),
-                problems(drives("https://10.0.0.1:10091", "no TLS; add it", true)));
-        assertEquals(List.of(), problems(drives("http://127.0.0.1:10091", "", true)));
-    }
-
-    private static Facts.Identities drives(String url, String problem, boolean inUse) {
-        return new Facts.Identities(URL, true, List.of(), "", Optional.of(new DeviceApi.WebDav(url, problem, inUse)));
-    }
-
-    private static Facts.Identities at(String url) {
-        return new Facts.Identities(url, true, List.of(), "", Optional.empty());
+    private static IssuerFacts at(String url) {
+        return new IssuerFacts(url, true, List.of(), List.of());
     }
 
     private static IssuerApi.Provider provider(String name, String problem) {
@@ -79,17 +66,13 @@ class IdentityRulesTest {
                 null, null);
     }
 
-    private static Facts.Node node(String address, String url, String... warnings) {
-        return new Facts.Node(
-                new Facts.Member(address, "up", Set.of("edge"), Map.of("identity", "https://" + address), List.of(warnings)),
-                FormatLevel.IDENTITIES, "",
-                new Facts.Measures("", Optional.empty(), List.of(), Map.of(), List.of(), Map.of("lazuli.identity.url", url)),
-                Optional.empty(), Optional.empty());
+    private static ProbedNode node(String address, String url, String... warnings) {
+        return new ProbedNode(Map.of("identity", "https://" + address), List.of(warnings), Map.of("lazuli.identity.url", url));
     }
 
-    private static List<String> problems(Facts.Identities identities, Facts.Node... nodes) {
+    private static List<String> problems(IssuerFacts issuer, ProbedNode... nodes) {
         Diagnosis diagnosis = new Diagnosis();
-        IdentityRules.judge(identities, List.of(nodes), diagnosis);
+        new IdentityRules().judge(new IssuerFacts(issuer.url(), issuer.inUse(), issuer.providers(), List.of(nodes)), diagnosis);
         return diagnosis.findings().stream().map(Finding::problem).toList();
     }
 }

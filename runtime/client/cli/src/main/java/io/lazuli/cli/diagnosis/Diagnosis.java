@@ -1,53 +1,64 @@
-package io.lazuli.cli.doctor;
+package io.lazuli.cli.diagnosis;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
-/** The findings, what was checked, and what could not be. The rules of {@link Judge} fill it. */
-final class Diagnosis {
+/** The findings, what was checked, and what could not be. The doctor's rules fill it. */
+public final class Diagnosis {
 
-    record Unchecked(Check check, String node, String reason) {}
+    public record Unchecked(Check check, String node, String reason) {}
 
     private final List<Finding> findings = new ArrayList<>();
-    private final Map<Check, List<String>> checked = new EnumMap<>(Check.class);
     private final List<Unchecked> unchecked = new ArrayList<>();
+    private final Comparator<Check> order;
+    private final Map<Check, List<String>> checked;
 
-    void add(Finding.Severity severity, Check check, String node, String problem, String consequence, String remedy) {
+    public Diagnosis() {
+        this(List.of());
+    }
+
+    /** @param ofServices the checks of the services, in the order of the output */
+    public Diagnosis(List<Check> ofServices) {
+        order = Comparator.<Check>comparingInt(Check.inOrder(ofServices)::indexOf).thenComparing(Check::label);
+        checked = new TreeMap<>(order);
+    }
+
+    public void add(Finding.Severity severity, Check check, String node, String problem, String consequence, String remedy) {
         findings.add(new Finding(severity, check, node, problem, consequence, remedy));
     }
 
     /** {@code seen} is a few words on what was measured. */
-    void checked(Check check, String seen) {
+    public void checked(Check check, String seen) {
         checked.computeIfAbsent(check, key -> new ArrayList<>()).add(seen);
     }
 
-    void unchecked(String node, String reason, Check... checks) {
+    public void unchecked(String node, String reason, Check... checks) {
         for (Check check : checks) {
             unchecked.add(new Unchecked(check, node, reason));
         }
     }
 
     /** The worst first. */
-    List<Finding> findings() {
-        return findings.stream().sorted(Comparator.comparing(Finding::severity).thenComparing(Finding::check)).toList();
+    public List<Finding> findings() {
+        return findings.stream().sorted(Comparator.comparing(Finding::severity).thenComparing(Finding::check, order)).toList();
     }
 
-    List<Unchecked> unchecked() {
+    public List<Unchecked> unchecked() {
         return List.copyOf(unchecked);
     }
 
-    int exitCode() {
+    public int exitCode() {
         return findings.stream().mapToInt(finding -> finding.severity().exitCode()).max().orElse(0);
     }
 
     /** The form of {@code --json}. Every text goes through {@code scrub}. */
-    Map<String, Object> json(UnaryOperator<String> scrub) {
+    public Map<String, Object> json(UnaryOperator<String> scrub) {
         return object(
                 "result", exitCode() == 0 ? "ok" : findings().getFirst().severity().label(),
                 "findings", findings().stream().map(finding -> object(
@@ -61,7 +72,7 @@ final class Diagnosis {
     }
 
     /** For people: the findings come last, where a terminal leaves them in sight. */
-    String text() {
+    public String text() {
         StringBuilder text = new StringBuilder("Checked\n");
         checked.forEach((check, seen) ->
                 text.append("  %-14s %s\n".formatted(check.label(), String.join("\n" + " ".repeat(17), seen))));

@@ -1,35 +1,61 @@
-package io.lazuli.cli.doctor;
+package io.lazuli.cli.workflow;
 
-import static io.lazuli.cli.doctor.Finding.Severity.WARNING;
+import static io.lazuli.cli.diagnosis.Finding.Severity.WARNING;
 
 import io.lazuli.api.monitor.HubFacts;
+import io.lazuli.api.monitor.TroubleApi;
+import io.lazuli.api.monitor.TroubleApi.Trouble;
+import io.lazuli.cli.diagnosis.Check;
+import io.lazuli.cli.diagnosis.CloudProbe;
+import io.lazuli.cli.diagnosis.Diagnosis;
+import io.lazuli.cli.diagnosis.ServiceCheck;
+import io.lazuli.cli.diagnosis.Words;
+import io.lazuli.kernel.FormatLevel;
 import java.util.stream.Collectors;
 
 /** Workflows that do not go on, or soon will not. A cloud without hubs gets no line. */
-final class HubRules {
+final class HubRules implements ServiceCheck<HubFacts> {
 
+    private static final Check CHECK = new Check("workflows");
     private static final int MIB_SHIFT = 20;
 
-    private HubRules() {}
-
-    static void judge(Facts.Hubs told, Diagnosis diagnosis) {
-        if (!told.silence().isEmpty()) {
-            diagnosis.unchecked("", told.silence(), Check.WORKFLOWS);
-        }
-        told.facts().filter(facts -> facts.hubs() > 0).ifPresent(facts -> {
-            diagnosis.checked(Check.WORKFLOWS, Words.count(facts.hubs() - facts.unreadHubs(), "hub"));
-            if (facts.unreadHubs() > 0) {
-                diagnosis.unchecked("", Words.count(facts.unreadHubs(), "hub") + " could not be read in time", Check.WORKFLOWS);
-            }
-            facts.notable().forEach(hub -> judge(hub, diagnosis));
-            if (facts.notableHubs() > facts.notable().size()) {
-                warn(diagnosis, "the findings of " + Words.count(facts.notableHubs() - facts.notable().size(), "more hub")
-                        + " are left out", "their workflows may not go on", "see to the other hubs, and ask again");
-            }
-        });
+    @Override
+    public Check check() {
+        return CHECK;
     }
 
-    private static void judge(HubFacts.Hub hub, Diagnosis diagnosis) {
+    @Override
+    public int formatLevel() {
+        return FormatLevel.WORKFLOWS;
+    }
+
+    @Override
+    public boolean explains(Trouble trouble) {
+        return TroubleApi.Kind.WORKFLOWS.isOf(trouble);
+    }
+
+    @Override
+    public HubFacts gather(CloudProbe cloud) {
+        return cloud.ask(HubFacts.TOPIC, HubFacts.class);
+    }
+
+    @Override
+    public void judge(HubFacts facts, Diagnosis diagnosis) {
+        if (facts.hubs() == 0) {
+            return;
+        }
+        diagnosis.checked(CHECK, Words.count(facts.hubs() - facts.unreadHubs(), "hub"));
+        if (facts.unreadHubs() > 0) {
+            diagnosis.unchecked("", Words.count(facts.unreadHubs(), "hub") + " could not be read in time", CHECK);
+        }
+        facts.notable().forEach(hub -> judgeHub(hub, diagnosis));
+        if (facts.notableHubs() > facts.notable().size()) {
+            warn(diagnosis, "the findings of " + Words.count(facts.notableHubs() - facts.notable().size(), "more hub")
+                    + " are left out", "their workflows may not go on", "see to the other hubs, and ask again");
+        }
+    }
+
+    private static void judgeHub(HubFacts.Hub hub, Diagnosis diagnosis) {
         String name = "the hub " + hub.account() + "/" + hub.name();
         String options = " --hub " + hub.name() + " --account " + hub.account();
         if (hub.paused()) {
@@ -64,7 +90,7 @@ final class HubRules {
     }
 
     private static void warn(Diagnosis diagnosis, String problem, String consequence, String remedy) {
-        diagnosis.add(WARNING, Check.WORKFLOWS, "", problem, consequence, remedy);
+        diagnosis.add(WARNING, CHECK, "", problem, consequence, remedy);
     }
 
     private static String quoted(String text) {

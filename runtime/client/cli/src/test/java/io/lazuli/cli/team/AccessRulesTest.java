@@ -1,10 +1,13 @@
-package io.lazuli.cli.doctor;
+package io.lazuli.cli.team;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lazuli.api.access.AccessApi.Grant;
 import io.lazuli.api.access.AccessApi.Token;
 import io.lazuli.api.project.ProjectApi.Project;
+import io.lazuli.cli.diagnosis.Diagnosis;
+import io.lazuli.cli.diagnosis.Finding;
+import io.lazuli.cli.team.AccessRules.AccessFacts;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -19,7 +22,7 @@ class AccessRulesTest {
 
     @Test
     void aCloudWithoutProjectsAndTokensGetsNoLine() {
-        problems(new Facts.Access(List.of(DEFAULT), List.of(), List.of(), true, ""));
+        problems(new AccessFacts(List.of(DEFAULT), List.of(), List.of(), true, NOW_MILLIS));
 
         assertEquals(new Diagnosis().text(), diagnosis.text());
     }
@@ -29,7 +32,7 @@ class AccessRulesTest {
         List<Token> tokens = List.of(token("ci", -87, 3), token("brief", -1, 3), token("ended", -90, -1), token("new", 0, 90));
 
         assertEquals(List.of("tokens end soon: ci in 3d"),
-                problems(new Facts.Access(List.of(DEFAULT), tokens, List.of(), false, "")));
+                problems(new AccessFacts(List.of(DEFAULT), tokens, List.of(), false, NOW_MILLIS)));
     }
 
     @Test
@@ -43,7 +46,7 @@ class AccessRulesTest {
 
         assertEquals(List.of("the project default has no sandbox, and these may deploy there: token/ci",
                         "the cloud has projects or tokens, but no lazuli.admin.token"),
-                problems(new Facts.Access(List.of(DEFAULT, project("shop", true)), tokens, grants, true, "")));
+                problems(new AccessFacts(List.of(DEFAULT, project("shop", true)), tokens, grants, true, NOW_MILLIS)));
     }
 
     @Test
@@ -52,11 +55,11 @@ class AccessRulesTest {
                 new Grant("deployment/cart", "directory-reader", "project/default", "default", "admin", 0));
 
         assertEquals(List.of("the project default has no sandbox, and these may deploy there: group/staff"),
-                problems(new Facts.Access(List.of(DEFAULT), List.of(), grants, false, "")));
+                problems(new AccessFacts(List.of(DEFAULT), List.of(), grants, false, NOW_MILLIS)));
     }
 
-    private List<String> problems(Facts.Access access) {
-        AccessRules.judge(access, NOW_MILLIS, diagnosis);
+    private List<String> problems(AccessFacts access) {
+        new AccessRules().judge(access, diagnosis);
         return diagnosis.findings().stream().map(Finding::problem).toList();
     }
 

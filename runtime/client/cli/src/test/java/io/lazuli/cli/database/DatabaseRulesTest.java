@@ -1,4 +1,4 @@
-package io.lazuli.cli.doctor;
+package io.lazuli.cli.database;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,6 +7,8 @@ import io.lazuli.api.monitor.DatabaseFacts;
 import io.lazuli.api.monitor.DatabaseFacts.Engine;
 import io.lazuli.api.monitor.DatabaseFacts.State;
 import io.lazuli.api.monitor.TroubleApi.Trouble;
+import io.lazuli.cli.diagnosis.Diagnosis;
+import io.lazuli.cli.diagnosis.Finding;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -20,7 +22,7 @@ class DatabaseRulesTest {
 
     @Test
     void aCloudWithoutDatabasesGetsNoLine() {
-        DatabaseRules.judge(Facts.Databases.NONE, diagnosis);
+        new DatabaseRules().judge(new DatabaseFacts(List.of(), List.of()), diagnosis);
         assertEquals(new Diagnosis().text(), diagnosis.text());
     }
 
@@ -51,7 +53,7 @@ class DatabaseRulesTest {
 
     private void judge(State state, Engine... engines) {
         DatabaseFacts.Database shop = new DatabaseFacts.Database("shop", "1f", "red", 15, state, null);
-        DatabaseRules.judge(new Facts.Databases(new DatabaseFacts(List.of(shop), List.of(engines)), ""), diagnosis);
+        new DatabaseRules().judge(new DatabaseFacts(List.of(shop), List.of(engines)), diagnosis);
     }
 
     private void assertFinds(Finding.Severity worst, String... words) {

@@ -1,11 +1,12 @@
-package io.lazuli.cli.doctor;
+package io.lazuli.cli.workflow;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.api.monitor.HubFacts;
+import io.lazuli.cli.diagnosis.Diagnosis;
+import io.lazuli.cli.diagnosis.Finding;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class HubRulesTest {
@@ -14,7 +15,7 @@ class HubRulesTest {
 
     @Test
     void aCloudWithoutHubsGetsNoLine() {
-        HubRules.judge(new Facts.Hubs(Optional.of(new HubFacts(0, 0, 0, List.of())), ""), diagnosis);
+        new HubRules().judge(new HubFacts(0, 0, 0, List.of()), diagnosis);
 
         assertEquals(new Diagnosis().text(), diagnosis.text());
     }
@@ -25,7 +26,7 @@ class HubRulesTest {
                 List.of(new HubFacts.Unserved(true, "order", "2", true, 3)),
                 List.of(new HubFacts.LongHistory("loop", 30_000, 50_000, 3L << 20, 32L << 20)));
 
-        HubRules.judge(new Facts.Hubs(Optional.of(new HubFacts(50, 2, 4, List.of(hub))), ""), diagnosis);
+        new HubRules().judge(new HubFacts(50, 2, 4, List.of(hub)), diagnosis);
 
         for (String words : List.of("lazuli workflow hub resume orders --account shop", "holds 7 workflows; 'a': step 2 FAILURE",
                 "serves the workflow 'order' in version '2' with a history of more than 4 MiB; open: 3",

@@ -1,19 +1,27 @@
-package io.lazuli.cli.doctor;
+package io.lazuli.cli.team;
 
-import static io.lazuli.cli.doctor.Finding.Severity.NOTE;
-import static io.lazuli.cli.doctor.Finding.Severity.WARNING;
+import static io.lazuli.cli.diagnosis.Finding.Severity.NOTE;
+import static io.lazuli.cli.diagnosis.Finding.Severity.WARNING;
 
 import io.lazuli.api.Resource;
 import io.lazuli.api.access.AccessApi;
 import io.lazuli.api.project.ProjectApi;
+import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.diagnosis.Check;
+import io.lazuli.cli.diagnosis.CloudProbe;
+import io.lazuli.cli.diagnosis.Diagnosis;
+import io.lazuli.cli.diagnosis.ServiceCheck;
+import io.lazuli.cli.diagnosis.Words;
 import io.lazuli.cli.terminal.Age;
+import io.lazuli.cli.terminal.CliException;
+import io.lazuli.kernel.FormatLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Tokens that end, and rights that reach further than they seem to. A cloud without projects and grants gets no line. */
-final class AccessRules {
+final class AccessRules implements ServiceCheck<AccessRules.AccessFacts> {
 
     private static final long ENDS_SOON_MILLIS = Duration.ofDays(7).toMillis();
     /** A token that was made for a few days is meant to end. */
@@ -21,17 +29,40 @@ final class AccessRules {
     private static final int MAX_NAMES = 10;
     private static final Set<String> DEPLOYING_ROLES = Set.of("operator", "owner");
 
-    private AccessRules() {}
+    /** @param byLoopback whether the cloud has no admin token, and is of a version that does not report that itself */
+    record AccessFacts(List<ProjectApi.Project> projects, List<AccessApi.Token> tokens, List<AccessApi.Grant> grants,
+            boolean byLoopback, long nowMillis) {}
 
-    static void judge(Facts.Access access, long nowMillis, Diagnosis diagnosis) {
-        if (!access.silence().isEmpty()) {
-            diagnosis.unchecked("", access.silence(), Check.ACCESS);
+    @Override
+    public Check check() {
+        return Check.ACCESS;
+    }
+
+    @Override
+    public int formatLevel() {
+        return FormatLevel.TEAMS;
+    }
+
+    @Override
+    public AccessFacts gather(CloudProbe cloud) {
+        AdminClient admin = cloud.admin();
+        AccessApi.Identity caller = admin.call(AccessApi.WHOAMI);
+        if (caller.grants().stream().noneMatch(AccessRules::ownsCloud)) {
+            throw new CliException("only an owner of the cloud sees all tokens");
         }
+        return new AccessFacts(admin.call(ProjectApi.LIST).projects(), admin.call(AccessApi.TOKENS).tokens(),
+                admin.call(AccessApi.GRANTS, new AccessApi.ListGrants(null, null)).grants(),
+                caller.by().equals("loopback") && !cloud.allUnderstand(FormatLevel.ISOLATION), cloud.nowMillis());
+    }
+
+    @Override
+    public void judge(AccessFacts access, Diagnosis diagnosis) {
         if (access.projects().size() <= 1 && access.tokens().isEmpty() && access.grants().isEmpty()) {
             return;
         }
         diagnosis.checked(Check.ACCESS,
                 Words.count(access.projects().size(), "project") + ", " + Words.count(access.tokens().size(), "token"));
+        long nowMillis = access.nowMillis();
         List<AccessApi.Token> valid = access.tokens().stream().filter(token -> token.expiresAtMillis() > nowMillis).toList();
         List<String> ending = valid.stream().filter(token -> token.expiresAtMillis() - nowMillis < Math.min(
                         ENDS_SOON_MILLIS, (token.expiresAtMillis() - token.createdAtMillis()) / LAST_PART_OF_LIFE))
@@ -42,8 +73,7 @@ final class AccessRules {
         }
         Set<String> confined = valid.stream().map(token -> "token/" + token.name()).collect(Collectors.toSet());
         access.grants().stream().map(AccessApi.Grant::principal).filter(who -> !who.startsWith("token/")).forEach(confined::add);
-        access.grants().stream().filter(grant -> grant.role().equals("owner") && grant.scope().equals(Resource.CLOUD.toString()))
-                .forEach(grant -> confined.remove(grant.principal()));
+        access.grants().stream().filter(AccessRules::ownsCloud).forEach(grant -> confined.remove(grant.principal()));
         access.projects().stream().filter(project -> !project.sandbox())
                 .forEach(project -> judgeOperators(project, access.grants(), confined, diagnosis));
         if (access.byLoopback()) {
@@ -51,6 +81,10 @@ final class AccessRules {
                     "every program on the machine of a node owns the cloud, also a role in a sandbox",
                     "set lazuli.admin.token on all edge nodes, and restart them");
         }
+    }
+
+    private static boolean ownsCloud(AccessApi.Grant grant) {
+        return grant.role().equals("owner") && grant.scope().equals(Resource.CLOUD.toString());
     }
 
     /** @param confined the valid principals that do not own the cloud anyway */

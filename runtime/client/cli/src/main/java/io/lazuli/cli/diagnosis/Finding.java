@@ -1,12 +1,12 @@
-package io.lazuli.cli.doctor;
+package io.lazuli.cli.diagnosis;
 
 import java.util.Locale;
 
 /** What is wrong, what it leads to, and what to do. {@code node} is empty if it concerns no single node. */
-record Finding(Severity severity, Check check, String node, String problem, String consequence, String remedy) {
+public record Finding(Severity severity, Check check, String node, String problem, String consequence, String remedy) {
 
     /** The worst first. Exit codes 1 and 2 mean the same for all commands. */
-    enum Severity {
+    public enum Severity {
         FAILURE(4), WARNING(3), NOTE(0);
 
         private final int exitCode;
@@ -15,11 +15,11 @@ record Finding(Severity severity, Check check, String node, String problem, Stri
             this.exitCode = exitCode;
         }
 
-        int exitCode() {
+        public int exitCode() {
             return exitCode;
         }
 
-        String label() {
+        public String label() {
             return name().toLowerCase(Locale.ROOT);
         }
     }

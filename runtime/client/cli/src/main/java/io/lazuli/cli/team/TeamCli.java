@@ -1,0 +1,19 @@
+package io.lazuli.cli.team;
+
+import io.lazuli.cli.command.CliService;
+import io.lazuli.cli.diagnosis.ServiceCheck;
+import java.util.List;
+
+/** Projects, tokens and grants in the command line. */
+public final class TeamCli implements CliService {
+
+    @Override
+    public List<Class<?>> commands() {
+        return List.of(ProjectCommand.class, TokenCommand.class, GrantCommand.class, WhoamiCommand.class);
+    }
+
+    @Override
+    public List<ServiceCheck<?>> checks() {
+        return List.of(new AccessRules());
+    }
+}
