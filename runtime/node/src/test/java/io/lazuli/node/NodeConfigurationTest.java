@@ -20,7 +20,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -115,9 +114,10 @@ class NodeConfigurationTest {
     private static void assertRequiresTls(Config config) {
         TlsSettings settings = TlsSettings.of(config);
         assertTrue(settings.isBetweenNodes());
-        assertEquals(Map.of("storage", TlsMode.REQUIRED, "admin", TlsMode.REQUIRED, "metrics", TlsMode.REQUIRED,
-                "workflow", TlsMode.REQUIRED, "database", TlsMode.REQUIRED, "identity", TlsMode.REQUIRED,
-                "webdav", TlsMode.REQUIRED, "gateway", TlsMode.OPTIONAL), settings.modes());
+        List<String> released = List.of("storage", "admin", "metrics", "gateway", "workflow", "database", "identity", "webdav");
+        assertEquals(released, settings.modes().keySet().stream().limit(released.size()).toList());
+        settings.modes().forEach(
+                (key, mode) -> assertEquals(key.equals("gateway") ? TlsMode.OPTIONAL : TlsMode.REQUIRED, mode, key));
     }
 
     private static String shipped(String file) throws IOException {

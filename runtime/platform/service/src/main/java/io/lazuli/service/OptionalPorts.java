@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -30,18 +29,13 @@ public final class OptionalPorts {
     private final Port port;
     private final int shared;
     private final String what;
-    private final IntPredicate isOfAnotherService;
 
-    /**
-     * @param shared 0 for none
-     * @param what is served, in the plural
-     */
-    public OptionalPorts(ServiceContext node, Port port, int shared, String what, IntPredicate isOfAnotherService) {
+    /** @param what is served, in the plural */
+    public OptionalPorts(ServiceContext node, Port port, String what) {
         this.node = node;
         this.port = port;
-        this.shared = shared;
+        this.shared = port.shared(node.config());
         this.what = what;
-        this.isOfAnotherService = isOfAnotherService;
     }
 
     /** What the server must answer at its owner path. */
@@ -67,8 +61,8 @@ public final class OptionalPorts {
         HostPort address = new HostPort(node.place().bindHost(), number);
         Runnable listen = () -> Blocking.await(
                 server.listen(address, number == shared).toCompletableFuture().orTimeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS));
-        return new PortBinder.Binding(
-                port.name(), address, number == shared, isOfAnotherService.test(number), () -> probe(address, ownerPath), listen);
+        return new PortBinder.Binding(port.name(), address, number == shared, port.isOfAnotherService(node.config(), number),
+                () -> probe(address, ownerPath), listen);
     }
 
     /** A listener that does not answer counts as a stranger. */

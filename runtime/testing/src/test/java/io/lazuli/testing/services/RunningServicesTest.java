@@ -3,6 +3,12 @@ package io.lazuli.testing.services;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.lazuli.cli.CliServices;
+import io.lazuli.cli.command.CliService;
+import io.lazuli.cli.diagnosis.Check;
+import io.lazuli.cli.diagnosis.CloudProbe;
+import io.lazuli.cli.diagnosis.ServiceCheck;
 import io.lazuli.database.catalog.Catalog;
 import io.lazuli.fabric.service.blobs.CloudBlobFeeds;
 import io.lazuli.kernel.Blocking;
@@ -26,6 +32,8 @@ import io.lazuli.storage.workflow.HubName;
 import io.lazuli.storage.workflow.client.Hubs;
 import io.lazuli.storage.workflow.proto.Started;
 import io.lazuli.testing.Await;
+import io.lazuli.testing.CommandLine;
+import io.lazuli.testing.Output;
 import io.lazuli.testing.RoleJar;
 import io.lazuli.testing.TestCloud;
 import io.lazuli.testing.webdav.Dav;
@@ -102,6 +110,50 @@ class RunningServicesTest {
     }
 
     @Test
+    void aServiceBringsItsCommandItsPortAndItsCheck(@TempDir Path home) {
+        ToyCli toy = new ToyCli();
+        cloud.command("account", "create", "games");
+
+        assertTrue(runWith(toy, home, "--help").text().contains("Sets the motto of an account."));
+        assertEquals(0, runWith(toy, home, "motto", "games", "play").status());
+        assertEquals(Optional.of("play"), ToyService.read(rows(), "games"));
+
+        List<String> status = runWith(toy, home, "status").text().lines().toList();
+        URI address = URI.create(status.get(1).substring(status.getFirst().indexOf("MOTTOS")));
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            Await.until("the port has counted it", () -> http.sendAsync(HttpRequest.newBuilder(address).build(),
+                    BodyHandlers.ofString()).join().body().matches("mottos: [1-9].*"));
+        }
+
+        String diagnosis = runWith(toy, home, "doctor").text();
+        assertTrue(diagnosis.contains("NOTE (mottos): one node serves mottos"), diagnosis);
+    }
+
+    @Test
+    void aCheckThatFailsIsReportedAndStopsNoOther(@TempDir Path home) {
+        ServiceCheck<?> failing = new ToyCli.MottoRules() {
+            @Override
+            public Check check() {
+                return new Check("riddles");
+            }
+
+            @Override
+            public Long gather(CloudProbe probe) {
+                return probe.ask("riddles", Long.class);
+            }
+        };
+        JsonNode diagnosis = runWith(new CliService() {
+            @Override
+            public List<ServiceCheck<?>> checks() {
+                return List.of(failing, new ToyCli.MottoRules());
+            }
+        }, home, "doctor", "--json").json();
+
+        assertTrue(diagnosis.path("unchecked").findValuesAsText("check").contains("riddles"), diagnosis::toString);
+        assertTrue(diagnosis.path("checked").findValuesAsText("check").contains("mottos"), diagnosis::toString);
+    }
+
+    @Test
     void allThatIsStoredIsDeclaredAndGoesWithItsOwner(@TempDir Path files) throws IOException {
         Path blob = Files.writeString(files.resolve("blob"), DOOMED);
         Set<PartitionId> ranges = fillAccount(blob);
@@ -160,6 +212,12 @@ class RunningServicesTest {
                     .join().statusCode());
         }
         requireDeclared(partitions());
+    }
+
+    private static Output runWith(CliService more, Path home, String... words) {
+        return CommandLine.run(Stream.concat(CliServices.ALL.stream(), Stream.of(more)).toList(),
+                Map.of("HOME", home.toString(), "LAZULI_ADMIN_TOKEN", ContractNode.ADMIN_TOKEN),
+                Stream.concat(Stream.of(words), Stream.of("--endpoint=" + cloud.adminEndpoint("node-1"))).toArray(String[]::new));
     }
 
     private static Path roleWithBlobs(Path files) throws IOException {

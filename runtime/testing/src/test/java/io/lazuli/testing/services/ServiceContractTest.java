@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.cli.local.PortPlan;
 import io.lazuli.kernel.ports.Port;
+import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.meter.price.PriceSheet;
 import io.lazuli.meter.price.PriceUnit;
 import io.lazuli.node.Services;
@@ -66,9 +67,15 @@ class ServiceContractTest {
     }
 
     @Test
+    void everyRowOfThePortTableBelongsToOneServiceAndNoServiceHasAnotherPort() {
+        assertEquals(PortTable.all().stream().collect(Collectors.toMap(Port::name, Port::usualNumber)),
+                PORTS.stream().collect(Collectors.toMap(Port::name, Port::usualNumber)));
+    }
+
+    @Test
     void everyPortIsInThePortPlanAndInTheSettings() {
-        Map<String, Integer> declared =
-                PORTS.stream().filter(port -> port.rule().isEmpty()).collect(Collectors.toMap(Port::name, Port::usualNumber));
+        Map<String, Integer> declared = PORTS.stream().filter(port -> port.numbering() == Port.Numbering.PLANNED)
+                .collect(Collectors.toMap(Port::name, Port::usualNumber));
         assertEquals(declared, PortPlan.ports(1, 0));
         ConfigFactory.defaultReference().getObject("lazuli.ports").unwrapped().forEach(
                 (name, number) -> assertEquals(declared.getOrDefault(name, 0), number, name));

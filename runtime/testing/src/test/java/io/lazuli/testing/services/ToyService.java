@@ -13,7 +13,9 @@ import io.lazuli.api.backup.RestoreOptions;
 import io.lazuli.api.backup.TransferJson;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.ports.Port;
 import io.lazuli.service.Descriptor;
+import io.lazuli.service.OptionalPorts;
 import io.lazuli.service.RowKind;
 import io.lazuli.service.RowKind.Lifetime;
 import io.lazuli.service.Service;
@@ -32,21 +34,25 @@ import io.lazuli.storage.store.RowBatch;
 import io.lazuli.storage.store.RowOp;
 import io.lazuli.storage.store.RowStore;
 import io.lazuli.storage.store.StoreLimits;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** A service that lives in this one file: each storage account may have a motto. */
+/** The node's half of a service by which each storage account may have a motto. {@link ToyCli} is the other half. */
 final class ToyService implements Service {
 
     static final ItemKind ITEM = ItemKind.of("ACCOUNT_MOTTO");
     static final String RESOURCE = "motto";
+    /** A shipped service has this row in the port table. In a test node, the number falls on a port that only TLS would use. */
+    static final Port PORT = Port.http("motto", 10_009, Port.Numbering.FOLLOWING);
+    static final Endpoint<Change, Empty> SET =
+            Endpoint.put("/mottos/{account}", Permission.OPERATE, Change.class, Empty.class, "Sets the motto of an account");
     private static final RowKind ROWS = RowKind.backedUp(PartitionKind.MAP, "motto of ", Lifetime.ACCOUNT, ITEM);
     private static final byte[] KEY = {'m'};
-    private static final Endpoint<Change, Empty> SET =
-            Endpoint.put("/mottos/{account}", Permission.OPERATE, Change.class, Empty.class, "Sets the motto of an account");
 
     /** The request of the only route. */
     public record Change(@InPath String account, @InQuery String text) {}
@@ -57,7 +63,7 @@ final class ToyService implements Service {
 
     @Override
     public Descriptor describe() {
-        return Descriptor.named("mottos").storing(ROWS).backingUp(ITEM).metering(RESOURCE, Meter.TRANSACTIONS);
+        return Descriptor.named("mottos").listeningOn(PORT).storing(ROWS).backingUp(ITEM).metering(RESOURCE, Meter.TRANSACTIONS);
     }
 
     @Override
@@ -71,6 +77,16 @@ final class ToyService implements Service {
         node.metrics("mottos", samples -> samples.gauge("lazuli.mottos", "Accounts with a motto", mottos));
         node.backup(ITEM, new Transfer());
         node.onAccountPurge(account -> commit(account, new RowOp.Delete(KEY)));
+        listen();
+    }
+
+    /** The port answers with the number of mottos. */
+    private void listen() {
+        OptionalPorts ports = new OptionalPorts(node, PORT, "mottos");
+        HttpServer server = node.require(Vertx.class).createHttpServer().requestHandler(
+                request -> request.response().end(request.path().equals("/owner") ? ports.owner() : "mottos: " + mottos));
+        ports.open("/owner", (address, shared) -> server.listen(address.port(), address.host()).toCompletionStage(),
+                () -> server.close().toCompletionStage());
     }
 
     /** For tests, which look at the node as a service does. */

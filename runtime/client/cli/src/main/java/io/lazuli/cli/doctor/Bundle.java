@@ -66,8 +66,8 @@ final class Bundle {
         try (zip) {
             Facts facts = examination.facts();
             Diagnosis diagnosis = Judge.judge(facts);
-            examination.troubles(facts, false)
-                    .ifPresent(troubles -> WorkRules.judge(troubles, examination.checks(), Finding.Severity.NOTE, diagnosis));
+            examination.troubles(facts, false).ifPresent(troubles ->
+                    WorkRules.judge(troubles, examination.checks(), Finding.Severity.NOTE, diagnosis));
             put("doctor.txt", examination.scrub(diagnosis.text()) + "\n");
             put("doctor.json", json(diagnosis.json(examination::scrub)));
             Optional<Reply<StatusApi.Status>> status = examination.contacts().status();

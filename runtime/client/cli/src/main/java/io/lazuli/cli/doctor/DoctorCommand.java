@@ -23,7 +23,8 @@ public final class DoctorCommand extends ExaminingCommand {
         Facts facts = examination.facts();
         Diagnosis diagnosis = Judge.judge(facts);
         Finding.Severity severity = strict ? Finding.Severity.WARNING : Finding.Severity.NOTE;
-        examination.troubles(facts, true).ifPresent(troubles -> WorkRules.judge(troubles, examination.checks(), severity, diagnosis));
+        examination.troubles(facts, true)
+                .ifPresent(troubles -> WorkRules.judge(troubles, examination.checks(), severity, diagnosis));
         examination.isolation(facts).ifPresent(told -> IsolationRules.judge(told, severity, diagnosis));
         if (json) {
             printJson(diagnosis.json(examination::scrub));

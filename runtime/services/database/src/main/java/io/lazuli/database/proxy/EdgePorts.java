@@ -55,8 +55,8 @@ final class EdgePorts implements AutoCloseable {
             proxy = new DatabaseProxy(settings, node.require(Topology.class), cancels, node.place().id().value(),
                     node.require(CloudTls.class).nodes());
             // The shared ports come last, because their probe may take long.
-            Stream.of(PortTable.DATABASE, PortTable.DATABASE_READ).flatMap(this::bindings).sorted(Comparator.comparing(Binding::shared))
-                    .forEach(binder::add);
+            Stream.of(PortTable.DATABASE, PortTable.DATABASE_READ).flatMap(this::bindings)
+                    .sorted(Comparator.comparing(Binding::shared)).forEach(binder::add);
         }
     }
 

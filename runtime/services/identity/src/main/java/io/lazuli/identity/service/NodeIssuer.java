@@ -25,8 +25,7 @@ public final class NodeIssuer implements Service {
     @Override
     public void start(ServiceContext node) {
         IdentitySettings settings = IdentitySettings.of(node.config(), node.place().host());
-        OptionalPorts ports = new OptionalPorts(node, PORT, PORT.shared(node.config()), "sign-ins",
-                number -> PORT.isOfAnotherService(node.config(), number));
+        OptionalPorts ports = new OptionalPorts(node, PORT, "sign-ins");
         IssuerServer server = new IssuerServer(node.require(Vertx.class), node.require(Issuer.class),
                 node.require(ClientPorts.class).of(PORT.name()), settings.proxies(), settings.maxConnections(), ports.owner());
         ports.open(IssuerServer.OWNER_PATH, server::listen, server::stop);

@@ -42,8 +42,7 @@ public final class NodeWebDav implements Service {
         DavServer dav = server(node);
         DevicePasswords passwords = node.require(DevicePasswords.class);
         PortSecurity security = node.require(ClientPorts.class).of(PORT.name());
-        OptionalPorts ports = new OptionalPorts(node, PORT, PORT.shared(node.config()), "drives",
-                number -> PORT.isOfAnotherService(node.config(), number));
+        OptionalPorts ports = new OptionalPorts(node, PORT, "drives");
         String owner = ports.owner();
         List<HttpEdge> edges = new CopyOnWriteArrayList<>();
         ports.open(PortRules.OWNER_PATH, (address, shared) -> {

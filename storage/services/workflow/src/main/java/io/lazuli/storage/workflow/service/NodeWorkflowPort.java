@@ -41,8 +41,7 @@ public final class NodeWorkflowPort implements Service {
     @Override
     public void start(ServiceContext node) {
         PortSecurity security = node.require(ClientPorts.class).of(PORT.name());
-        OptionalPorts ports = new OptionalPorts(node, PORT, PORT.shared(node.config()), "workflows",
-                number -> PORT.isOfAnotherService(node.config(), number));
+        OptionalPorts ports = new OptionalPorts(node, PORT, "workflows");
         String identity = ports.owner();
         WorkflowPort port = new WorkflowPort(node.require(Vertx.class), security, identity, () -> gateOf(node));
         ports.open(WorkflowPort.IDENTITY_PATH, port::listen, port::stop);
