@@ -28,9 +28,14 @@ public abstract class ServiceCall extends CloudCommand {
             run();
             return 0;
         } catch (AdminException e) {
-            throw e.code().equals("NotFound")
-                    ? new CliException("the node that has answered knows no " + subject + "; upgrade all nodes first") : e;
+            throw explained(e, subject);
         }
+    }
+
+    /** Turns the refusal of a node that lacks the route into the advice to upgrade. It returns any other refusal unchanged. */
+    public static RuntimeException explained(AdminException refusal, String subject) {
+        return refusal.code().equals("NotFound")
+                ? new CliException("the node that has answered knows no " + subject + "; upgrade all nodes first") : refusal;
     }
 
     /** On standard error, with {@code --json} too. */

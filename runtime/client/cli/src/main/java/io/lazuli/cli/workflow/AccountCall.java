@@ -9,6 +9,7 @@ import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.command.ServiceCall;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import java.net.HttpURLConnection;
@@ -20,7 +21,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import picocli.CommandLine.Option;
 
-/** A command on the hubs of one account. */
+/** A command on the hubs of one account. It is no {@link ServiceCall}, because its help lists {@code --account} first. */
 abstract class AccountCall extends CloudCommand {
 
     /** Longer than a node waits for a hub that moves. */
@@ -44,10 +45,8 @@ abstract class AccountCall extends CloudCommand {
             run();
             return 0;
         } catch (AdminException e) {
-            if (e.code().equals("NotFound")) {
-                throw new CliException("the node that has answered knows no workflows; upgrade all nodes first");
-            }
-            throw e.code().equals("HubNotFound") && !json ? new CliException(e.getMessage() + "; " + otherHubs()) : e;
+            throw e.code().equals("HubNotFound") && !json ? new CliException(e.getMessage() + "; " + otherHubs())
+                    : ServiceCall.explained(e, "workflows");
         }
     }
 
