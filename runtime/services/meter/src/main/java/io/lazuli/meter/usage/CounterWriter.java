@@ -1,5 +1,6 @@
 package io.lazuli.meter.usage;
 
+import io.lazuli.kernel.Blocking;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.model.RowWriter;
@@ -63,8 +64,8 @@ final class CounterWriter {
     }
 
     private void open() {
-        Claim next = StoreCalls.await(store.claim(partition));
-        if (StoreCalls.await(store.get(partition, LAST_BATCH, next.at())).filter(id -> Arrays.equals(id, sentId)).isPresent()) {
+        Claim next = Blocking.await(store.claim(partition));
+        if (Blocking.await(store.get(partition, LAST_BATCH, next.at())).filter(id -> Arrays.equals(id, sentId)).isPresent()) {
             sent.clear();
         }
         claim = next;
@@ -78,7 +79,7 @@ final class CounterWriter {
         sentId = new RowWriter(VERSION).longs(claim.epoch()).longs(batches++).bytes();
         RowBatch batch = new RowBatch(partition, claim.epoch(), List.of(new RowOp.Put(LAST_BATCH, sentId)), sent);
         try {
-            StoreCalls.await(store.commit(batch));
+            Blocking.await(store.commit(batch));
         } catch (RuntimeException e) {
             claim = null;
             throw e;

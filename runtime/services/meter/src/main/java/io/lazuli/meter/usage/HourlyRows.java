@@ -1,5 +1,6 @@
 package io.lazuli.meter.usage;
 
+import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Failures;
 import io.lazuli.meter.HourlyUsage;
 import io.lazuli.meter.MeterException;
@@ -69,11 +70,11 @@ public final class HourlyRows implements HourlyUsage {
         byte[] first = firstKey(Instant.EPOCH);
         byte[] kept = firstKey(LocalDate.ofInstant(Instant.ofEpochMilli(settledMillis), ZoneOffset.UTC)
                 .withDayOfMonth(1).minusMonths(KEPT_MONTHS).atStartOfDay().toInstant(ZoneOffset.UTC));
-        for (PartitionId partition : StoreCalls.await(Counters.partitions(store))) {
-            RowPage old = StoreCalls.await(store.scan(partition, RowRange.ascending(first, kept, 1), ReadPoint.latest()));
+        for (PartitionId partition : Blocking.await(Counters.partitions(store))) {
+            RowPage old = Blocking.await(store.scan(partition, RowRange.ascending(first, kept, 1), ReadPoint.latest()));
             if (!old.rows().isEmpty()) {
-                long epoch = StoreCalls.await(store.claim(partition)).epoch();
-                StoreCalls.await(store.commit(new RowBatch(partition, epoch, List.of(new RowOp.DeleteRange(first, kept)))));
+                long epoch = Blocking.await(store.claim(partition)).epoch();
+                Blocking.await(store.commit(new RowBatch(partition, epoch, List.of(new RowOp.DeleteRange(first, kept)))));
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.lazuli.meter.usage;
 
+import io.lazuli.kernel.Blocking;
 import io.lazuli.storage.store.Increment;
 import io.lazuli.storage.store.RowBatch;
 import io.lazuli.storage.store.RowOp;
@@ -28,7 +29,7 @@ final class StorageLedger {
 
     StorageLedger(RowStore store) {
         this.store = store;
-        this.epoch = StoreCalls.await(store.claim(StoredLevel.PARTITION)).epoch();
+        this.epoch = Blocking.await(store.claim(StoredLevel.PARTITION)).epoch();
         this.levels = StoreCalls.byAccount(store, StoredLevel.PARTITION, "", StoredLevel::decode);
     }
 
@@ -49,7 +50,7 @@ final class StorageLedger {
                 increments.addAll(level(account).accrued(account, nowSecond));
                 ops.add(replace(account, level(account).next(due.get(account), nowSecond)));
             }
-            StoreCalls.await(store.commit(new RowBatch(StoredLevel.PARTITION, epoch, ops, increments)));
+            Blocking.await(store.commit(new RowBatch(StoredLevel.PARTITION, epoch, ops, increments)));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.lazuli.meter.usage;
 
+import io.lazuli.kernel.Blocking;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.store.Row;
@@ -15,16 +16,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Calls of the store for the meter's threads, which may block. The store limits the time of each call. */
+/** Paged scans of the meter's rows. */
 final class StoreCalls {
 
     private static final int PAGE_ROWS = 2_000;
 
     private StoreCalls() {}
-
-    static <T> T await(CompletionStage<T> call) {
-        return call.toCompletableFuture().join();
-    }
 
     /** Hands over the rows from one key up to another, or to the end if that is null. Does not block. */
     static CompletionStage<Void> pages(RowStore store, PartitionId partition, byte[] from, byte[] to, Consumer<List<Row>> each) {
@@ -34,13 +31,13 @@ final class StoreCalls {
         }, Thread::startVirtualThread);
     }
 
-    /** The rows whose keys are the prefix and the name of an account. */
+    /** The rows whose keys are the prefix and the name of an account. It blocks. */
     static <T> Map<String, T> byAccount(RowStore store, PartitionId partition, String prefix, Function<byte[], T> decode) {
         Map<String, T> all = new HashMap<>();
         byte[] from = key(prefix);
         byte[] to = key(prefix + "~");
         while (from != null) {
-            RowPage page = await(store.scan(partition, RowRange.ascending(from, to, PAGE_ROWS), ReadPoint.latest()));
+            RowPage page = Blocking.await(store.scan(partition, RowRange.ascending(from, to, PAGE_ROWS), ReadPoint.latest()));
             page.rows().forEach(row -> all.put(
                     new String(row.key(), StandardCharsets.UTF_8).substring(prefix.length()), decode.apply(row.value())));
             from = page.next();

@@ -30,7 +30,7 @@ public record UsageTotals(RowStore store, List<Integer> groups) {
     public record Page(NavigableMap<byte[], Long> totals, Optional<byte[]> next) {}
 
     public static UsageTotals ofAllGroups(RowStore store) {
-        return new UsageTotals(store, StoreCalls.await(Counters.partitions(store)).stream().map(PartitionId::group).toList());
+        return new UsageTotals(store, Blocking.await(Counters.partitions(store)).stream().map(PartitionId::group).toList());
     }
 
     /** From the first counter on if the key is empty. */

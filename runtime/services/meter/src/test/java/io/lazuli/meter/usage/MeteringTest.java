@@ -1,6 +1,6 @@
 package io.lazuli.meter.usage;
 
-import static io.lazuli.meter.usage.StoreCalls.await;
+import static io.lazuli.kernel.Blocking.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -25,6 +25,7 @@ import io.lazuli.storage.protocol.http.RequestListener;
 import io.lazuli.storage.protocol.queue.QueueFrontEnd;
 import io.lazuli.storage.protocol.table.TableFrontEnd;
 import io.lazuli.storage.store.Counters;
+import io.lazuli.storage.store.FencedException;
 import io.lazuli.storage.store.RowBatch;
 import io.lazuli.storage.store.RowStore;
 import io.lazuli.storage.store.StoreUnavailableException;
@@ -46,7 +47,6 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -170,7 +170,7 @@ class MeteringTest {
         Collector first = collect();
         CLOCK.advanceMillis(100_000);
         collect();
-        assertThrows(CompletionException.class, () -> first.accrue(true));
+        assertThrows(FencedException.class, () -> first.accrue(true));
         int hot = 100 + 2_048 + 512 + 2 * "disk".length();
         assertEquals("{blob cool=4000200, blob hot=" + 100 * hot + ", queue=5000}", used(Meter.STORAGE));
     }
@@ -220,7 +220,7 @@ class MeteringTest {
         });
         CounterWriter writer = new CounterWriter(failing, "node");
         writer.add(HourlyRows.increment(CLOCK.epochMillis(), egress, 1));
-        assertThrows(CompletionException.class, writer::flush);
+        assertThrows(StoreUnavailableException.class, writer::flush);
         writer.add(HourlyRows.increment(CLOCK.epochMillis(), egress, 10));
         writer.flush();
         assertEquals("{blob=11}", used(Meter.EGRESS));
