@@ -2,6 +2,7 @@ package io.lazuli.database.agent;
 
 import io.lazuli.database.model.DiskPressure;
 import io.lazuli.kernel.DataDisk;
+import io.lazuli.storage.store.disk.DiskCapacity;
 import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -10,12 +11,10 @@ import org.slf4j.LoggerFactory;
 final class DiskPressureMonitor {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskPressureMonitor.class);
-    /** To leave a level takes this part of the reserve more than to enter it. */
-    private static final int HYSTERESIS_PARTS = 8;
 
     private final DataDisk disk;
     private final long reserveBytes;
-    private volatile DiskPressure room = DiskPressure.AMPLE;
+    private volatile DiskCapacity.Level level = DiskCapacity.Level.AMPLE;
     private boolean failing;
 
     DiskPressureMonitor(DataDisk disk, long reserveBytes) {
@@ -24,7 +23,11 @@ final class DiskPressureMonitor {
     }
 
     DiskPressure room() {
-        return room;
+        return switch (level) {
+            case AMPLE -> DiskPressure.AMPLE;
+            case LOW -> DiskPressure.LOW;
+            case FULL -> DiskPressure.FULL;
+        };
     }
 
     /** What may be written before the room is low. */
@@ -35,13 +38,8 @@ final class DiskPressureMonitor {
     /** It may block. If it fails, what was known stays. */
     void look() {
         try {
-            long spareBytes = spareBytes();
-            long marginBytes = reserveBytes / HYSTERESIS_PARTS;
-            if (spareBytes < -reserveBytes / 2 + (room == DiskPressure.FULL ? marginBytes : 0)) {
-                room = DiskPressure.FULL;
-            } else {
-                room = spareBytes < (room == DiskPressure.AMPLE ? 0 : marginBytes) ? DiskPressure.LOW : DiskPressure.AMPLE;
-            }
+            // Databases stop half a reserve before the store does.
+            level = DiskCapacity.levelAt(disk.freeBytes(), reserveBytes, reserveBytes + Math.ceilDiv(reserveBytes, 2), level);
             failing = false;
         } catch (IOException e) {
             if (!failing) {

@@ -103,16 +103,21 @@ public final class DiskCapacity {
             LOG.warn("the free room of the store's disk cannot be told: {}", e.toString());
             return;
         }
-        Level now = levelAt(freeBytes, reserveBytes, level);
+        Level now = levelAt(freeBytes, reserveBytes, reserveBytes, level);
         if (now != level) {
             level = now;
             listeners.forEach(Runnable::run);
         }
     }
 
-    static Level levelAt(long freeBytes, long reserveBytes, Level before) {
+    /**
+     * The level that follows {@code before}, with hysteresis.
+     *
+     * @param fullBelowBytes the reserve, or more for a writer that must stop before the store does
+     */
+    public static Level levelAt(long freeBytes, long reserveBytes, long fullBelowBytes, Level before) {
         long margin = reserveBytes / HYSTERESIS_PARTS;
-        if (freeBytes < reserveBytes + (before == Level.FULL ? margin : 0)) {
+        if (freeBytes < fullBelowBytes + (before == Level.FULL ? margin : 0)) {
             return Level.FULL;
         }
         return freeBytes < 2 * reserveBytes + (before == Level.AMPLE ? 0 : margin) ? Level.LOW : Level.AMPLE;
