@@ -9,7 +9,7 @@ import java.util.concurrent.TimeoutException;
 /** For virtual threads that call the cloud's services. Never for actors and event loops. */
 public final class Blocking {
     /** Longer than the services' own time limits. */
-    private static final long MAX_WAIT_SECONDS = 60;
+    public static final long MAX_WAIT_SECONDS = 60;
 
     private Blocking() {}
 

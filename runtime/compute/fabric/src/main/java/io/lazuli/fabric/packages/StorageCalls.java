@@ -1,5 +1,6 @@
 package io.lazuli.fabric.packages;
 
+import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.storage.model.StorageErrorCode;
@@ -14,32 +15,26 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /** Calls of the storage from threads that may block. */
 final class StorageCalls {
 
-    /** Longer than the storage's own time limits. */
-    private static final long CALL_TIMEOUT_SECONDS = 60;
     private static final int MAX_ATTEMPTS = 4;
     private static final Backoff BACKOFF = Backoff.linear(200, 1_000);
 
     private StorageCalls() {}
 
-    /** Throws what the call has failed with. */
+    /** As {@link Blocking#await}, but a timeout or an interrupt of the wait is an {@link IOException}. */
     static <T> T await(CompletionStage<T> call) throws IOException {
         try {
-            return call.toCompletableFuture().get(CALL_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        } catch (ExecutionException e) {
-            throw Failures.unchecked(Failures.cause(e));
-        } catch (TimeoutException e) {
-            throw new IOException("the storage did not answer within " + CALL_TIMEOUT_SECONDS + " s", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("the node is stopping");
+            return Blocking.await(call);
+        } catch (CompletionException e) {
+            if (call.toCompletableFuture().isCompletedExceptionally()) {
+                throw e;
+            }
+            throw e.getCause() instanceof InterruptedException ? new InterruptedIOException("the node is stopping")
+                    : new IOException("the storage did not answer within " + Blocking.MAX_WAIT_SECONDS + " s", e.getCause());
         }
     }
 
