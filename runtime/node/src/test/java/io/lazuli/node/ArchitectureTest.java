@@ -26,6 +26,7 @@ import io.lazuli.kernel.SettingsException;
 import java.util.List;
 import java.util.Timer;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -163,10 +164,13 @@ class ArchitectureTest {
 
     @Test
     void servicesRepeatTheirWorkByTheOneMechanism() {
-        check(noClasses().that().resideInAnyPackage(NODE, SERVICE, STORAGE_SERVICE, WORKFLOW_SERVICE, BACKUP_SERVICE,
-                        "io.lazuli.cluster..", "io.lazuli.entity..", "io.lazuli.meter..", "io.lazuli.monitor..", "io.lazuli.fabric..",
-                        "io.lazuli.vault..", "io.lazuli.audit..")
-                .should().dependOnClassesThat().belongToAnyOf(ScheduledExecutorService.class, Timer.class));
+        DescribedPredicate<JavaClass> services = Layer.SERVICES.classes()
+                .or(resideInAnyPackage(NODE, SERVICE, "io.lazuli.cluster..", "io.lazuli.entity..", "io.lazuli.fabric.."));
+        check(noClasses().that(services).should().dependOnClassesThat()
+                .belongToAnyOf(ScheduledExecutorService.class, ScheduledThreadPoolExecutor.class, Timer.class));
+        // The timers of open connections run on their event loop, and end with them.
+        check(noClasses().that(services).and().resideOutsideOfPackages("io.lazuli.admin.live..", "io.lazuli.storage.workflow.grpc..")
+                .should().callCodeUnitWhere(target(nameMatching("setPeriodic|scheduleAtFixedRate|scheduleWithFixedDelay"))));
     }
 
     @Test
