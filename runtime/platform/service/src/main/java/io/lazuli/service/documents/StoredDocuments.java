@@ -1,15 +1,13 @@
 package io.lazuli.service.documents;
 
-import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.storage.journal.JournalExport;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
-import io.lazuli.storage.store.Claim;
-import io.lazuli.storage.store.FencedException;
+import io.lazuli.storage.store.CommitLoop;
+import io.lazuli.storage.store.CommitLoop.Mutation;
 import io.lazuli.storage.store.ReadPoint;
-import io.lazuli.storage.store.RowBatch;
 import io.lazuli.storage.store.RowOp;
 import io.lazuli.storage.store.RowStore;
 import io.lazuli.storage.store.recovery.RecoveredStore;
@@ -19,8 +17,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /** Each document is one row in a partition of its own. A change claims the partition, which fences other writers. */
@@ -30,7 +26,8 @@ public final class StoredDocuments implements Documents {
     public static final String PREFIX = "lazuli-document|";
     private static final byte[] KEY = {'d'};
     private static final int MAX_ATTEMPTS = 10;
-    private static final Backoff BACKOFF = Backoff.linear(100, 1_000);
+    private static final CommitLoop COMMITS = new CommitLoop(MAX_ATTEMPTS, Backoff.linear(100, 1_000),
+            fenced -> new DocumentException(DocumentException.Reason.CONTENDED, "too many changes at once; try again"));
 
     private final RowStore store;
     private final Executor executor;
@@ -61,34 +58,18 @@ public final class StoredDocuments implements Documents {
             return CompletableFuture.failedFuture(new DocumentException(DocumentException.Reason.NODES_TOO_OLD,
                     "this needs format level " + FormatLevel.ROLE_STATE + "; upgrade all nodes first"));
         }
-        return attempt(name, change, 1);
+        return COMMITS.update(store, partition(name),
+                claim -> read(name, claim.at()).thenApply(text -> replacement(name, change.apply(text))))
+                .thenApplyAsync(text -> text, executor);
     }
 
-    private CompletionStage<String> attempt(String name, Function<Optional<String>, String> change, int number) {
-        return store.claim(partition(name))
-                .thenCompose(claim -> read(name, claim.at()).thenCompose(text -> write(name, claim, change.apply(text))))
-                .exceptionallyCompose(failure -> {
-                    if (!(Failures.cause(failure) instanceof FencedException)) {
-                        return CompletableFuture.failedFuture(failure);
-                    }
-                    if (number == MAX_ATTEMPTS) {
-                        throw new DocumentException(DocumentException.Reason.CONTENDED, "too many changes at once; try again");
-                    }
-                    Executor later = CompletableFuture.delayedExecutor(
-                            BACKOFF.jitteredMillis(number, ThreadLocalRandom.current()), TimeUnit.MILLISECONDS, executor);
-                    return CompletableFuture.supplyAsync(() -> attempt(name, change, number + 1), later)
-                            .thenCompose(Function.identity());
-                });
-    }
-
-    private CompletionStage<String> write(String name, Claim claim, String text) {
+    private static Mutation<String> replacement(String name, String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (bytes.length > MAX_BYTES) {
             throw new DocumentException(DocumentException.Reason.TOO_LONG,
                     "the " + name + " would take more than " + MAX_BYTES + " bytes");
         }
-        return store.commit(new RowBatch(partition(name), claim.epoch(), List.of(new RowOp.Put(KEY, bytes))))
-                .thenApplyAsync(at -> text, executor);
+        return new Mutation<>(List.of(new RowOp.Put(KEY, bytes)), text);
     }
 
     /** For a recovery. */

@@ -10,6 +10,7 @@ import io.lazuli.service.keys.Keyring;
 import io.lazuli.service.keys.KeyringException;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
+import io.lazuli.storage.store.CommitLoop.Mutation;
 import io.lazuli.storage.store.Row;
 import io.lazuli.storage.store.RowOp;
 import io.lazuli.storage.store.RowStore;
@@ -112,7 +113,7 @@ public final class DirectoryRows {
         return rows.change(() -> {
             Draft draft = new Draft(current.get());
             T result = edit.apply(draft);
-            return new FencedRows.Decision<>(draft.changesNothing() ? List.of() : encode(draft), result);
+            return new Mutation<>(draft.changesNothing() ? List.of() : encode(draft), result);
         });
     }
 

@@ -4,6 +4,7 @@ import io.lazuli.api.ApiJson;
 import io.lazuli.kernel.Clock;
 import io.lazuli.service.RowKind;
 import io.lazuli.storage.model.PartitionKind;
+import io.lazuli.storage.store.CommitLoop.Mutation;
 import io.lazuli.storage.store.RowOp;
 import io.lazuli.storage.store.RowStore;
 import java.util.List;
@@ -62,7 +63,7 @@ public final class Tickets {
             Optional<T> after = change.apply(before);
             RowOp op = after.<RowOp>map(ticket -> new RowOp.Put(FencedRows.bytes(key), ApiJson.write(ticket)))
                     .orElseGet(() -> new RowOp.Delete(FencedRows.bytes(key)));
-            return new FencedRows.Decision<>(after.equals(before) ? List.of() : List.of(op), before);
+            return new Mutation<>(after.equals(before) ? List.of() : List.of(op), before);
         });
     }
 
@@ -86,7 +87,7 @@ public final class Tickets {
             for (int from = 0; from < ended.size(); from += SWEEP_BATCH) {
                 String first = ended.get(from);
                 String last = ended.get(Math.min(from + SWEEP_BATCH, ended.size()) - 1);
-                rows.change(() -> new FencedRows.Decision<>(rows.scan(first, last + " ").filter(row -> hasEnded.test(row.value()))
+                rows.change(() -> new Mutation<>(rows.scan(first, last + " ").filter(row -> hasEnded.test(row.value()))
                         .<RowOp>map(row -> new RowOp.Delete(row.key())).toList(), null));
             }
         }

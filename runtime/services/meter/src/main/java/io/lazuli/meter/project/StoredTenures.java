@@ -2,13 +2,13 @@ package io.lazuli.meter.project;
 
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.meter.MeterJson;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
-import io.lazuli.storage.store.Claim;
-import io.lazuli.storage.store.FencedException;
+import io.lazuli.storage.store.CommitLoop;
+import io.lazuli.storage.store.CommitLoop.Mutation;
 import io.lazuli.storage.store.ReadPoint;
-import io.lazuli.storage.store.RowBatch;
 import io.lazuli.storage.store.RowOp;
 import io.lazuli.storage.store.RowPage;
 import io.lazuli.storage.store.RowRange;
@@ -25,8 +25,8 @@ public record StoredTenures(RowStore store) implements TenureStore {
     public static final PartitionId PARTITION = new PartitionId(0, PartitionKind.MAP, "tenures");
 
     private static final int PAGE_ROWS = 2_000;
-    /** Another change fences this one. */
-    private static final int MAX_TRIES = 10;
+    private static final int MAX_ATTEMPTS = 10;
+    private static final CommitLoop COMMITS = new CommitLoop(MAX_ATTEMPTS, Backoff.linear(50, 500), fenced -> fenced);
 
     @Override
     public boolean isAvailable() {
@@ -51,18 +51,10 @@ public record StoredTenures(RowStore store) implements TenureStore {
 
     @Override
     public void update(String owner, UnaryOperator<List<Tenure>> change) {
-        for (int tries = 1; ; tries++) {
-            Claim claim = Blocking.await(store.claim(PARTITION));
+        COMMITS.updateBlocking(store, PARTITION, claim -> {
             byte[] value = MeterJson.write(change.apply(of(owner, claim.at()))).getBytes(StandardCharsets.UTF_8);
-            try {
-                Blocking.await(store.commit(new RowBatch(PARTITION, claim.epoch(), List.of(new RowOp.Put(key(owner), value)))));
-                return;
-            } catch (FencedException e) {
-                if (tries == MAX_TRIES) {
-                    throw e;
-                }
-            }
-        }
+            return Mutation.of(List.of(new RowOp.Put(key(owner), value)));
+        });
     }
 
     private List<Tenure> of(String owner, ReadPoint at) {

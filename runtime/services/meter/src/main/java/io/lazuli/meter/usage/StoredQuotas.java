@@ -3,11 +3,12 @@ package io.lazuli.meter.usage;
 import io.lazuli.api.ApiException;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.Turns;
+import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.meter.routes.QuotaOperations;
 import io.lazuli.storage.partition.writer.UsageCounter;
-import io.lazuli.storage.store.FencedException;
+import io.lazuli.storage.store.CommitLoop;
+import io.lazuli.storage.store.CommitLoop.Mutation;
 import io.lazuli.storage.store.ReadPoint;
-import io.lazuli.storage.store.RowBatch;
 import io.lazuli.storage.store.RowOp;
 import io.lazuli.storage.store.RowStore;
 import java.util.List;
@@ -19,8 +20,8 @@ import java.util.function.UnaryOperator;
 /** Reads and changes the rows of {@link Limits}, on any node. Any thread. */
 public final class StoredQuotas implements QuotaOperations {
 
-    /** Another node's change fences this one. */
-    private static final int MAX_TRIES = 5;
+    private static final int MAX_ATTEMPTS = 5;
+    private static final CommitLoop COMMITS = new CommitLoop(MAX_ATTEMPTS, Backoff.linear(50, 500), fenced -> fenced);
 
     private final RowStore store;
     private final Turns changes = new Turns(Thread::startVirtualThread);
@@ -42,7 +43,7 @@ public final class StoredQuotas implements QuotaOperations {
         }
         UnaryOperator<Limits> change =
                 old -> new Limits(bytes.orElse(old.bytes()), transactionsPerSecond.orElse(old.transactionsPerSecond()));
-        return shown(account, changes.run(Limits.PARTITION.name(), () -> change(account, change, 1)));
+        return shown(account, changes.run(Limits.PARTITION.name(), () -> change(account, change)));
     }
 
     /** For an account that is deleted. Writes nothing if it has no quota. */
@@ -52,13 +53,12 @@ public final class StoredQuotas implements QuotaOperations {
                 : setQuota(account, OptionalLong.of(0), OptionalLong.of(0)).thenAccept(none -> { }));
     }
 
-    private CompletionStage<Limits> change(String account, UnaryOperator<Limits> change, int tries) {
-        return store.claim(Limits.PARTITION).thenCompose(claim -> read(account).thenApply(change).thenCompose(limits -> {
+    private CompletionStage<Limits> change(String account, UnaryOperator<Limits> change) {
+        return COMMITS.update(store, Limits.PARTITION, claim -> read(account).thenApply(change).thenApply(limits -> {
             byte[] key = StoreCalls.key(account);
             RowOp op = limits.equals(Limits.NONE) ? new RowOp.Delete(key) : new RowOp.Put(key, limits.encode());
-            return store.commit(new RowBatch(Limits.PARTITION, claim.epoch(), List.of(op))).thenApply(at -> limits);
-        })).exceptionallyCompose(failure -> Failures.cause(failure) instanceof FencedException && tries < MAX_TRIES
-                ? change(account, change, tries + 1) : CompletableFuture.failedStage(failure));
+            return new Mutation<>(List.of(op), limits);
+        }));
     }
 
     public CompletionStage<Limits> read(String account) {

@@ -6,9 +6,8 @@ import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.service.keys.Keyring;
 import io.lazuli.service.keys.KeyringException;
-import io.lazuli.storage.store.Claim;
-import io.lazuli.storage.store.FencedException;
-import io.lazuli.storage.store.RowBatch;
+import io.lazuli.storage.store.CommitLoop;
+import io.lazuli.storage.store.CommitLoop.Mutation;
 import io.lazuli.storage.store.RowOp;
 import io.lazuli.vault.secrets.SecretIndex.Version;
 import java.nio.charset.StandardCharsets;
@@ -17,9 +16,6 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -30,7 +26,8 @@ record SecretWriter(SecretRows rows) {
 
     private static final Logger LOG = LoggerFactory.getLogger(SecretWriter.class);
     private static final int MAX_ATTEMPTS = 10;
-    private static final Backoff BACKOFF = Backoff.linear(100, 1_000);
+    private static final CommitLoop COMMITS = new CommitLoop(MAX_ATTEMPTS, Backoff.linear(100, 1_000),
+            fenced -> ApiException.busy("the secrets of the project are changed too often at once"));
 
     /** @param changed false if the newest version had the value already */
     record Written(Version version, boolean changed) {}
@@ -139,21 +136,10 @@ record SecretWriter(SecretRows rows) {
         if (!rows.store().formatLevel().hasReached(FormatLevel.TEAMS)) {
             throw ApiException.nodesTooOld("secrets", FormatLevel.TEAMS);
         }
-        for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
-            try {
-                Claim claim = Blocking.await(rows.store().claim(SecretRows.partition(project)));
-                List<RowOp> ops = new ArrayList<>();
-                T result = edit.apply(Blocking.await(rows.index(project)), ops);
-                if (!ops.isEmpty()) {
-                    Blocking.await(rows.store().commit(new RowBatch(SecretRows.partition(project), claim.epoch(), ops)));
-                }
-                return result;
-            } catch (FencedException overtaken) {
-                LOG.debug("another writer has changed the secrets of project '{}'", project, overtaken);
-                LockSupport.parkNanos(
-                        TimeUnit.MILLISECONDS.toNanos(BACKOFF.jitteredMillis(attempt, ThreadLocalRandom.current())));
-            }
-        }
-        throw ApiException.busy("the secrets of the project are changed too often at once");
+        return COMMITS.updateBlocking(rows.store(), SecretRows.partition(project), claim -> {
+            List<RowOp> ops = new ArrayList<>();
+            T result = edit.apply(Blocking.await(rows.index(project)), ops);
+            return new Mutation<>(ops, result);
+        });
     }
 }

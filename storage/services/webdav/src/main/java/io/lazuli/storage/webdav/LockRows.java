@@ -9,8 +9,8 @@ import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
-import io.lazuli.storage.store.Claim;
-import io.lazuli.storage.store.FencedException;
+import io.lazuli.storage.store.CommitLoop;
+import io.lazuli.storage.store.CommitLoop.Mutation;
 import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.store.RowBatch;
 import io.lazuli.storage.store.RowOp;
@@ -22,7 +22,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
@@ -36,7 +35,7 @@ public final class LockRows {
 
     private static final int GROUP = 0;
     private static final int MAX_ATTEMPTS = 30;
-    private static final Backoff BACKOFF = Backoff.linear(20, 500);
+    private static final CommitLoop COMMITS = new CommitLoop(MAX_ATTEMPTS, Backoff.linear(20, 500), fenced -> contended());
     private static final int TURNS = 16;
     private static final long MAX_TURN_WAIT_SECONDS = 15;
 
@@ -88,25 +87,14 @@ public final class LockRows {
         throw contended();
     }
 
-    private boolean changeInTurn(DavPath path, Function<List<DavLock>, List<RowOp>> decision) throws InterruptedException {
+    private boolean changeInTurn(DavPath path, Function<List<DavLock>, List<RowOp>> decision) {
         if (!isUsable()) {
             throw new StorageException(StorageErrorCode.UPGRADE_NOT_FINISHED);
         }
-        PartitionId partition = partition(path.account());
-        for (int attempt = 1; attempt <= MAX_ATTEMPTS; attempt++) {
-            Claim claim = await(store.claim(partition));
+        return COMMITS.updateBlocking(store, partition(path.account()), claim -> {
             List<RowOp> changes = decision.apply(read(path, claim.at()));
-            if (changes.isEmpty()) {
-                return false;
-            }
-            try {
-                await(store.commit(new RowBatch(partition, claim.epoch(), changes)));
-                return true;
-            } catch (FencedException overtaken) {
-                Thread.sleep(BACKOFF.jitteredMillis(attempt, ThreadLocalRandom.current()));
-            }
-        }
-        throw contended();
+            return new Mutation<>(changes, !changes.isEmpty());
+        });
     }
 
     private static DavException contended() {

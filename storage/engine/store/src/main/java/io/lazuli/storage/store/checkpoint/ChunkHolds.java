@@ -1,16 +1,15 @@
 package io.lazuli.storage.store.checkpoint;
 
-import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.store.CheckpointGoneException;
-import io.lazuli.storage.store.FencedException;
+import io.lazuli.storage.store.CommitLoop;
+import io.lazuli.storage.store.CommitLoop.Mutation;
 import io.lazuli.storage.store.MalformedEntryException;
 import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.store.Row;
-import io.lazuli.storage.store.RowBatch;
 import io.lazuli.storage.store.RowOp;
 import io.lazuli.storage.store.RowRange;
 import io.lazuli.storage.store.RowStore;
@@ -20,11 +19,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 
 /**
@@ -38,9 +33,9 @@ public final class ChunkHolds {
     public static final int MAX_HOLDS = 64;
     static final PartitionId PARTITION = new PartitionId(0, PartitionKind.MAP, "holds");
 
-    /** Of a change that is fenced by others. */
-    private static final int MAX_TRIES = 12;
-    private static final Backoff BACKOFF = Backoff.linear(250, 3_000);
+    private static final int MAX_ATTEMPTS = 12;
+    private static final CommitLoop COMMITS = new CommitLoop(MAX_ATTEMPTS, Backoff.linear(250, 3_000),
+            fenced -> new StoreUnavailableException("too many checkpoints change at once", false));
 
     /**
      * Key: number(8). Value: version(1)=1 renewal(8), big-endian.
@@ -87,7 +82,7 @@ public final class ChunkHolds {
 
     /** Ends those that have not been renewed since they were read. */
     public CompletionStage<Void> end(Set<Hold> lapsed) {
-        return change((holds, epoch) -> holds.stream().filter(lapsed::contains).map(Hold::delete).toList(), 1);
+        return change((holds, epoch) -> holds.stream().filter(lapsed::contains).map(Hold::delete).toList());
     }
 
     public CompletionStage<Void> add(long number) {
@@ -98,7 +93,7 @@ public final class ChunkHolds {
             }
             ops.add(new Hold(number, epoch).put());
             return ops;
-        }, 1);
+        });
     }
 
     /** Fails with {@link CheckpointGoneException} if the hold was ended. */
@@ -108,11 +103,11 @@ public final class ChunkHolds {
                 throw new CheckpointGoneException("the checkpoint has ended, and the bytes of blobs are no longer kept for it");
             }
             return List.of(new Hold(number, epoch).put());
-        }, 1);
+        });
     }
 
     public CompletionStage<Void> remove(long number) {
-        return change((holds, epoch) -> holds.stream().filter(hold -> hold.number == number).map(Hold::delete).toList(), 1);
+        return change((holds, epoch) -> holds.stream().filter(hold -> hold.number == number).map(Hold::delete).toList());
     }
 
     private CompletionStage<List<Hold>> read(ReadPoint at) {
@@ -120,24 +115,8 @@ public final class ChunkHolds {
                 .thenApply(page -> page.rows().stream().map(Hold::decode).toList());
     }
 
-    private CompletionStage<Void> change(BiFunction<List<Hold>, Long, List<RowOp>> decision, int tries) {
-        return store.claim(PARTITION).thenCompose(claim -> read(claim.at()).thenCompose(holds -> {
-            List<RowOp> ops = decision.apply(holds, claim.epoch());
-            return ops.isEmpty()
-                    ? CompletableFuture.<Void>completedFuture(null)
-                    : store.commit(new RowBatch(PARTITION, claim.epoch(), ops)).<Void>thenApply(at -> null);
-        })).exceptionallyCompose(failure -> {
-            if (!(Failures.cause(failure) instanceof FencedException)) {
-                return CompletableFuture.failedFuture(failure);
-            }
-            if (tries == MAX_TRIES) {
-                return CompletableFuture.failedFuture(
-                        new StoreUnavailableException("too many checkpoints change at once", false));
-            }
-            // A random pause, or two writers would fence each other for ever.
-            long pauseMillis = BACKOFF.jitteredMillis(tries, ThreadLocalRandom.current());
-            Executor later = CompletableFuture.delayedExecutor(pauseMillis, TimeUnit.MILLISECONDS, Runnable::run);
-            return CompletableFuture.supplyAsync(() -> tries + 1, later).thenCompose(next -> change(decision, next));
-        });
+    private CompletionStage<Void> change(BiFunction<List<Hold>, Long, List<RowOp>> decision) {
+        return COMMITS.update(store, PARTITION,
+                claim -> read(claim.at()).thenApply(holds -> Mutation.of(decision.apply(holds, claim.epoch()))));
     }
 }

@@ -87,6 +87,15 @@ class WriterSessionTest {
         assertFalse(sent.size() > 2);
     }
 
+    @Test
+    void aResentBatchThatIsFencedHasAnUnknownOutcome() {
+        CompletableFuture<ReadPoint> committed = commit("a").toCompletableFuture();
+        sent.get(0).completeExceptionally(new StoreUnavailableException("too late", false));
+        later.removeFirst().run();
+        sent.get(1).complete(new ItemResult(ItemResult.Kind.FENCED, 2, 9));
+        assertFalse(assertInstanceOf(StoreUnavailableException.class, committed.exceptionNow()).definitelyNotApplied());
+    }
+
     private CompletionStage<ReadPoint> commit(String name) {
         CompletionStage<ReadPoint> committed = session.commit(List.of(new RowOp.Put(new byte[] {1}, new byte[0])), List.of());
         committed.whenComplete((at, failure) -> heard.add(failure == null ? name + " at " + at.index() : name + " failed"));

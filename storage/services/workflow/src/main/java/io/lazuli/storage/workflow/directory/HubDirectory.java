@@ -1,13 +1,12 @@
 package io.lazuli.storage.workflow.directory;
 
-import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.Turns;
 import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
-import io.lazuli.storage.store.FencedException;
+import io.lazuli.storage.store.CommitLoop;
+import io.lazuli.storage.store.CommitLoop.Mutation;
 import io.lazuli.storage.store.ReadPoint;
-import io.lazuli.storage.store.RowBatch;
 import io.lazuli.storage.store.RowOp;
 import io.lazuli.storage.store.RowRange;
 import io.lazuli.storage.store.RowStore;
@@ -25,12 +24,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * The hubs of all accounts. Each account has the partition {@code hubs of ACCOUNT} in group 0, with the rows of {@link HubLifecycle}.
@@ -41,7 +37,8 @@ public final class HubDirectory {
     public static final String PREFIX = "hubs of ";
 
     private static final int MAX_ATTEMPTS = 10;
-    private static final Backoff BACKOFF = Backoff.linear(50, 500);
+    private static final CommitLoop COMMITS = new CommitLoop(MAX_ATTEMPTS, Backoff.linear(50, 500),
+            fenced -> new WorkflowException(Reason.BUSY, "too many hubs are changed at once"));
 
     private final RowStore store;
     private final Executor executor;
@@ -203,10 +200,8 @@ public final class HubDirectory {
 
     /** Removes all rows of a partition that no entry names. That fences its actor. */
     public CompletionStage<Void> clear(HubLocation place) {
-        PartitionId partition = place.partition();
-        return untilNotFenced(() -> store.claim(partition).thenCompose(claim -> store.commit(
-                new RowBatch(partition, claim.epoch(), List.of(new RowOp.DeleteRange(new byte[0], null))))), 1)
-                .thenAccept(at -> { });
+        Mutation<Void> deleteAll = Mutation.of(List.of(new RowOp.DeleteRange(new byte[0], null)));
+        return COMMITS.update(store, place.partition(), claim -> CompletableFuture.completedStage(deleteAll));
     }
 
     /** One change of an account's entries. */
@@ -242,30 +237,16 @@ public final class HubDirectory {
     }
 
     private <T> CompletionStage<T> change(String account, Function<Edit, T> decide) {
-        PartitionId partition = partition(account);
-        return turns.run(account, () -> untilNotFenced(() -> store.claim(partition).thenCompose(claim ->
-                entries(account, HubLifecycle.LIVE, claim.at()).thenCombine(entries(account, HubLifecycle.STAGED, claim.at()),
-                        (live, staged) -> new Edit(Map.of(HubLifecycle.LIVE, live, HubLifecycle.STAGED, staged), new ArrayList<>()))
-                .thenCompose(edit -> {
+        return turns.run(account, () -> COMMITS.update(store, partition(account),
+                claim -> beginEdit(account, claim.at()).thenApply(edit -> {
                     T result = decide.apply(edit);
-                    return edit.ops.isEmpty() ? CompletableFuture.completedStage(result)
-                            : store.commit(new RowBatch(partition, claim.epoch(), edit.ops))
-                            .thenApplyAsync(at -> result, executor);
-                })), 1));
+                    return new Mutation<>(edit.ops, result);
+                })).thenApplyAsync(result -> result, executor));
     }
 
-    private <T> CompletionStage<T> untilNotFenced(Supplier<CompletionStage<T>> attempt, int number) {
-        return attempt.get().exceptionallyCompose(failure -> {
-            if (!(Failures.cause(failure) instanceof FencedException)) {
-                return CompletableFuture.failedStage(failure);
-            }
-            if (number == MAX_ATTEMPTS) {
-                throw new WorkflowException(Reason.BUSY, "too many hubs are changed at once");
-            }
-            Executor later = CompletableFuture.delayedExecutor(
-                    BACKOFF.jitteredMillis(number, ThreadLocalRandom.current()), TimeUnit.MILLISECONDS, executor);
-            return CompletableFuture.supplyAsync(() -> untilNotFenced(attempt, number + 1), later).thenCompose(next -> next);
-        });
+    private CompletionStage<Edit> beginEdit(String account, ReadPoint at) {
+        return entries(account, HubLifecycle.LIVE, at).thenCombine(entries(account, HubLifecycle.STAGED, at),
+                (live, staged) -> new Edit(Map.of(HubLifecycle.LIVE, live, HubLifecycle.STAGED, staged), new ArrayList<>()));
     }
 
     private CompletionStage<List<PartitionId>> partitions(int group, String prefix, List<PartitionId> found) {
