@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.admin.settings.ConsoleSetup;
-import io.lazuli.admin.tokens.AccessStore;
 import io.lazuli.admin.tokens.GrantRoutes;
 import io.lazuli.admin.tokens.IsolationRoutes;
 import io.lazuli.admin.tokens.TokenRoutes;
@@ -20,6 +19,7 @@ import io.lazuli.api.RouteTable;
 import io.lazuli.api.Target;
 import io.lazuli.api.access.AccessApi;
 import io.lazuli.api.access.IsolationApi;
+import io.lazuli.kernel.LeasedCache;
 import io.lazuli.kernel.ManualClock;
 import io.lazuli.service.Samples;
 import io.lazuli.service.audit.AuditEntry;
@@ -122,7 +122,7 @@ class NamedTokensTest extends AdminTest {
         onOther("POST", "/grants", JsonObject.of("principal", "token/ci", "role", "reader", "scope", "deployment/wiki").encode());
         assertEquals(200, as(ci, "GET", "/deployments/wiki", "").statusCode());
         onOther("DELETE", "/tokens/ci", "");
-        clock.advanceMillis(AccessStore.LEASE_MILLIS);
+        clock.advanceMillis(LeasedCache.LEASE_MILLIS);
         assertError(401, "Unauthorized", as(ci, "GET", "/whoami", ""));
 
         String next = create("ci", "reader", "project/shop");
@@ -156,10 +156,10 @@ class NamedTokensTest extends AdminTest {
     void withoutTheStoreATokenLastsForAWhileAndTheAdminTokenForEver() throws Exception {
         String reader = create("reader", "reader", "cloud");
         String older = signIn(ADMIN);
-        clock.advanceMillis(AccessStore.MAX_AGE_MILLIS);
+        clock.advanceMillis(LeasedCache.MAX_AGE_MILLIS);
         assertEquals(200, as(reader, "GET", "/status", "").statusCode());
         store.away = true;
-        clock.advanceMillis(AccessStore.MAX_AGE_MILLIS - 1);
+        clock.advanceMillis(LeasedCache.MAX_AGE_MILLIS - 1);
         assertEquals(200, as(reader, "GET", "/status", "").statusCode());
         assertEquals(200, with(older, "GET", "/status").statusCode());
         clock.advanceMillis(1);
@@ -194,7 +194,7 @@ class NamedTokensTest extends AdminTest {
         assertEquals(200, with(second, "GET", "/whoami").statusCode());
         onOther("DELETE", "/tokens/ci", "");
         create("ci", "reader", "project/shop");
-        clock.advanceMillis(AccessStore.LEASE_MILLIS);
+        clock.advanceMillis(LeasedCache.LEASE_MILLIS);
         assertEquals(401, with(second, "GET", "/whoami").statusCode());
     }
 
@@ -242,7 +242,7 @@ class NamedTokensTest extends AdminTest {
         try (Socket upload = open(owner, "PUT /deployments/cart", "Expect: 100-continue\r\nContent-Length: 100\r\n")) {
             assertEquals("HTTP/1.1 100", new String(upload.getInputStream().readNBytes(12), StandardCharsets.UTF_8));
             onOther("DELETE", "/tokens/owner", "");
-            clock.advanceMillis(AccessStore.LEASE_MILLIS);
+            clock.advanceMillis(LeasedCache.LEASE_MILLIS);
             assertEquals("Continue", new String(upload.getInputStream().readAllBytes(), StandardCharsets.UTF_8).strip());
         }
         assertError(401, "Unauthorized", get(waiting));
@@ -345,7 +345,7 @@ class NamedTokensTest extends AdminTest {
     private JsonObject onOther(String method, String path, String body) throws Exception {
         HttpResponse<String> answer = HTTP.send(toOther(method, path, body), BodyHandlers.ofString());
         assertTrue(answer.statusCode() < 300, answer.body());
-        clock.advanceMillis(AccessStore.NEWEST_MILLIS);
+        clock.advanceMillis(LeasedCache.NEWEST_MILLIS);
         return new JsonObject(answer.body());
     }
 

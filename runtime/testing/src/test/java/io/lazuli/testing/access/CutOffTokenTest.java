@@ -3,10 +3,10 @@ package io.lazuli.testing.access;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.admin.tokens.AccessStore;
 import io.lazuli.api.ApiJson;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.access.AccessApi;
+import io.lazuli.kernel.LeasedCache;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
 import io.lazuli.testsupport.Area;
@@ -48,8 +48,8 @@ class CutOffTokenTest {
 
             cloud.cutOff(others.getLast());
             assertEquals(200, cloud.http(leader, "DELETE", "/api/v1/tokens/ci", "").statusCode());
-            cloud.clock(others.getFirst()).advance(Duration.ofMillis(AccessStore.LEASE_MILLIS));
-            cloud.clock(others.getLast()).advance(Duration.ofMillis(AccessStore.MAX_AGE_MILLIS));
+            cloud.clock(others.getFirst()).advance(Duration.ofMillis(LeasedCache.LEASE_MILLIS));
+            cloud.clock(others.getLast()).advance(Duration.ofMillis(LeasedCache.MAX_AGE_MILLIS));
 
             Await.until("the connected node refuses the token", () -> status(connected, "/whoami", token) == 401);
             assertEquals(503, status(alone, "/whoami", token));

@@ -4,13 +4,13 @@ import io.lazuli.admin.settings.AdminPort;
 import io.lazuli.admin.settings.AdminSettings;
 import io.lazuli.admin.settings.ConsoleSetup;
 import io.lazuli.admin.tokens.AccessCopy;
-import io.lazuli.admin.tokens.AccessStore;
 import io.lazuli.admin.tokens.AccessTable;
 import io.lazuli.admin.tokens.TokenCaller;
 import io.lazuli.admin.tokens.TokenText;
 import io.lazuli.api.ApiException;
 import io.lazuli.api.Caller;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.LeasedCache;
 import io.lazuli.kernel.SettingsException;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
@@ -195,7 +195,7 @@ public final class AdminAccess {
         visit.isFrom(Caller.ADMIN.principal());
         // Whoever signs in here during an outage must get in. Of any other session this node may miss the sign-out.
         long beganMillis = sessions.hasBegunHere(session) ? session.endMillis() - Sessions.LIFETIME_MILLIS : Long.MIN_VALUE;
-        return OnLoop.of(authority.tokens().leased(outageMillis -> beganMillis > outageMillis - AccessStore.MAX_AGE_MILLIS))
+        return OnLoop.of(authority.tokens().leased(outageMillis -> beganMillis > outageMillis - LeasedCache.MAX_AGE_MILLIS))
                 .recover(failure -> Future.failedFuture(
                         unauthorized("this node cannot check your session while the cloud has no majority; sign in again")))
                 .map(copy -> unended(session, copy, visit)).map(Caller.ADMIN);

@@ -4,6 +4,7 @@ import io.lazuli.api.ApiException;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.LeasedCache;
 import io.lazuli.service.documents.Documents;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -14,45 +15,20 @@ import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A node's way to the table of access, which is one document. It is read only when a request needs it, and then serves all
- * requests for a lease. The age of a copy is monotonic time since its read was sent. Any thread.
- */
+/** Reads and changes the table of access, which is one document, and keeps the node's {@link LeasedCache} of it. Any thread. */
 public final class AccessStore {
 
     static final String DOCUMENT = "access";
 
-    /** For so long a copy is used without asking the store. */
-    public static final long LEASE_MILLIS = 2_000;
-    /** For so long a copy is used while the store does not answer. */
-    public static final long MAX_AGE_MILLIS = 45_000;
-    /**
-     * Before a refusal, a copy that is older is read again; so guesses cost ten reads a second at most. A change that gives
-     * rights is answered so much later, so no node refuses what was acknowledged.
-     */
-    public static final long NEWEST_MILLIS = 100;
-    /** After so long a read is late, and an older copy is used. */
-    private static final long PATIENCE_MILLIS = 1_500;
     private static final long READ_TIMEOUT_MILLIS = 5_000;
     private static final int MAX_QUEUED_CHANGES = 64;
 
     private static final Logger LOG = LoggerFactory.getLogger(AccessStore.class);
 
-    /** @param tried completes when the result is there, has failed or is late */
-    private record Read(long sentNanos, CompletableFuture<AccessCopy> result, CompletableFuture<Void> tried) {}
-
-    private record Held(AccessCopy copy, long sentNanos) {}
-
-    /** Reads that have failed or were late, without a success since. */
-    private record Outage(long sinceMillis, long noticedNanos) {}
-
     private final Documents documents;
     private final FormatLevel level;
     private final Clock clock;
-    private Optional<Held> held = Optional.empty();
-    private Optional<Read> latest = Optional.empty();
-    private Optional<Outage> outage = Optional.empty();
-    private long reads;
+    private final LeasedCache<AccessCopy> cache;
     private CompletionStage<?> lastQueued = CompletableFuture.completedStage(null);
     private int queued;
 
@@ -60,122 +36,43 @@ public final class AccessStore {
         this.documents = documents;
         this.level = level;
         this.clock = clock;
+        LeasedCache.Source<AccessCopy> source = new LeasedCache.Source<>(
+                "the tokens", AccessCopy.EMPTY, this::readCopy, copy -> copy.table().revision(), failure -> unavailable());
+        this.cache = new LeasedCache<>(source, LeasedCache.LEASE_MILLIS, clock);
     }
 
     /** A copy by which a request may be admitted. It fails with 503 if there is none and the store does not answer. */
     public CompletionStage<AccessCopy> leased() {
-        return leased(outageSinceMillis -> false);
+        return cache.leased();
     }
 
     /** @param takesAny gets the date at which an outage was first noticed, and says whether a copy of any age will do */
     public CompletionStage<AccessCopy> leased(LongPredicate takesAny) {
-        if (heldWithin(LEASE_MILLIS / 2) instanceof AccessCopy young) {
-            return CompletableFuture.completedStage(young);
-        }
-        // The next copy is there before the lease ends, so steady use never waits.
-        Read read = readWithin(LEASE_MILLIS / 2);
-        if (heldWithin(LEASE_MILLIS) instanceof AccessCopy valid) {
-            return CompletableFuture.completedStage(valid);
-        }
-        return tried(read).thenCompose(done -> fallback(takesAny).<CompletionStage<AccessCopy>>map(
-                CompletableFuture::completedStage).orElse(read.result()));
+        return cache.leased(takesAny);
     }
 
     /** A copy that has all tokens and grants whose making was answered. It fails with 503 if the store does not answer. */
     public CompletionStage<AccessCopy> newest() {
-        return heldWithin(NEWEST_MILLIS) instanceof AccessCopy young ? CompletableFuture.completedStage(young)
-                : readWithin(NEWEST_MILLIS).result();
+        return cache.newest();
     }
 
     /** Completes when {@link #leased} gives the {@link #newest} copy, or soon if the store does not answer. It never fails. */
     public CompletionStage<Void> catchUp() {
-        return heldWithin(NEWEST_MILLIS) == null ? tried(readWithin(NEWEST_MILLIS)) : CompletableFuture.completedStage(null);
+        return cache.catchUp();
     }
 
     /** How often the document was read for requests. */
-    public synchronized long reads() {
-        return reads;
+    public long reads() {
+        return cache.reads();
     }
 
-    /** Null if there is none. */
-    private synchronized AccessCopy heldWithin(long ageMillis) {
-        return held.filter(last -> isWithin(last.sentNanos(), ageMillis)).map(Held::copy).orElse(null);
+    private CompletionStage<AccessCopy> readCopy() {
+        return documents.read(DOCUMENT).toCompletableFuture().copy().orTimeout(READ_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                .thenApply(text -> cache.last().or(text));
     }
 
-    private synchronized Optional<AccessCopy> fallback(LongPredicate takesAny) {
-        boolean any = outage.filter(now -> takesAny.test(now.sinceMillis())).isPresent();
-        return any ? Optional.of(heldOrEmpty()) : Optional.ofNullable(heldWithin(MAX_AGE_MILLIS));
-    }
-
-    private synchronized AccessCopy heldOrEmpty() {
-        return held.map(Held::copy).orElse(AccessCopy.EMPTY);
-    }
-
-    /** Nobody waits for a store that has just failed to answer. */
-    private synchronized CompletionStage<Void> tried(Read read) {
-        return outage.filter(now -> isWithin(now.noticedNanos(), LEASE_MILLIS)).isPresent()
-                ? CompletableFuture.completedStage(null) : read.tried();
-    }
-
-    private Read readWithin(long ageMillis) {
-        Read read;
-        synchronized (this) {
-            if (latest.isPresent() && isWithin(latest.get().sentNanos(), ageMillis)) {
-                return latest.get();
-            }
-            read = new Read(clock.nanos(), new CompletableFuture<>(), new CompletableFuture<>());
-            latest = Optional.of(read);
-            reads++;
-        }
-        send(read);
-        return read;
-    }
-
-    private void send(Read read) {
-        CompletableFuture<AccessCopy> answer = CompletableFuture.completedStage(DOCUMENT).thenCompose(documents::read)
-                .toCompletableFuture().orTimeout(READ_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
-                .thenApply(text -> hold(text, read.sentNanos()));
-        answer.copy().orTimeout(PATIENCE_MILLIS, TimeUnit.MILLISECONDS).whenComplete((copy, failure) -> {
-            if (failure != null) {
-                noticeOutage(read, failure);
-            }
-            read.tried().complete(null);
-        });
-        answer.whenComplete((copy, failure) -> {
-            if (failure == null) {
-                read.result().complete(copy);
-            } else {
-                read.result().completeExceptionally(unavailable());
-            }
-        });
-    }
-
-    /** Answers may overtake each other. The higher revision is at least as new as either was when it was sent. */
     private AccessCopy hold(Optional<String> text, long sentNanos) {
-        AccessCopy copy = heldOrEmpty().or(text);
-        synchronized (this) {
-            Held before = held.orElse(new Held(copy, sentNanos));
-            Held now = new Held(before.copy().table().revision() > copy.table().revision() ? before.copy() : copy,
-                    before.sentNanos() - sentNanos > 0 ? before.sentNanos() : sentNanos);
-            held = Optional.of(now);
-            outage = Optional.empty();
-            return now.copy();
-        }
-    }
-
-    private synchronized void noticeOutage(Read read, Throwable failure) {
-        if (held.filter(last -> last.sentNanos() - read.sentNanos() >= 0).isPresent()) {
-            return;
-        }
-        Optional<Outage> lasting = outage.filter(before -> isWithin(before.noticedNanos(), MAX_AGE_MILLIS));
-        if (lasting.isEmpty()) {
-            LOG.info("the tokens cannot be read from the store: {}", Failures.cause(failure).toString());
-        }
-        outage = Optional.of(new Outage(lasting.map(Outage::sinceMillis).orElse(clock.epochMillis()), clock.nanos()));
-    }
-
-    private boolean isWithin(long thenNanos, long millis) {
-        return clock.nanos() - thenNanos < TimeUnit.MILLISECONDS.toNanos(millis);
+        return cache.put(cache.last().or(text), sentNanos);
     }
 
     private static ApiException unavailable() {
@@ -232,8 +129,8 @@ public final class AccessStore {
             throw ApiException.busy(queued + " changes of tokens and grants wait on this node");
         }
         queued++;
-        CompletionStage<AccessTable> done = lastQueued.thenCompose(turn -> update(change))
-                .thenApplyAsync(table -> table, CompletableFuture.delayedExecutor(NEWEST_MILLIS, TimeUnit.MILLISECONDS));
+        CompletionStage<AccessTable> done = lastQueued.thenCompose(turn -> update(change)).thenApplyAsync(
+                table -> table, CompletableFuture.delayedExecutor(LeasedCache.NEWEST_MILLIS, TimeUnit.MILLISECONDS));
         lastQueued = done.handle((table, failure) -> dequeue());
         return done;
     }

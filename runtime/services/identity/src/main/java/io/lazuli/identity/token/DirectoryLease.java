@@ -8,12 +8,12 @@ import io.lazuli.identity.directory.Secret;
 import io.lazuli.identity.directory.TimedLocks;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
+import io.lazuli.kernel.LeasedCache;
 import io.lazuli.security.identity.IdentityException;
 import io.lazuli.security.identity.SecondLook;
 import java.util.Comparator;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
@@ -22,39 +22,26 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * A node's way to the directory. It is read only when a request needs it, and then serves all requests for a lease. The age of a
- * snapshot is monotonic time since its read was begun. Any thread.
- */
+/** Reads and changes the directory, and keeps the node's {@link LeasedCache} of it. Any thread. */
 public final class DirectoryLease {
 
-    /** For so long a snapshot is used without waiting for the store. The next one is read after half of that. */
-    static final long LEASE_MILLIS = 2_000;
-    /** For so long a snapshot is used while the store does not answer. */
-    static final long MAX_AGE_MILLIS = 45_000;
-    /** Before a refusal, an older snapshot is read again. Changes are answered so much later, so they hold on every node. */
-    static final long NEWEST_MILLIS = 100;
-    /** After so long a read is late, and an older snapshot is used. */
-    private static final long PATIENCE_MILLIS = 1_500;
     private static final long READ_TIMEOUT_SECONDS = 8;
     /** At most ten begin in a second, and each ends with its timeout. */
     private static final int MAX_READS = 256;
     private static final Logger LOG = LoggerFactory.getLogger(DirectoryLease.class);
 
-    private record Read(long begunNanos, CompletableFuture<Snapshot> result) {}
-
     private final DirectoryRows rows;
     private final Clock clock;
     private final IdentityExecutor work = new IdentityExecutor("reads of the directory", MAX_READS);
     private final ReentrantLock reading = new ReentrantLock(true);
-    private final AtomicBoolean failing = new AtomicBoolean();
-    /** The last that has succeeded; null before the first. */
-    private volatile Read held;
-    private volatile Read latest;
+    private final LeasedCache<Snapshot> cache;
 
     public DirectoryLease(DirectoryRows rows, Clock clock) {
         this.rows = rows;
         this.clock = clock;
+        LeasedCache.Source<Snapshot> source = new LeasedCache.Source<>("the directory of identities", Snapshot.EMPTY,
+                () -> work.run(this::now), snapshot -> snapshot.directory().revision(), Failures::unchecked);
+        this.cache = new LeasedCache<>(source, LeasedCache.MAX_AGE_MILLIS, clock);
     }
 
     public DirectoryRows rows() {
@@ -63,28 +50,17 @@ public final class DirectoryLease {
 
     /** The one that was read last, however old. */
     public Snapshot last() {
-        Read known = held;
-        return known == null ? Snapshot.EMPTY : known.result().join();
+        return cache.last();
     }
 
     /** A snapshot by which a request may be admitted. It fails with an {@link IdentityException}. */
     public CompletableFuture<Snapshot> leased() {
-        Read known = held;
-        if (isWithin(known, LEASE_MILLIS / 2)) {
-            return known.result();
-        }
-        Read next = readWithin(LEASE_MILLIS / 2);
-        if (isWithin(known, failing.get() ? MAX_AGE_MILLIS : LEASE_MILLIS)) {
-            return known.result();
-        }
-        return !isWithin(known, MAX_AGE_MILLIS) ? next.result() : next.result().copy()
-                .orTimeout(PATIENCE_MILLIS, TimeUnit.MILLISECONDS).exceptionallyCompose(failure -> known.result());
+        return cache.leased();
     }
 
     /** A snapshot with all changes that were answered. It fails with an {@link IdentityException}. */
     public CompletableFuture<Snapshot> newest() {
-        Read known = held;
-        return (isWithin(known, NEWEST_MILLIS) ? known : readWithin(NEWEST_MILLIS)).result();
+        return cache.newest();
     }
 
     /**
@@ -100,17 +76,14 @@ public final class DirectoryLease {
     public Snapshot now() {
         long askedNanos = clock.nanos();
         return TimedLocks.during(reading, READ_TIMEOUT_SECONDS, () -> {
-            Read known = held;
-            Snapshot before = last();
-            if (known != null && known.begunNanos() - askedNanos > 0) {
-                return before;
+            if (cache.wasReadAfter(askedNanos)) {
+                return last();
             }
+            Snapshot before = last();
             long begunNanos = clock.nanos();
             Directory directory = rows.read(before.directory());
             Snapshot read = directory.revision() == before.directory().revision() ? before : opened(directory, before);
-            held = new Read(begunNanos, CompletableFuture.completedFuture(read));
-            failing.set(false);
-            return read;
+            return cache.put(read, begunNanos);
         });
     }
 
@@ -133,7 +106,7 @@ public final class DirectoryLease {
             seen.compareAndSet(-1, directory.revision());
             return directory;
         }, edit);
-        long answerNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(NEWEST_MILLIS);
+        long answerNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LeasedCache.NEWEST_MILLIS);
         if (hasPassed(seen.get())) {
             for (long left; (left = answerNanos - System.nanoTime()) > 0 && !Thread.currentThread().isInterrupted(); ) {
                 LockSupport.parkNanos(left);
@@ -158,30 +131,5 @@ public final class DirectoryLease {
             LOG.debug("the directory cannot be read after a change", e);
             return true;
         }
-    }
-
-    private Read readWithin(long ageMillis) {
-        Read last = latest;
-        if (isWithin(last, ageMillis)) {
-            return last;
-        }
-        synchronized (this) {
-            if (!isWithin(latest, ageMillis)) {
-                Read begun = new Read(clock.nanos(), work.run(this::now));
-                latest = begun;
-                begun.result().copy().orTimeout(PATIENCE_MILLIS, TimeUnit.MILLISECONDS).whenComplete((read, failure) -> {
-                    Read known = held;
-                    boolean overtaken = known != null && known.begunNanos() - begun.begunNanos() >= 0;
-                    if (failure != null && !overtaken && !failing.getAndSet(true)) {
-                        LOG.info("the directory of identities is not read in time: {}", Failures.cause(failure).toString());
-                    }
-                });
-            }
-            return latest;
-        }
-    }
-
-    private boolean isWithin(Read read, long millis) {
-        return read != null && clock.nanos() - read.begunNanos() < TimeUnit.MILLISECONDS.toNanos(millis);
     }
 }

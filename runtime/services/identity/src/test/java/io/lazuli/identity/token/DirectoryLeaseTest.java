@@ -12,6 +12,7 @@ import io.lazuli.identity.directory.Fact.Key;
 import io.lazuli.identity.directory.Fact.SessionValidity;
 import io.lazuli.identity.directory.Randoms;
 import io.lazuli.kernel.Blocking;
+import io.lazuli.kernel.LeasedCache;
 import io.lazuli.kernel.ManualClock;
 import io.lazuli.security.identity.IdentityException;
 import io.lazuli.security.identity.Login;
@@ -70,7 +71,7 @@ class DirectoryLeaseTest {
         assertSame(login.current().join(), login.current().join());
         here.lease().apply(draft -> draft.put(SessionValidity.first("id", 0).renewed(true, 1, 0)));
         // A late answer leaves the former copy in use.
-        clock.advanceMillis(DirectoryLease.LEASE_MILLIS);
+        clock.advanceMillis(LeasedCache.LEASE_MILLIS);
         Blocking.await(there.lease().newest());
         assertEquals(IdentityException.Reason.REFUSED, reason(login));
     }
@@ -79,12 +80,12 @@ class DirectoryLeaseTest {
     void aNodeWithoutTheStoreAdmitsForAWhileAndThenNobody() {
         Login login = loginThere();
         down.set(true);
-        clock.advanceMillis(DirectoryLease.MAX_AGE_MILLIS - 1);
+        clock.advanceMillis(LeasedCache.MAX_AGE_MILLIS - 1);
         assertEquals("ci", Blocking.await(login.current()).name());
         clock.advanceMillis(1);
         assertEquals(IdentityException.Reason.UNAVAILABLE, reason(login));
         down.set(false);
-        clock.advanceMillis(DirectoryLease.LEASE_MILLIS);
+        clock.advanceMillis(LeasedCache.LEASE_MILLIS);
         assertEquals("ci", Blocking.await(login.current()).name());
     }
 
