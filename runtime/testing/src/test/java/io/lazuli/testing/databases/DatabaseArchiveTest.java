@@ -20,6 +20,7 @@ import io.lazuli.storage.partition.blob.BlobCommand;
 import io.lazuli.storage.partition.blob.BlobConditions;
 import io.lazuli.storage.partition.blob.BlobService;
 import io.lazuli.storage.partition.blob.BlobTarget;
+import io.lazuli.storage.partition.blob.SystemBlobs;
 import io.lazuli.testing.Await;
 import io.lazuli.testing.TestCloud;
 import io.lazuli.testsupport.Area;
@@ -201,7 +202,7 @@ class DatabaseArchiveTest {
     @Order(7)
     void anArchiveWithAHoleGivesNoDatabaseAndLeavesNoFiles() throws IOException {
         blobs("base/", null).stream().filter(name -> name.endsWith("1")).forEach(name -> Blocking.await(BLOBS.get().delete(
-                ArchiveStore.ACCOUNT, container(), new BlobTarget(name), BlobCommand.Delete.DeleteSnapshots.NONE, false,
+                SystemBlobs.ACCOUNT, container(), new BlobTarget(name), BlobCommand.Delete.DeleteSnapshots.NONE, false,
                 BlobConditions.NONE, AccountRules.NONE)));
         assertRefused("the archive lacks base/", "shop", archive("shop").ranges().getFirst().fromMillis(), "other");
         assertEquals(List.of(), DurableFiles.list(cloud.data().resolve(NODE).resolve("databases")).stream()
@@ -237,13 +238,13 @@ class DatabaseArchiveTest {
     /** While the head is leased, nobody can write it. */
     private static void lease(BlobCommand.LeaseAction action) {
         boolean takes = action == BlobCommand.LeaseAction.ACQUIRE;
-        Blocking.await(BLOBS.get().change(ArchiveStore.ACCOUNT, container(), new BlobCommand.Lease(
+        Blocking.await(BLOBS.get().change(SystemBlobs.ACCOUNT, container(), new BlobCommand.Lease(
                 ArchiveStore.HEAD, action, takes ? LEASE : null, takes ? Integer.valueOf(-1) : null,
                 takes ? null : Integer.valueOf(0), BlobConditions.NONE)));
     }
 
     private static List<String> blobs(String prefix, String delimiter) {
-        return Blocking.await(BLOBS.get().list(ArchiveStore.ACCOUNT, container(), new BlobService.BlobQuery(
+        return Blocking.await(BLOBS.get().list(SystemBlobs.ACCOUNT, container(), new BlobService.BlobQuery(
                 prefix, delimiter, null, null, 1_000, new BlobService.Include(false, false, false, false))))
                 .items().stream().map(item -> item.state() == null ? item.prefix() : item.state().name()).toList();
     }

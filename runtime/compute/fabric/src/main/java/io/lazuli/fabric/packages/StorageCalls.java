@@ -9,8 +9,6 @@ import io.lazuli.storage.store.FencedException;
 import io.lazuli.storage.store.StoreUnavailableException;
 import java.io.IOException;
 import java.io.InterruptedIOException;
-import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -35,18 +33,6 @@ final class StorageCalls {
             }
             throw e.getCause() instanceof InterruptedException ? new InterruptedIOException("the node is stopping")
                     : new IOException("the storage did not answer within " + Blocking.MAX_WAIT_SECONDS + " s", e.getCause());
-        }
-    }
-
-    /** Empty if the call is refused with one of the expected errors. */
-    static <T> Optional<T> awaitUnless(CompletionStage<T> call, StorageErrorCode... expected) throws IOException {
-        try {
-            return Optional.of(await(call));
-        } catch (StorageException e) {
-            if (List.of(expected).contains(e.error())) {
-                return Optional.empty();
-            }
-            throw e;
         }
     }
 

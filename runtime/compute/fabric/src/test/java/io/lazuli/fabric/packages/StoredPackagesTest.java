@@ -44,6 +44,7 @@ import io.lazuli.security.StorageService;
 import io.lazuli.storage.model.ChunkRun;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.partition.StorageStack;
+import io.lazuli.storage.partition.blob.SystemBlobs;
 import io.lazuli.storage.protocol.blob.BlobFrontEnd;
 import io.lazuli.storage.protocol.blob.CopySourceSettings;
 import io.lazuli.storage.protocol.blob.RemoteSources;
@@ -218,27 +219,27 @@ class StoredPackagesTest {
 
     @Test
     void noClientOfTheBlobServiceReachesAPackage() throws Exception {
-        assertFalse(AccountName.isValid(PackageBlobs.ACCOUNT));
+        assertFalse(AccountName.isValid(SystemBlobs.ACCOUNT));
         String digest = store(FormatLevel.UPDATES, jar(CONF, 0));
         Vertx vertx = Listeners.vertx();
         RemoteSources remote = new RemoteSources(vertx, CopySourceSettings.of(CONFIG), CLOCK);
         try (HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
             String root = "http://" + HOST + ":" + await(BlobFrontEnd.start(vertx, HttpEdgeSettings.of(CONFIG), HOST, 0,
                     storage.blobs, ConfiguredAccounts.of(CONFIG), Optional.empty(), remote, CLOCK)).port() + "/";
-            String container = root + PackageBlobs.ACCOUNT + "/packages";
+            String container = root + SystemBlobs.ACCOUNT + "/packages";
             String blob = container + "/" + digest + "?timeout=30";
             String own = root + DEVELOPMENT_ACCOUNT + "/own";
             assertEquals(201, status(http, "PUT", own + "?restype=container" + sas(DEVELOPMENT_ACCOUNT), Map.of()));
             for (String url : List.of(blob, container + "?restype=container&comp=list")) {
                 assertEquals(404, status(http, "GET", url, Map.of("x-ms-version", "2019-02-02")));
-                for (String account : List.of(DEVELOPMENT_ACCOUNT, PackageBlobs.ACCOUNT)) {
+                for (String account : List.of(DEVELOPMENT_ACCOUNT, SystemBlobs.ACCOUNT)) {
                     assertEquals(403, status(http, "GET", url + sas(account), Map.of()));
                     assertEquals(403, status(http, "GET", url, sharedKey(account, url)));
                 }
             }
             String copy = own + "/copy?timeout=30" + sas(DEVELOPMENT_ACCOUNT);
             assertEquals(404, status(http, "PUT", copy, Map.of("x-ms-copy-source", blob)));
-            assertEquals(403, status(http, "PUT", copy, Map.of("x-ms-copy-source", blob + sas(PackageBlobs.ACCOUNT))));
+            assertEquals(403, status(http, "PUT", copy, Map.of("x-ms-copy-source", blob + sas(SystemBlobs.ACCOUNT))));
         } finally {
             remote.close();
             await(vertx.close().toCompletionStage());

@@ -1,7 +1,7 @@
 package io.lazuli.database.archive;
 
-import static io.lazuli.database.archive.ArchiveStore.ACCOUNT;
 import static io.lazuli.database.archive.ArchiveStore.CONTAINER_PREFIX;
+import static io.lazuli.storage.partition.blob.SystemBlobs.ACCOUNT;
 
 import io.lazuli.api.ApiException;
 import io.lazuli.api.Name;
