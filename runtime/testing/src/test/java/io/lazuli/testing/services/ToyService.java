@@ -13,6 +13,7 @@ import io.lazuli.api.backup.RestoreOptions;
 import io.lazuli.api.backup.TransferJson;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.kernel.ports.Port;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.OptionalPorts;
@@ -27,10 +28,9 @@ import io.lazuli.service.usage.Meter;
 import io.lazuli.service.usage.Owner;
 import io.lazuli.service.usage.UsageKey;
 import io.lazuli.service.usage.UsageSink;
-import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
+import io.lazuli.storage.store.CommitLoop;
 import io.lazuli.storage.store.ReadPoint;
-import io.lazuli.storage.store.RowBatch;
 import io.lazuli.storage.store.RowOp;
 import io.lazuli.storage.store.RowStore;
 import io.lazuli.storage.store.StoreLimits;
@@ -40,6 +40,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** The node's half of a service by which each storage account may have a motto. {@link ToyCli} is the other half. */
@@ -53,6 +54,8 @@ final class ToyService implements Service {
             Endpoint.put("/mottos/{account}", Permission.OPERATE, Change.class, Empty.class, "Sets the motto of an account");
     private static final RowKind ROWS = RowKind.backedUp(PartitionKind.MAP, "motto of ", Lifetime.ACCOUNT, ITEM);
     private static final byte[] KEY = {'m'};
+    private static final int MAX_ATTEMPTS = 10;
+    private static final CommitLoop COMMITS = new CommitLoop(MAX_ATTEMPTS, Backoff.linear(50, 500), fenced -> fenced);
 
     /** The request of the only route. */
     public record Change(@InPath String account, @InQuery String text) {}
@@ -105,10 +108,8 @@ final class ToyService implements Service {
     }
 
     private CompletionStage<Void> commit(String account, RowOp change) {
-        PartitionId partition = ROWS.partition(0, account);
-        return node.rows().claim(partition)
-                .thenCompose(claim -> node.rows().commit(new RowBatch(partition, claim.epoch(), List.of(change))))
-                .thenAccept(at -> { });
+        return COMMITS.update(node.rows(), ROWS.partition(0, account),
+                claim -> CompletableFuture.completedStage(CommitLoop.Mutation.of(List.of(change))));
     }
 
     private void count() {
