@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Reads names from the bytes that file systems and archives have for them, whatever the locale is. */
+/** Decodes the file names of file systems and archives as UTF-8, whatever the locale is. */
 final class FileNameDecoder {
 
     /** What stands for bytes that are no UTF-8. */

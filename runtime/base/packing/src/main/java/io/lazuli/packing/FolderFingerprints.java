@@ -6,7 +6,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 
-/** Tells cheaply whether the package of a folder would change. */
+/** Detects cheaply whether the package of a folder would change. */
 public final class FolderFingerprints {
 
     /** Installed libraries are most of the files, and their tools change the top of these folders whenever they change any. */
@@ -14,7 +14,7 @@ public final class FolderFingerprints {
 
     private FolderFingerprints() {}
 
-    /** A text for each path that goes into the package, which differs when the item does. Blocks. */
+    /** Returns a fingerprint for each path that goes into the package. Blocks. */
     public static Map<String, String> of(Path folder) throws IOException, PackingException {
         Map<String, String> stamps = new HashMap<>();
         Selection.of(DiskFolder.of(folder), names -> names.size() < 2 || !INSTALLED.contains(names.get(names.size() - 2)))

@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A file that was moved aside. Its file name says all this, so it can be judged after a crash and without the records. Pure.
+ * A file that was moved aside. Its file name encodes all components, so recovery after a crash needs no records. Pure.
  *
  * @param sha256 the bytes with which it may be dropped
  * @param name where it was; only the end, if all would be too long

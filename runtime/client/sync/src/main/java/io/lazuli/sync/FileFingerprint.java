@@ -4,7 +4,8 @@ import java.time.Duration;
 import java.time.Instant;
 
 /**
- * What the file system tells about a file. While it stays the same, so do the bytes, unless it is {@linkplain #isWeak weak}.
+ * The metadata that detect a change of a file. An equal fingerprint means equal content, unless it is
+ * {@linkplain #isWeak weak}.
  *
  * @param changed the ctime, or the mtime where there is none
  * @param born when the file was made; the year 1970 if that is not known
@@ -28,7 +29,7 @@ record FileFingerprint(long length, Instant modified, Instant changed, long inod
         return changed.getNano() % 10_000_000 == 0 ? COARSE_TICK : FINE_TICK;
     }
 
-    /** Equal to the stamp of no file, so the bytes are compared at the next look. */
+    /** Returns a fingerprint that matches no file, so that the next scan compares the content. */
     FileFingerprint doubted() {
         return new FileFingerprint(length, modified, Instant.EPOCH, -1, executable, Instant.EPOCH);
     }

@@ -11,7 +11,10 @@ import java.util.Optional;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.Stream;
 
-/** Names below the folder, with slashes between their parts. The folder itself is the empty name. Pure. */
+/**
+ * Functions on paths that are relative to the synced folder and separated by slashes. The folder itself is the empty path.
+ * Pure.
+ */
 final class SyncPaths {
 
     private static final int MAX_PART_BYTES = 255;
@@ -39,17 +42,17 @@ final class SyncPaths {
         return Optional.empty();
     }
 
-    /** Without the slash of a folder. */
+    /** Removes the trailing slash of a folder. */
     static String bare(String name) {
         return name.endsWith("/") ? name.substring(0, name.length() - 1) : name;
     }
 
-    /** With its slash, or empty at the top. */
+    /** Returns the parent with its trailing slash, or the empty path at the top. */
     static String parent(String name) {
         return name.substring(0, bare(name).lastIndexOf('/') + 1);
     }
 
-    /** The folders on the way, from the top, without their slashes. */
+    /** Returns the enclosing folders from the top, without trailing slashes. */
     static List<String> ancestors(String name) {
         List<String> all = new ArrayList<>();
         String bare = bare(name);

@@ -7,7 +7,10 @@ import java.sql.SQLException;
 import java.util.List;
 import java.util.Optional;
 
-/** The names for which something is to be done or to be told. It is a table, so its length costs no memory. */
+/**
+ * The paths with a pending action or a problem to report. The queue is the SQLite table {@code agenda}, so its length costs no
+ * memory.
+ */
 final class SyncQueue {
 
     /** Where a name waits. Stored by name. */
@@ -24,14 +27,14 @@ final class SyncQueue {
         WAITING,
         /** Another spelling is synced, or is about to be. */
         TWIN,
-        /** It is looked at again when it changes. */
+        /** The path is examined again when it changes. */
         REPORTED
     }
 
     /**
      * @param premise the ctime and the ETag for which the action was decided
      * @param trace tells which tasks are about one file, and which is older
-     * @param since when the name came onto the agenda
+     * @param since when the name was queued
      * @param changes how often the local file has changed since
      */
     record Task(String name, Action action, String premise, Lane lane, long length, Trace trace, long since, int changes,
@@ -71,7 +74,7 @@ final class SyncQueue {
         this.database = database;
     }
 
-    /** A scan finds everything again, except what was said about deletions. */
+    /** Drops all tasks but the decisions on deletions, because a scan finds the others again. */
     void restart() {
         database.run("delete from agenda where lane not in ('ASKED', 'CLEARED')");
         database.run("update agenda set since = 0, due = 0, failures = 0, problem = null");

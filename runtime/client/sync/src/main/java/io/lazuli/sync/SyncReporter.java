@@ -4,7 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import java.util.function.Consumer;
 
-/** Passes events on. A problem is told once, however often it is met. */
+/** Reports events to a listener, and suppresses repetitions of a problem. */
 final class SyncReporter {
 
     private static final int MAX_REMEMBERED = 4 * SyncStatus.MAX_PROBLEMS;

@@ -5,7 +5,7 @@ import java.time.Clock;
 import java.time.Duration;
 
 /**
- * The times of a run, and what tests put in their place.
+ * The clock, delays and timeouts of a run, which tests replace.
  *
  * @param settle how long a small file must have been left alone before it is read
  * @param quiet deletions wait until no further one has come for this long
@@ -21,7 +21,7 @@ record SyncTiming(Clock clock, Duration settle, Duration quiet, Duration grace, 
 
     private static final long ORIGIN = System.nanoTime();
 
-    /** Milliseconds that only grow, and are never 0. */
+    /** Returns monotonic milliseconds, which are never 0. */
     static long now() {
         return (System.nanoTime() - ORIGIN) / 1_000_000 + 1;
     }

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The room for held requests, which all roles and event loops share. A role gets more only while it has no more than stays free.
- * So one role takes half at most, two take a third each, and there is room for the next. Thread-safe.
+ * Limits the number and the bytes of held requests across all roles and event loops. A role gets more only while it holds no
+ * more than stays free. So one role takes half at most, two take a third each, and capacity remains for the next. Thread-safe.
  */
 final class HeldRequestLimiter {
 
@@ -33,7 +33,7 @@ final class HeldRequestLimiter {
         holdingBegins = listener;
     }
 
-    /** Takes a place and the bytes of a head, or nothing. */
+    /** Acquires a slot and the bytes of a request head, or neither. */
     boolean tryEnter(RoleDemand role, long bytes) {
         boolean first;
         synchronized (this) {
@@ -50,7 +50,7 @@ final class HeldRequestLimiter {
         return true;
     }
 
-    /** For more bytes of a request that has a place. */
+    /** Acquires more bytes for a request that has a slot. */
     synchronized boolean tryGrow(RoleDemand role, long bytes) {
         Share share = shareOf(role);
         if (share.bytes + bytes > freeBytes - bytes) {

@@ -24,7 +24,7 @@ final class HeldRequestQueue {
     private final RoleDemand demand;
     private final Set<InstanceWait> held = new LinkedHashSet<>();
     private long batchEndNanos;
-    /** Of this batch, and not yet answered. */
+    /** The requests of this batch that are not answered yet. */
     private int released;
     private boolean releaseScheduled;
 
@@ -51,7 +51,7 @@ final class HeldRequestQueue {
         return held.isEmpty();
     }
 
-    /** An instance has answered a request from this line. The next one leaves in a task of its own. */
+    /** An instance has answered a request from this queue. The next one leaves in a task of its own. */
     void answered() {
         released = Math.max(0, released - 1);
         if (!releaseScheduled && !held.isEmpty()) {

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** What a node reads from its cloud for the code of projects. Methods return at once. */
+/** Provides a project's storage keys, secrets, database logins and identities to its code. No method blocks. */
 public interface ProjectResources {
 
     /** For an agent without a cloud around it. */
@@ -26,12 +26,12 @@ public interface ProjectResources {
     /** It is empty if there is no such secret or version. */
     CompletionStage<Optional<String>> secret(String project, SecretRef secret);
 
-    /** It is asked only for roles that need it. */
+    /** It is called only for roles that need an identity. */
     default Identities identities() {
         throw new StartFailure(StartFailure.Kind.LASTING, "this node knows no identities");
     }
 
-    /** With the current password. It is empty if the project has no such database, or that has no such login. */
+    /** Returns the login with its current password, or empty if the project has no such database or login. */
     default CompletionStage<Optional<DatabaseAccess>> database(String project, DatabaseRef named) {
         return CompletableFuture.completedStage(Optional.empty());
     }

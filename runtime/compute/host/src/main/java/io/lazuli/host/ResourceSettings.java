@@ -8,7 +8,7 @@ import java.util.OptionalInt;
 /**
  * {@code lazuli.host.room.*}; ranges and meanings are in this module's {@code reference.conf}.
  *
- * @param memoryMib what the node offers to roles; empty if it shall find out, as with the next
+ * @param memoryMib what the node offers to roles; detected if empty, and so is {@code cpuMillicores}
  * @param storageCacheBytes what RocksDB takes outside of the heap; 0 on a node that stores nothing
  */
 public record ResourceSettings(

@@ -13,8 +13,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The least counts of a role by the local time of the week, such as {@code Mon-Fri 08:00-18:00 = 5; Sat,Sun = 2}. An entry has
- * days, hours or both. Hours that pass midnight belong to the day on which they begin.
+ * The minimum instance counts of a role by the local time of the week, such as {@code Mon-Fri 08:00-18:00 = 5; Sat,Sun = 2}. An
+ * entry has days, hours or both. Hours that pass midnight belong to the day on which they begin.
  */
 public record ScaleSchedule(List<Entry> entries) {
     public static final int MAX_ENTRIES = 32;

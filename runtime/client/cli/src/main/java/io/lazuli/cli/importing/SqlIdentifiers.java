@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 
-/** Makes names for SQL of the names that people give to files and columns. */
+/** Derives SQL identifiers from file names and column headers. */
 final class SqlIdentifiers {
 
     static final int MAX_BYTES = 63;
@@ -28,7 +28,7 @@ final class SqlIdentifiers {
         return name.isEmpty() ? fallback : fitting(Character.isDigit(name.codePointAt(0)) ? "_" + name : name, "");
     }
 
-    /** All different. The second {@code id} is {@code id_2}, unless a later header is that. */
+    /** Returns unique identifiers. The second {@code id} is {@code id_2}, unless a later header is that. */
     static List<String> ofColumns(List<String> headers) {
         List<String> wanted = new ArrayList<>();
         for (String header : headers) {

@@ -22,7 +22,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Which folders are synced, and how. A run and a unit take the same words. */
+/** The arguments that say which folders are synced, and how. {@link SyncCommand} and {@link UnitCommand} share them. */
 final class SyncArguments {
 
     private static final int MAX_FOLDERS = 12;
@@ -56,7 +56,7 @@ final class SyncArguments {
             description = "For a link: the blob port of another node, such as https://host:10000; may be repeated.")
     private List<String> via = new ArrayList<>();
 
-    /** Takes the words that follow a folder at once, so that a container may be named like a command. */
+    /** Takes the arguments that follow a folder at once, so that a container may be named like a command. */
     static final class Words implements IParameterConsumer {
 
         // picocli's interface has the Stack.
@@ -174,7 +174,7 @@ final class SyncArguments {
         return line;
     }
 
-    /** Linux tells it without a name server. */
+    /** On Linux this needs no DNS lookup. */
     private static String hostName() {
         try {
             String name = Files.isReadable(HOST_NAME) ? Files.readAllLines(HOST_NAME).getFirst()

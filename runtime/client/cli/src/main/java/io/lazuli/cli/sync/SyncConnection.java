@@ -22,12 +22,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** How a folder's container is reached, and with whose rights. */
+/** The location, endpoints and credential of a folder's container. */
 record SyncConnection(RemoteLocation place, Access access, Signer signer) {
 
     private static final Duration ADDRESS_TIMEOUT = Duration.ofSeconds(5);
 
-    /** What proves the right. */
+    /** The kind of credential that authorizes the requests. */
     sealed interface Signer {}
 
     record ByLink() implements Signer {}
@@ -72,7 +72,7 @@ record SyncConnection(RemoteLocation place, Access access, Signer signer) {
         return new SyncConnection(place, new Access(urls, new Lasting(credential), admin.trust(), ""), signer);
     }
 
-    /** Of the nodes that answer now. */
+    /** Returns the blob endpoints of the nodes that answer now. */
     private static Stream<String> addresses(AdminClient admin) {
         List<String> urls = new ArrayList<>();
         RuntimeException failure = null;

@@ -13,7 +13,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Tells what happens to one folder, to people or as lines of JSON. */
+/** Prints the events of one folder, as text or as lines of JSON. */
 final class SyncPrinter {
 
     private final FolderCommand command;
@@ -104,7 +104,7 @@ final class SyncPrinter {
                 .collect(Collectors.joining("\n"));
     }
 
-    /** Several folders ask in turn. Empty if the user takes no answer. */
+    /** Prompts for one folder at a time. Returns empty if the user declines every answer. */
     Optional<Question.Answer> ask(Question question, Keyboard keyboard) {
         synchronized (SyncPrinter.class) {
             note(question.text());
@@ -120,7 +120,7 @@ final class SyncPrinter {
         };
     }
 
-    /** As the failures of other commands look. The messages of some exceptions say no more than a file's name. */
+    /** Prints a failure in the format of other commands. The messages of some exceptions are only a file's name. */
     void failure(Exception e) {
         String message = e.getMessage() == null || e instanceof FileSystemException ? e.toString() : e.getMessage();
         if (json) {

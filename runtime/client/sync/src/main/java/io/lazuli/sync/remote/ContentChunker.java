@@ -7,8 +7,8 @@ import java.util.Arrays;
 import java.util.stream.IntStream;
 
 /**
- * Cuts a file into blocks where its content says so, so that an insertion changes only the blocks around it. A block ends where a
- * gear hash of the last 64 bytes begins with enough zeros (Xia et al., "FastCDC", USENIX ATC 2016).
+ * Content-defined chunking: cuts a file into blocks so that an insertion changes only the blocks around it. A block ends where
+ * a gear hash of the last 64 bytes begins with enough zeros (Xia et al., "FastCDC", USENIX ATC 2016).
  *
  * <p>Blocks have 256 KiB on average. Far into a file they grow in steps, because a blob has at most 50,000. Their size depends on
  * their number and not on the file's length, so a file that grows keeps its blocks.
@@ -37,7 +37,7 @@ final class ContentChunker {
     private long readBytes;
     private int count;
 
-    /** Of so many first bytes of the file, or of fewer if it ends before. */
+    /** Chunks the first {@code lengthBytes} of the file, or fewer if it ends before. */
     ContentChunker(FileChannel file, long lengthBytes) {
         this.file = file;
         this.lengthBytes = lengthBytes;

@@ -3,14 +3,14 @@ package io.lazuli.sync.remote;
 import io.lazuli.sync.RemoteException;
 import java.util.concurrent.Semaphore;
 
-/** Memory for content on its way. All folders of a process share it, and wait for it in turn. */
+/** A reservation of memory for content in transit. All folders of a process share one budget, and wait in FIFO order. */
 record TransferBudget(int bytes) {
 
     /** An answer takes twice its size for a moment. */
     private static final int MAX_BYTES = 64 << 20;
     private static final Semaphore FREE = new Semaphore(MAX_BYTES, true);
 
-    /** Whoever has room must not wait for more before giving it back. */
+    /** Blocks until the bytes are free. A holder must release its reservation before it waits for another. */
     static TransferBudget take(int bytes) throws RemoteException {
         try {
             FREE.acquire(bytes);

@@ -9,7 +9,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-/** Runs the steps of one transfer side by side. Their number and their bytes in memory are bounded. For one thread. */
+/** Runs the steps of one transfer concurrently. Their number and their bytes in memory are bounded. Not thread-safe. */
 final class TransferPipeline implements AutoCloseable {
 
     private static final int MAX_STEPS = 8;
@@ -27,7 +27,7 @@ final class TransferPipeline implements AutoCloseable {
     private final Queue<Begun> begun = new ArrayDeque<>();
     private long bytesUnderWay;
 
-    /** Waits for room. It throws the failure of an earlier step. */
+    /** Blocks until the step fits the limits. It throws the failure of an earlier step. */
     void add(int bytes, Step step) throws RemoteException, IOException {
         while (!begun.isEmpty() && (begun.size() == MAX_STEPS || bytesUnderWay + bytes > MAX_BYTES)) {
             awaitOldest();

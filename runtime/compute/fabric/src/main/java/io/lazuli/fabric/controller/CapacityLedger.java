@@ -18,9 +18,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * The memory and CPU that nodes offer, and what copies and runs have been promised of it. Copies of an instance that overlap
- * add up. Of those that follow each other the largest counts. What asks for nothing more always fits, also on a node that has
- * promised too much. A node whose capacity is not known has room for everything.
+ * The memory and CPU that nodes offer, and how much of it is reserved for copies and runs. Overlapping copies of an instance
+ * add up. Of copies that follow each other the largest counts. A request for nothing more always fits, even on an overcommitted
+ * node. A node of unknown capacity counts as unlimited.
  */
 final class CapacityLedger {
 
@@ -70,7 +70,7 @@ final class CapacityLedger {
     private final Map<NodeId, NodeCapacity> capacities;
     private final boolean counted;
     private final Set<At> found;
-    /** Only what needs something. The lists are not changed. */
+    /** Has entries only for copies that need resources. The lists are never modified. */
     private final Map<At, List<Need>> needs = new HashMap<>();
     private final Map<NodeId, Amount> promised = new HashMap<>();
 
@@ -89,7 +89,7 @@ final class CapacityLedger {
         return new CapacityLedger(Map.of(), true);
     }
 
-    /** One on which to try a plan. The two share what was found. */
+    /** Returns a copy on which to try a plan. Both ledgers share the set of {@link #found} instances. */
     CapacityLedger copy() {
         CapacityLedger copy = new CapacityLedger(capacities, counted, found);
         copy.needs.putAll(needs);
@@ -124,7 +124,7 @@ final class CapacityLedger {
         return free(node).memoryMib();
     }
 
-    /** Names the node that lacks the least, because {@code ps} has little room. @param nodes on none of which the copies fit */
+    /** Describes the shortage. It names only the node that lacks the least, to keep the lines of {@code ps} short. */
     String lack(Collection<NodeId> nodes, List<Need> copies) {
         if (!counted) {
             return "waiting until the runs of jobs are counted";

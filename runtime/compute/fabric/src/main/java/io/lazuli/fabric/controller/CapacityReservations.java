@@ -23,19 +23,19 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /**
- * Remembers what takes {@link CapacityLedger} on the nodes besides the desired copies: those that still stop, those that a node was told of
- * but has not reported yet, and the runs of jobs. Bounded by the copies and runs there are.
+ * Tracks what uses the nodes' capacity besides the desired copies: copies that are still stopping, copies that are assigned but
+ * not reported yet, and the runs of jobs. Its size is bounded by the existing copies and runs.
  */
 final class CapacityReservations {
 
-    /** Since each node's last report. */
+    /** The copies assigned to each node since its last report. */
     private final Map<NodeId, Set<CopyId>> told = new HashMap<>();
     /** A node that answers again has no report for a moment. Its size and its copies still count. */
     private final Map<NodeId, NodeReport> lastReports = new HashMap<>();
-    /** Of what was told or is reported. A report does not say what a copy needs. */
+    /** The specs of assigned and reported copies. A report does not say what a copy needs. */
     private final Map<CopyId, InstanceSpec> specs = new HashMap<>();
     private final Map<String, List<JobCoordinators.Claim>> claims = new TreeMap<>();
-    /** Where room is kept for runs that wait. */
+    /** The node on which capacity is reserved for each waiting run. */
     private final Map<InstanceKey, NodeId> grants = new HashMap<>();
     private final Map<InstanceKey, String> refusals = new HashMap<>();
 
@@ -61,7 +61,7 @@ final class CapacityReservations {
         return Optional.ofNullable(specs.get(copy));
     }
 
-    /** What is taken before anything is planned. */
+    /** Returns a ledger with the capacity that is in use before planning. */
     CapacityLedger room(List<InstanceSpec> desired, Map<NodeId, NodeReport> reports, Map<String, DeploymentState> deployments) {
         claims.keySet().retainAll(deployments.keySet());
         Map<NodeId, NodeCapacity> capacities = new HashMap<>();
@@ -100,7 +100,7 @@ final class CapacityReservations {
                 .orElse(new Need(copy, true, Amount.ZERO));
     }
 
-    /** Keeps room for the runs that wait, each on the node with the most free memory. @param room has all instances */
+    /** Reserves capacity for the waiting runs, each on the node with the most free memory. @param room has all instances */
     void grant(CapacityLedger room, List<ComputeNode> nodes, Map<String, DeploymentState> deployments) {
         Map<InstanceKey, NodeId> before = Map.copyOf(grants);
         grants.clear();

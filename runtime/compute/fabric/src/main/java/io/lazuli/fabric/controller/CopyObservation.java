@@ -5,7 +5,7 @@ import io.lazuli.kernel.NodeId;
 import java.util.Optional;
 
 /**
- * What the controller knows of a copy that shall run.
+ * The observed state of a desired copy.
  *
  * @param node where it is placed
  * @param status as that node has last reported it

@@ -12,12 +12,12 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Decides what the history says of a first version. That is live at once and has no way back, so a failure is only noted.
- * The note goes if the version comes up after all. Pure.
+ * Decides whether the history marks a first version as failed. That version is live at once and cannot be rolled back, so a
+ * failure is only recorded. The mark is cleared if the version comes up after all. Pure.
  */
 record FirstStartEvaluator(long defaultStartTimeoutMillis) {
 
-    /** As long as nodes call an end quick, by default. So a loop of crashes does not take the note away. */
+    /** Equals the default time within which nodes count an exit as early. So a crash loop does not clear the mark. */
     static final long MIN_READY_MILLIS = 30_000;
 
     /** @param nowMillis epoch milliseconds */
@@ -29,7 +29,7 @@ record FirstStartEvaluator(long defaultStartTimeoutMillis) {
     }
 
     private Optional<String> failure(DeploymentState state, Function<InstanceSpec, CopyObservation> sightings, long nowMillis) {
-        // What fails later has had its start.
+        // A later failure is not a failed start.
         long startMillis = UpdateEvaluator.MAX_UNSTARTED_MILLIS + state.roles().stream()
                 .mapToLong(role -> role.options().startTimeoutMillis()).reduce(defaultStartTimeoutMillis, Math::max);
         if (nowMillis - state.createdAtMillis() > startMillis) {

@@ -20,8 +20,8 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /**
- * Keeps each project within its quotas, and each host name within one project. A change that is admitted counts from then on,
- * until the controller hears of a later revision of its deployment. Such claims are kept in memory only.
+ * Admission control: keeps each project within its quotas, and each host name within one project. An admitted change counts
+ * until the controller receives a later revision of its deployment. Such claims are kept in memory only.
  */
 final class ProjectAdmission {
 
@@ -35,7 +35,7 @@ final class ProjectAdmission {
     private final long lifetimeNanos;
     private final Map<String, Claim> claims = new HashMap<>();
 
-    /** @param lifetime of a claim whose change is never heard of */
+    /** @param lifetime after which a claim expires if its change is never reported */
     ProjectAdmission(String cloudDomain, Duration lifetime) {
         this.cloudDomain = cloudDomain;
         this.lifetimeNanos = lifetime.toNanos();
@@ -99,7 +99,7 @@ final class ProjectAdmission {
         claims.remove(claim);
     }
 
-    /** Of the names that are held, and of those that are about to come to a project. */
+    /** Lists the names that projects hold, and those that a pending change brings to a project. */
     List<Holding> holdings(Collection<DeploymentState> deployments, long nowNanos) {
         expire(nowNanos);
         List<Holding> all = new ArrayList<>(deployments.stream().filter(state -> state.tenure().held()).map(ProjectAdmission::holding)

@@ -28,7 +28,7 @@ import java.util.stream.LongStream;
  */
 final class UpdateEvaluator {
 
-    /** So many quick ends in a row are a loop. */
+    /** This many consecutive early exits are a crash loop. */
     static final int MAX_FAILURES = 3;
     /** Code that has failed once has to stay Ready so long, at least: it may be in a slow loop. */
     static final long MIN_READY_AFTER_FAILURE_MILLIS = 15_000;
@@ -61,7 +61,7 @@ final class UpdateEvaluator {
         }
     }
 
-    /** What has been seen of one copy. */
+    /** The observed history of one copy. */
     private static final class Watch {
         private final Steady state = new Steady();
         /** Whether and where its code runs, and whether it is healthy. */
@@ -98,7 +98,7 @@ final class UpdateEvaluator {
                 watched.stream().map(copy -> verdict(copy, sightings.apply(copy.spec()), update, nowMillis)).toList();
         long stepMillis = step.millis(List.of(update.target().number(), update.stage(), update.step()), nowMillis);
         Optional<Verdict> bad = verdicts.stream().filter(verdict -> verdict.health() == Health.BAD).findFirst();
-        // On the way back nothing better is left, so a bad old copy does not hold the others up.
+        // During a rollback nothing better is left, so a bad old copy does not hold the others up.
         if (bad.isPresent() && update.stage() != UpdateStage.REVERTING && !update.halted()) {
             return Optional.of(new DeploymentRequest.AbortUpdate(update.target().number(), bad.get().error()));
         }

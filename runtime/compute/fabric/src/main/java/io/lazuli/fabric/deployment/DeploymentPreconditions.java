@@ -4,7 +4,7 @@ import io.lazuli.host.Tenancy;
 import java.util.Optional;
 
 /**
- * The conditions of a request to a deployment.
+ * The preconditions of a request to a deployment.
  *
  * @param project the request is refused if another one has the name
  * @param revision for which the change was admitted; it is made to no other

@@ -12,7 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** The decisions of a deployment that concern its project. Pure. */
+/** Decides which project owns a deployment, and whether the deployment may move to another. Pure. */
 public final class ProjectAssignment {
 
     /** The events are stored together. A refusal has none. */
@@ -33,7 +33,7 @@ public final class ProjectAssignment {
 
     private ProjectAssignment() {}
 
-    /** As {@link DeploymentState#decide}, if the terms hold. */
+    /** As {@link DeploymentState#decide}, if the preconditions hold. */
     public static Outcome decide(
             DeploymentState state, DeploymentRequest request, DeploymentPreconditions terms, int maxInstancesPerRole, long nowMillis) {
         Optional<String> owner = state.tenure().project();

@@ -30,7 +30,7 @@ public final class StopRules {
                 + state.missingSettings().stream().map(key -> " " + key + "=VALUE").collect(Collectors.joining());
     }
 
-    /** Those that the version has no value for, of roles that it has. */
+    /** Returns the keys for which the version has no value, except those of roles that it lacks. */
     static List<String> stillMissing(List<String> keys, Version version) {
         return keys.isEmpty() ? keys : keys.stream().filter(version.overrides().gives().negate())
                 .filter(key -> key.startsWith(Overrides.ALL_ROLES)

@@ -21,7 +21,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 
 /**
- * The decisions and events of a deployment that concern updates. Pure.
+ * The state machine of a deployment's updates: it decides on requests and applies events. Pure.
  *
  * <pre>
  *  started ─▶ MIGRATING ─▶ ROLLING, step by step ─▶ ended: the target is current, or staged

@@ -31,7 +31,9 @@ import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
 
-/** The runs and schedules of one deployment. Stores what {@link JobPlanner} decides, and only then tells anybody. */
+/**
+ * Coordinates the runs and schedules of one deployment. It persists what {@link JobPlanner} decides before it notifies anybody.
+ */
 final class JobCoordinator extends EventSourcedBehavior<JobCoordinator.Command, JobEvent, JobCoordinatorState> {
 
     /** A node's runs are lost when it has been no member for so many ticks. A new controller may not have heard of it yet. */
@@ -70,7 +72,7 @@ final class JobCoordinator extends EventSourcedBehavior<JobCoordinator.Command, 
     }
 
     /**
-     * The view is read for each decision and not sent, so that a book which has waited for the journal acts on the newest.
+     * The view is read for each decision and not sent, so a coordinator that has waited for the journal acts on the newest.
      *
      * @param stored is given the state after each decision, once it is durable
      */

@@ -60,9 +60,10 @@ public final class JobCoordinators {
     public record Claim(InstanceKey run, Resources resources, Optional<NodeId> node) {}
 
     /**
-     * The controller's answer to the claims that wait. It alone gives room away, so two books never take the same.
+     * The controller's answer to the waiting claims. Only the controller allocates capacity, so two coordinators never get the
+     * same.
      *
-     * @param nodes on which room is kept for a run
+     * @param nodes on which capacity is reserved for a run
      * @param refusals what is missing for the others
      */
     public record Grants(Map<InstanceKey, NodeId> nodes, Map<InstanceKey, String> refusals) {
@@ -71,9 +72,9 @@ public final class JobCoordinators {
     }
 
     /**
-     * What a book has stored.
+     * Notifies the controller of what a coordinator has persisted.
      *
-     * @param revision of the deployment, as the book has seen it
+     * @param revision of the deployment, as the coordinator has seen it
      * @param packages of the runs that have not ended
      * @param verdict for the deployment's entity, about its migrations; repeated until the update has moved on
      */
@@ -82,7 +83,7 @@ public final class JobCoordinators {
 
     record Dependencies(Clock clock, Duration tick, RandomGenerator random, ActorRef<Notice> controller) {}
 
-    /** @param stored holds null until the book has read its journal */
+    /** @param stored holds null until the coordinator has replayed its journal */
     private record Child(ActorRef<JobCoordinator.Command> actor, AtomicReference<JobView> view, AtomicReference<JobCoordinatorState> stored) {}
 
     private final ActorContext<?> context;
@@ -99,7 +100,7 @@ public final class JobCoordinators {
         this.surroundings = new Dependencies(clock, tick, new Random(), controller);
     }
 
-    /** Brings the books up to date with all that the controller knows. */
+    /** Brings the coordinators up to date with all that the controller knows. */
     public void update(Cloud now, Collection<DeploymentState> deployments) {
         cloud = now.equals(cloud) ? cloud : now;
         Set<String> gone = new HashSet<>(books.keySet());
@@ -113,14 +114,14 @@ public final class JobCoordinators {
         notices.keySet().retainAll(books.keySet());
     }
 
-    /** For a controller that has been replaced: ends all books, and refuses requests. */
+    /** For a controller that has been replaced: stops all coordinators, and refuses requests. */
     public void close() {
         books.values().forEach(book -> context.stop(book.actor()));
         books.clear();
         cloud = null;
     }
 
-    /** Passes a request to the book of the deployment, or refuses it. */
+    /** Passes a request to the coordinator of the deployment, or refuses it. */
     public void ask(DeploymentState deployment, JobRequest request, ActorRef<JobReply> replyTo) {
         if (cloud == null) {
             replyTo.tell(new JobReply.Refused(
@@ -133,25 +134,28 @@ public final class JobCoordinators {
         }
     }
 
-    /** Takes note; tells whether it was news. */
+    /** Records the notice, and returns whether it differs from the previous one. */
     public boolean hear(Notice notice) {
         return !notice.equals(notices.put(notice.deployment(), notice));
     }
 
-    /** For a deployment that is being removed: whether its runs have ended and its book is empty. */
+    /** For a deployment that is being removed: whether its runs have ended and its job state is empty. */
     public boolean isCleared(DeploymentState removing) {
         Notice notice = notices.get(removing.name());
         return notice != null && notice.revision() >= removing.revision() && notice.packages().isEmpty();
     }
 
-    /** These digests and those of the runs that have not ended. Empty while a book has not told its own. */
+    /** Adds the package digests of active runs. The result is empty until every coordinator has reported. */
     public Optional<Set<String>> withPackagesOfRuns(Set<String> digests) {
         Set<String> all = new HashSet<>(digests);
         notices.values().forEach(notice -> all.addAll(notice.packages()));
         return cloud != null && notices.keySet().containsAll(books.keySet()) ? Optional.of(all) : Optional.empty();
     }
 
-    /** Of those deployments that have a setback or a queue. It asks nobody. Empty while a book with a schedule is not read. */
+    /**
+     * Lists the work of deployments that have a problem or a queue, from memory. The result is empty until every coordinator
+     * with a schedule has recovered its state.
+     */
     public Optional<List<Work>> work(Collection<DeploymentState> deployments) {
         long nowMillis = surroundings.clock().epochMillis();
         List<Work> found = new ArrayList<>();

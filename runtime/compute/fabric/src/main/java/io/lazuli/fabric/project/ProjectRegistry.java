@@ -3,7 +3,7 @@ package io.lazuli.fabric.project;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** What deployments need to know of projects, and to tell about them. Any thread. */
+/** Lets deployments read the projects, and record arrivals and uploads. Thread-safe. */
 public interface ProjectRegistry {
 
     /** For a fabric without a cloud around it. */
@@ -29,14 +29,14 @@ public interface ProjectRegistry {
         }
     };
 
-    /** It has every change that was answered before. */
+    /** The result includes every acknowledged change. */
     CompletionStage<ProjectTable> read();
 
-    /** Tells the other services that a deployment has come to a project. It never fails. */
+    /** Notifies the other services that a deployment has come to a project. It never fails. */
     CompletionStage<?> arrived(String deployment, boolean moved);
 
     CompletionStage<?> noteUpload(String principal, String digest);
 
-    /** Whether the principal has sent the package lately. */
+    /** Whether the principal has uploaded the package recently. */
     CompletionStage<Boolean> hasUploaded(String principal, String digest);
 }

@@ -28,7 +28,7 @@ import java.util.function.BiFunction;
 /** Reads the keys of projects' accounts, their secrets and the logins of their databases, for the roles of this node. */
 final class CloudProjectResources implements ProjectResources {
 
-    /** All instances of a project ask for its key again and again. They share an answer for so long. */
+    /** All instances of a project poll for its key, so the answer is cached for this long. */
     private static final long SHARED_MILLIS = 2_000;
 
     private final ServiceContext node;

@@ -13,8 +13,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Begins the updates for new passwords that a request could not begin. What is due follows from the databases and the deployments
- * alone, so a crash loses nothing. It runs on one thread.
+ * Rolls new database passwords out to the deployments whose update a request could not start. The databases and deployments
+ * alone determine the pending work, so a crash loses nothing. It runs on one thread.
  */
 final class PasswordRollout implements Runnable {
 
@@ -23,7 +23,7 @@ final class PasswordRollout implements Runnable {
     private static final Logger LOG = LoggerFactory.getLogger(PasswordRollout.class);
 
     private final DatabaseDeployments deployments;
-    /** Those that wait or are held, by name. The metrics read it on another thread. */
+    /** The rollouts that wait or are held, by deployment. The metrics read it on another thread. */
     private volatile Map<String, Roll> outdated = Map.of();
 
     PasswordRollout(DatabaseDeployments deployments) {
@@ -44,7 +44,7 @@ final class PasswordRollout implements Runnable {
         outdated = rolls;
     }
 
-    /** Another node does the work now, and reports it. */
+    /** Clears the metrics, because another node has taken over the work. */
     void resign() {
         outdated = Map.of();
     }

@@ -10,17 +10,17 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 
-/** Finds out who has sent a request. Results fail if the node cannot tell. */
+/** Authenticates the caller of a request. The futures fail if the node cannot verify credentials now. */
 record CallerResolver(Identities identities) {
 
     sealed interface Resolution {}
 
-    /** @param reason why its credential does not count; empty if it has none */
+    /** @param reason why its credential was rejected; empty if it has none */
     record Unauthenticated(String reason) implements Resolution {}
 
     record Authenticated(Login login, Principal principal, boolean byCookie) implements Resolution {}
 
-    /** A bearer token comes first. One that does not count may be the application's own, so then the cookie is tried. */
+    /** Tries the bearer token first. A rejected token may be the application's own, so then the cookie is tried. */
     CompletableFuture<Resolution> of(GuardedRequest visit, Rules rules) {
         Optional<String> token = visit.bearerToken();
         if (token.isEmpty()) {
@@ -38,7 +38,7 @@ record CallerResolver(Identities identities) {
                 : known(identities.browsers().resume(visit.site(rules), cookie.get()), true);
     }
 
-    /** With every change that was acknowledged. */
+    /** Resolves the caller again, with every acknowledged change of the directory. */
     static CompletableFuture<Resolution> newest(Authenticated known) {
         return known.login().newest().<Resolution>thenApply(principal -> new Authenticated(known.login(), principal, known.byCookie()))
                 .exceptionallyCompose(CallerResolver::strangerIfRefused);
@@ -61,7 +61,7 @@ record CallerResolver(Identities identities) {
                 .orElseGet(() -> CompletableFuture.failedFuture(failure));
     }
 
-    /** Empty if the failure is the cloud's. */
+    /** Returns why the credential was rejected, or empty if the cloud itself has failed. */
     static Optional<String> refusal(Throwable failure) {
         return Failures.cause(failure) instanceof IdentityException e && e.reason() == IdentityException.Reason.REFUSED
                 ? Optional.of(sentence(e)) : Optional.empty();

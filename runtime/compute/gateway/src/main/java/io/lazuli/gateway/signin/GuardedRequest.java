@@ -13,14 +13,14 @@ import io.netty.util.AsciiString;
 import java.util.Locale;
 import java.util.Optional;
 
-/** What a request to a role with sign-in says about its sender and its purpose. */
+/** A request to a role with sign-in, with accessors for its credentials, its origin and its purpose. */
 public record GuardedRequest(RequestHead request, RouteTable.Match match, Origins.Origin origin) {
 
     private static final AsciiString FETCH_SITE = AsciiString.cached("sec-fetch-site");
     private static final AsciiString FETCH_MODE = AsciiString.cached("sec-fetch-mode");
 
     enum Cookie {
-        /** Tells who is signed in. */
+        /** Identifies the signed-in user. */
         SITE("site."),
         /** Ties a sign-in to the browser that has begun it. */
         FLOW("flow.");
@@ -44,7 +44,7 @@ public record GuardedRequest(RequestHead request, RouteTable.Match match, Origin
         return new BrowserSignIn.Site(audience(), rules.deploymentCreatedAtMillis(), origin.text());
     }
 
-    /** As the role gets it. */
+    /** Returns the path as the role receives it. */
     String path() {
         return request.target().path().substring(match.strippedPrefix().length());
     }

@@ -18,7 +18,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
-/** Gives each run on a node its working directory and its link, and a web instance its port. No method blocks. */
+/** Allocates a working directory and a link for each run on a node, and a port for a web instance. No method blocks. */
 public final class RunAllocator {
 
     private static final int NO_PORT = 0;

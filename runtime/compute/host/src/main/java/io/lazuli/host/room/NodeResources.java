@@ -22,11 +22,11 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The memory and CPU of one node, and the programs and role hosts that use them. Any thread. */
+/** The memory and CPU of one node, and the programs and role hosts that use them. Thread-safe. */
 public final class NodeResources {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeResources.class);
-    /** While a limit is only watched, the node looks so many times in a sample interval. */
+    /** While the kernel does not enforce a memory limit, the node polls this many times in a sample interval. */
     private static final int WATCHES_PER_SAMPLE = 5;
 
     private final Kernel kernel;
@@ -41,7 +41,7 @@ public final class NodeResources {
     private final Map<Controller, String> logged = new ConcurrentHashMap<>();
     private final AtomicLong admitted = new AtomicLong();
 
-    /** Finds out what the node has, and removes the cgroups that it left when it was killed. Blocks. */
+    /** Detects the node's capacity, and removes the cgroups that it left when it was killed. Blocks. */
     public NodeResources(ResourceSettings settings, Path dataDirectory) {
         String prefix = Cgroups.prefix(dataDirectory.toAbsolutePath().normalize());
         this.kernel = Kernel.THIS;
@@ -96,7 +96,7 @@ public final class NodeResources {
         };
     }
 
-    /** Measures all, and kills those that have overrun their memory. Blocks. @return the pause until the next sample */
+    /** Samples all consumers, and kills those that exceed their memory limit. Blocks. */
     Duration sample(long nowNanos) throws IOException {
         Duration interval = interval();
         List<ResourceConsumer> present = List.copyOf(occupants);
@@ -118,7 +118,7 @@ public final class NodeResources {
         return cgroups.confine(controller, name, limit, pids);
     }
 
-    /** Logs a reason when it is new, and gives it in words. */
+    /** Returns the reason of the refusal, and logs it if it is new. */
     String noteRefusal(Controller controller, IOException refusal) {
         String why = refusal instanceof AccessDeniedException ? "the node may not write " + refusal.getMessage()
                 : refusal instanceof NoSuchFileException ? refusal.getMessage() + " is missing" : refusal.getMessage();
@@ -136,7 +136,7 @@ public final class NodeResources {
         occupants.remove(occupant);
     }
 
-    /** Kills all in the node's cgroups, and removes those. Blocks. */
+    /** Kills all processes in the node's cgroups, and removes the cgroups. Blocks. */
     void vacate() {
         cgroups.removeAll();
     }

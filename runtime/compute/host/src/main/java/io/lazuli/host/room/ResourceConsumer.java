@@ -11,7 +11,10 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** One program or role host in the room of its node: what it uses, and what it may. Any thread; blocks, but for {@link #use}. */
+/**
+ * The memory and CPU usage and the limits of one program or role host. It is thread-safe. Its methods block, except
+ * {@link #use}.
+ */
 public final class ResourceConsumer implements AutoCloseable {
 
     /** What a shell gives for SIGKILL. A start script can exit with 0 although its server was killed. */
@@ -20,7 +23,7 @@ public final class ResourceConsumer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ResourceConsumer.class);
     private static final long CORE = 1_000;
 
-    /** Of all its processes. */
+    /** The total usage of its processes. */
     record Use(int cpuMillicores, long residentBytes) {}
 
     private record CpuMark(long cpuMillis, long atNanos) {}
@@ -158,7 +161,7 @@ public final class ResourceConsumer implements AutoCloseable {
         }
     }
 
-    /** Whether only the node keeps it within its memory. */
+    /** Whether the node enforces its memory limit by polling, because it has no cgroup for it. */
     boolean isWatched() {
         return problems.containsKey(Controller.MEMORY);
     }

@@ -6,7 +6,7 @@ import org.apache.pekko.actor.typed.PostStop;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** Samples a {@link NodeResources} again and again, and removes its cgroups at the end. It blocks. */
+/** Samples {@link NodeResources} periodically, and removes the cgroups when it stops. It blocks. */
 public final class ResourceSampler {
 
     /** Its only message, which it sends itself. */

@@ -10,10 +10,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * How a storage node stands among the voters of its groups. Pure.
+ * Whether a storage node is a voter of its Raft groups, and whether it reaches a quorum. Pure.
  *
  * @param own the name and address that the node has now
- * @param kept what it has written down before
+ * @param kept the name and address that it has stored before
  * @param reaches whether it has a connection to the voter of this name
  * @param hasMet whether it ever had one; a node does not meet itself
  */

@@ -10,11 +10,11 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** One episode of a history, as a {@link Script} reads it. */
+/** The events of one episode of a history, grouped for replay by a {@link Script}. */
 final class EpisodeEvents {
 
     long timeMillis;
-    /** What has come in, behind the mark of a limit. */
+    /** The incoming events, preceded by the marker of an exceeded limit if there is one. */
     final List<HistoryEvent> incoming = new ArrayList<>();
     /** The actions that the code has not taken yet, by their ids. */
     final NavigableMap<Integer, HistoryEvent.Taken> recorded = new TreeMap<>();
@@ -23,7 +23,7 @@ final class EpisodeEvents {
     boolean followsRewind;
 
     /**
-     * The last one is the fresh episode.
+     * Splits a history into episodes. The last one is the fresh episode.
      *
      * @param eventsBefore counted as {@link #events} is, with the actions
      */

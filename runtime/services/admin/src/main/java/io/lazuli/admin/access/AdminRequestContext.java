@@ -21,8 +21,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What the server has found out about one request: who sends it, what it acts on, and how the audit log takes it. It lives on
- * the request's event loop. Handlers read it and add to its entry from any thread.
+ * The caller, the target and the audit entry of one request. It lives on the request's event loop. Handlers read it and add to
+ * its entry from any thread.
  */
 public final class AdminRequestContext {
 
@@ -70,7 +70,7 @@ public final class AdminRequestContext {
         return admittedIn;
     }
 
-    /** Whose share of a node's places it takes. It is empty for an owner of the cloud. */
+    /** The tenant that a {@link TenantLimiter} charges for the request. It is empty for an owner of the cloud. */
     public Optional<String> tenant() {
         return caller instanceof GrantedCaller granted ? granted.tenant() : Optional.empty();
     }
@@ -117,7 +117,7 @@ public final class AdminRequestContext {
         return work;
     }
 
-    /** Also a token that has ended has a name. */
+    /** Sets the principal, which is known even for a token that is no longer valid. */
     void isFrom(String name) {
         principal = name;
     }
@@ -136,7 +136,7 @@ public final class AdminRequestContext {
         admittedIn = name;
     }
 
-    /** The caller's. */
+    /** Returns the caller's project, if it has only one. */
     Optional<String> onlyProject() {
         return caller instanceof GrantedCaller granted ? granted.onlyProject() : Optional.empty();
     }

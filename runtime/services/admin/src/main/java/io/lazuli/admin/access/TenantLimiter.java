@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 
 /**
- * A limit on what is under way. One tenant gets half of the places at most, and an eighth is kept for the owners of the cloud.
- * For one event loop.
+ * Limits concurrent requests. One tenant gets at most half of the permits, and an eighth is reserved for the owners of the
+ * cloud. It is confined to one event loop.
  */
 public final class TenantLimiter {
 
@@ -21,17 +21,17 @@ public final class TenantLimiter {
     private int taken;
     private int takenByTenants;
 
-    /** @param full words the answer from the number of places that are taken */
+    /** @param full makes the refusal's message from the number of permits in use */
     public TenantLimiter(int max, IntFunction<String> full) {
         this.max = max;
         this.full = full;
     }
 
     /**
-     * Returns what gives the place back, which must run once.
+     * Acquires a permit, and returns the action that releases it. That action must run once.
      *
      * @param tenant empty for an owner of the cloud
-     * @throws ApiException 503 if there is no place
+     * @throws ApiException 503 if no permit is free
      */
     public Runnable take(Optional<String> tenant) {
         if (taken >= max) {
@@ -50,7 +50,7 @@ public final class TenantLimiter {
         return () -> count(tenant, -1);
     }
 
-    /** Takes a place until both the answer and the {@link AdminRequestContext#work} have ended. */
+    /** Holds a permit until both the answer and the {@link AdminRequestContext#work} have ended. */
     public void hold(RoutingContext context) {
         AdminRequestContext visit = AdminRequestContext.of(context);
         Runnable release = take(visit.tenant());

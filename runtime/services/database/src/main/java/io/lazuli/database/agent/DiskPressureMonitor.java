@@ -7,7 +7,7 @@ import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** How near the disk of a node's copies is to the store's reserve. One thread looks, and any reads. */
+/** Tracks the {@link DiskPressure} of the disk that holds a node's copies. One thread polls, and any thread reads. */
 final class DiskPressureMonitor {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskPressureMonitor.class);
@@ -30,12 +30,12 @@ final class DiskPressureMonitor {
         };
     }
 
-    /** What may be written before the room is low. */
+    /** Returns the bytes that can be written before the level is {@link DiskPressure#LOW}. */
     long spareBytes() throws IOException {
         return disk.freeBytes() - 2 * reserveBytes;
     }
 
-    /** It may block. If it fails, what was known stays. */
+    /** Reads the free space, which may block. After a failure the last level stays. */
     void look() {
         try {
             // Databases stop half a reserve before the store does.

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** All archives of the cloud, as any node sees them. The methods block. */
+/** Lists the archives of the whole cloud, on any node. The methods block. */
 record ArchiveCatalog(ServiceContext node, ArchiveSettings settings, ArchiveStore store, RestoreClient desks, long startedNanos)
         implements Archives {
 
@@ -49,7 +49,7 @@ record ArchiveCatalog(ServiceContext node, ArchiveSettings settings, ArchiveStor
     }
 
     /**
-     * By name; of one name the live database comes first, and then the one that has ended last.
+     * Returns the archives sorted by name. Within a name the live database comes first, then the most recently ended one.
      *
      * @param lenient an archive that cannot be read then counts as failing if its database lives, and else as absent
      */
@@ -67,7 +67,7 @@ record ArchiveCatalog(ServiceContext node, ArchiveSettings settings, ArchiveStor
     }
 
     /**
-     * Waits until the archive can be restored to the aim.
+     * Waits until the archive covers the recovery target.
      *
      * @param timeMillis counts only for {@link RestoreEndpoint.RecoveryTarget#TIME}
      */
@@ -79,7 +79,7 @@ record ArchiveCatalog(ServiceContext node, ArchiveSettings settings, ArchiveStor
             case LAST -> 0;
         };
         for (long deadlineNanos = System.nanoTime() + limit.toNanos(); ; Thread.sleep(POLL_INTERVAL)) {
-            // The clocks of nodes differ, so only the archiver's tells what now is.
+            // The clocks of nodes differ, so the archiver's clock defines the current time.
             long archiverMillis = desks.hurry(id).orElse(Long.MAX_VALUE);
             long millis = wantedMillis == Long.MAX_VALUE ? archiverMillis : wantedMillis;
             wantedMillis = millis;

@@ -12,7 +12,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What the archivers and restores of one storage node work with.
+ * The dependencies of the archivers and restores of one storage node.
  *
  * @param threads platform threads, because they compress and wait for pipes. The node's end interrupts them
  */
@@ -26,7 +26,7 @@ record ArchiveContext(ServiceContext node, ArchiveSettings settings, ArchiveStor
         return HexFormat.of().toHexDigits(RANDOM.nextLong());
     }
 
-    /** For people. */
+    /** Describes a failure for users. */
     static String words(Exception failure) {
         Throwable cause = Failures.cause(failure);
         return cause.getMessage() == null ? cause.toString() : cause.getMessage().strip();
@@ -44,7 +44,7 @@ record ArchiveContext(ServiceContext node, ArchiveSettings settings, ArchiveStor
         return node.require(Engines.class);
     }
 
-    /** As {@link LocalLogs#spareBytes}. It is 0 if that cannot be told. */
+    /** Returns {@link LocalLogs#spareBytes}, or 0 if that fails. */
     long spareBytes() {
         try {
             return logs.spareBytes();

@@ -12,7 +12,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * What an archive has. Blobs that it does not name do not count. This is a stored form. Pure.
+ * The contents of an archive, stored as its blob {@code head}. Blobs that it does not reference are garbage. This is a stored
+ * form. Pure.
  *
  * @param name under which people find the archive
  * @param innerName of the database within the base backups
@@ -55,7 +56,7 @@ public record ArchiveManifest(String name, String innerName, String project, int
         return stretches.isEmpty() ? Optional.empty() : Optional.of(stretches.getLast());
     }
 
-    /** Up to when it has all commits, since the beginning of its last stretch. */
+    /** The time up to which the last WAL range has all commits. */
     long untilMillis() {
         return last().map(WalRange::untilMillis).orElse(0L);
     }
@@ -64,7 +65,7 @@ public record ArchiveManifest(String name, String innerName, String project, int
         return stretches.stream().flatMap(stretch -> stretch.range().stream()).toList();
     }
 
-    /** The newest stretch from which that time can be restored. */
+    /** The newest WAL range from which that time can be restored. */
     Optional<WalRange> covering(long millis) {
         return stretches.reversed().stream().filter(stretch -> stretch.range()
                 .filter(range -> range.fromMillis() <= millis && millis <= range.toMillis()).isPresent()).findFirst();
@@ -84,7 +85,7 @@ public record ArchiveManifest(String name, String innerName, String project, int
                         failure, test);
     }
 
-    /** Gives up the last stretch. */
+    /** Starts a new WAL range, and drops those without a base backup. */
     ArchiveManifest begun(WalRange next) {
         return with(Stream.concat(stretches.stream().filter(old -> !old.bases().isEmpty() && !old.id().equals(next.id())),
                 Stream.of(next)).toList(), "");
@@ -99,7 +100,7 @@ public record ArchiveManifest(String name, String innerName, String project, int
         return with(stretches, baseId);
     }
 
-    /** The base counts only if nothing has come between its beginning and now. */
+    /** Adds the base backup only if it is still the pending one. */
     ArchiveManifest withBase(WalRange.Base base) {
         return base.id().equals(pendingBase) ? withLast(last -> last.withBase(base)).expecting("") : this;
     }

@@ -17,17 +17,17 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The leader's work on all archives: it drops what has expired, deletes blobs that do not count, and begins test restores. */
+/** Enforces the retention of all archives, deletes unreferenced blobs, and starts test restores. It runs on the leader. */
 final class ArchiveRetention implements Runnable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ArchiveRetention.class);
-    /** For an archive whose head is still to come, and for all when they are switched off, perhaps on this node alone. */
+    /** Protects an archive that has no manifest yet, and all archives while archiving is off, perhaps on this node alone. */
     private static final Duration GRACE = Duration.ofDays(1);
     private static final Duration FAILED_TEST_INTERVAL = Duration.ofHours(6);
 
     private final ArchiveCatalog shelf;
     private final ArchiveStore store;
-    /** What each head has needed when its blobs were last swept. They are listed only after that has changed. */
+    /** The blobs that each manifest referenced at the last sweep. Blobs are listed again only after that has changed. */
     private final Map<String, NeededBlobs> swept = new HashMap<>();
 
     ArchiveRetention(ArchiveCatalog shelf) {
@@ -35,7 +35,7 @@ final class ArchiveRetention implements Runnable {
         this.store = shelf.store();
     }
 
-    /** One archive that fails does not keep the others from their turn. */
+    /** A failure in one archive does not stop the work on the others. */
     @Override
     public void run() {
         Map<String, Long> createdMillis = store.all();
@@ -59,7 +59,7 @@ final class ArchiveRetention implements Runnable {
                 .ifPresent(first -> test(first.getKey(), first.getValue()));
     }
 
-    /** Data are dropped only by a date that is known to be true. */
+    /** Expiry uses the settled time, so that a wrong clock deletes no data. */
     private Optional<ArchiveManifest> tend(String id, long createdMillis, boolean live) {
         Clock clock = shelf.node().clock();
         boolean isOn = shelf.settings().isOn();
@@ -82,7 +82,10 @@ final class ArchiveRetention implements Runnable {
         return found;
     }
 
-    /** A head names a stretch or base before its first blob is written. So a head that is read after the list decides. */
+    /**
+     * A manifest references a WAL range or a base backup before its first blob is written. So the manifest is read after the
+     * listing.
+     */
     private void sweep(String id) {
         List<String> names = store.list(id, "", null, null);
         store.head(id).map(NeededBlobs::of).ifPresent(needed -> {

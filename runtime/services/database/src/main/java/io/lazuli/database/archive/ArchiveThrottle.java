@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Keeps archives from taking the room that databases need. Blobs go to all storage nodes, and a database is read-only once two of
- * its disks are nearly full. So this node's disk counts, and the second fullest of all. Any thread; it blocks.
+ * Keeps archives from using the disk space that databases need. Blobs go to all storage nodes, and a database is read-only once
+ * two of its disks are nearly full. So it checks this node's disk and the second fullest of all. It is thread-safe, and blocks.
  */
 final class ArchiveThrottle {
 

@@ -11,19 +11,19 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/** Reaches the {@link RestoreEndpoint} of each storage node. The methods block. */
+/** The client of each storage node's {@link RestoreEndpoint}. The methods block. */
 record RestoreClient(ActorSystem<?> system) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    /** Of those that answer. */
+    /** Polls all storage nodes, and returns the replies that arrive within the timeout. */
     List<RestoreEndpoint.PollReply> look(String key) {
         return Blocking.await(Asking.<RestoreEndpoint.Request, RestoreEndpoint.PollReply>askAll(
                 RestoreEndpoint.KEY, replyTo -> new RestoreEndpoint.Poll(key, Optional.empty(), replyTo), TIMEOUT, system))
                 .stream().flatMap(Optional::stream).toList();
     }
 
-    /** Begins the task on that one of the nodes which has the most room. */
+    /** Starts the task on the eligible node with the most free space. */
     RestoreEndpoint.State begin(String key, RestoreEndpoint.Task task, List<RestoreEndpoint.PollReply> seen, List<String> nodes) {
         return seen.stream().filter(desk -> desk.takesMore() && nodes.contains(desk.node()))
                 .max(Comparator.comparingLong(RestoreEndpoint.PollReply::spareBytes))
@@ -33,7 +33,7 @@ record RestoreClient(ActorSystem<?> system) {
                 .orElseThrow(() -> new DatabaseException(Reason.BUSY, "no storage node with its PostgreSQL takes a restore now"));
     }
 
-    /** Returns the time of the node that archives the database. It is empty while none does. */
+    /** Requests a flush, and returns the time of the node that archives the database. It is empty while no node does. */
     OptionalLong hurry(String id) {
         return Blocking.await(Asking.<RestoreEndpoint.Request, RestoreEndpoint.FlushAccepted>askAll(
                 RestoreEndpoint.KEY, replyTo -> new RestoreEndpoint.Flush(id, replyTo), TIMEOUT, system))

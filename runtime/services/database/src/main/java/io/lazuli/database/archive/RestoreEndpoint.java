@@ -12,7 +12,7 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.receptionist.Receptionist;
 import org.apache.pekko.actor.typed.receptionist.ServiceKey;
 
-/** The actor by which other nodes reach the restores and archivers of a storage node. */
+/** The actor that serves remote requests to the restores and archivers of a storage node. */
 public final class RestoreEndpoint {
 
     public static final ServiceKey<Request> KEY =
@@ -20,22 +20,22 @@ public final class RestoreEndpoint {
 
     public sealed interface Request extends WireMessage {}
 
-    /** Asks for the restore of this key, and begins it first if there is a task. */
+    /** Asks for the state of the restore with this key, and starts it first if there is a task. */
     public record Poll(String key, Optional<Task> task, ActorRef<PollReply> replyTo) implements Request {}
 
-    /** The archiver of this database shall not wait for its interval. */
+    /** Makes the archiver of this database run now, without waiting for its interval. */
     public record Flush(String id, ActorRef<FlushAccepted> replyTo) implements Request {}
 
     /** @param nowMillis by the clock that dates the archive; 0 if this node does not have the primary */
     public record FlushAccepted(long nowMillis) implements WireMessage {}
 
-    /** To which state a restore leads. */
+    /** The point in time that a restore recovers. */
     public enum RecoveryTarget {
-        /** That of the task's time. */
+        /** The time that the task names. */
         TIME,
-        /** One with all that was acknowledged before the restore began. */
+        /** A point that includes every commit acknowledged before the restore began. */
         NOW,
-        /** The last that the archive has. */
+        /** The end of the archive. */
         LAST
     }
 
@@ -50,7 +50,7 @@ public final class RestoreEndpoint {
 
     private RestoreEndpoint() {}
 
-    /** It looks at the disk, so it needs the dispatcher for blocking work. */
+    /** The actor reads the disk's free space, so it needs the dispatcher for blocking work. */
     static Behavior<Request> create(ArchiveContext site, Restorations restorations, Archivers archivers) {
         return Behaviors.setup(context -> {
             context.getSystem().receptionist().tell(Receptionist.register(KEY, context.getSelf()));

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * WAL without a gap, and the base backups within it. This is a stored form. Pure.
+ * A contiguous range of WAL, and the base backups within it. This is a stored form. Pure.
  *
  * @param endLsn the end of a record
  * @param committedLsn no commit is later
@@ -29,7 +29,7 @@ public record WalRange(String id, History history, long endLsn, long committedLs
      *
      * @param fromLsn the first segment that it needs
      * @param endLsn it is consistent there, and has no commit that is later than {@code doneMillis}
-     * @param walBytesBefore of its stretch when it began
+     * @param walBytesBefore of its WAL range when it began
      */
     public record Base(String id, long fromLsn, long endLsn, long doneMillis, int parts, long bytes, long rawBytes,
                        long walBytesBefore) {}
@@ -48,18 +48,18 @@ public record WalRange(String id, History history, long endLsn, long committedLs
         return endLsn <= primaryEndLsn && primary.positionAt(endLsn).equals(history.positionAt(endLsn));
     }
 
-    /** The newest from which a time in its range can be restored. */
+    /** Returns the newest base backup from which this time can be restored. */
     Base baseFor(long millis) {
         return bases.reversed().stream().filter(base -> base.doneMillis() <= millis).findFirst().orElseThrow();
     }
 
     /** A restore to a time in its range needs no WAL from here on. */
     long endLsnFor(long millis) {
-        // The mark of the first later base may be a moment too early, because a base is dated after it.
+        // The watermark of the first later base may be a moment too early, because a base is dated after it.
         return bases.stream().filter(base -> base.doneMillis() > millis).skip(1).findFirst().map(Base::endLsn).orElse(endLsn);
     }
 
-    /** A database without commits needs no new one. */
+    /** A database without new commits needs no new base backup. */
     boolean needsBase(long intervalMillis) {
         if (bases.isEmpty()) {
             return true;
@@ -78,7 +78,7 @@ public record WalRange(String id, History history, long endLsn, long committedLs
         return walBytes - (bases.isEmpty() ? 0 : bases.getFirst().walBytesBefore()) + bases.stream().mapToLong(Base::bytes).sum();
     }
 
-    /** @throws DatabaseException if a write that had timed out has changed the stretch since it was read */
+    /** @throws DatabaseException if a write that had timed out has changed the range since it was read */
     WalRange extended(WalRange read, History primary, WalLog.Records records, long addedBytes, long markMillis) {
         if (!id.equals(read.id) || endLsn != read.endLsn) {
             throw new DatabaseException(Reason.BUSY, "the archive has changed during a step");

@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.util.Optional;
 
 /**
- * An end of a primary's WAL that no failover can undo.
+ * A replicated position in a primary's WAL, which no failover can undo.
  *
  * @param beforeMillis all that the database had acknowledged by then is before the LSN
  * @param afterMillis no commit before the LSN is later
@@ -22,7 +22,7 @@ record WalWatermark(long lsn, long beforeMillis, long afterMillis, long skewMill
 
     private static final long MIN_SKEW_MILLIS = 1_000;
 
-    /** The times of a stretch never fall, though a successor's clock may be a little behind. */
+    /** Keeps the times of a WAL range monotonic, although a new primary's clock may be a little behind. */
     WalWatermark notBefore(long millis) {
         return new WalWatermark(lsn, Math.max(beforeMillis, millis), Math.max(afterMillis, millis + 1), skewMillis);
     }

@@ -15,7 +15,7 @@ import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.typed.Cluster;
 
-/** Reaches the jobs of all storage nodes. Any thread. */
+/** The client of each storage node's {@link BackupJobRegistry}. Thread-safe. */
 record BackupJobClient(ActorSystem<?> system) {
 
     private static final Duration ANSWER_TIMEOUT = Job.MAX_CALL_WAIT.multipliedBy(3);
@@ -53,7 +53,7 @@ record BackupJobClient(ActorSystem<?> system) {
                 member -> ask(member, job, new BackupJobRegistry.Check()).refusal().equals(Optional.of(Reason.GONE)));
     }
 
-    /** It does not wait. A job that does not hear of it ends because nobody calls it. */
+    /** Cancels a job without waiting. If the message is lost, the job ends as an abandoned one. */
     void end(String job) {
         storageNodes().forEach(member -> keeperOf(member).tell(new BackupJobRegistry.Call(job, new BackupJobRegistry.End(), system.ignoreRef())));
     }

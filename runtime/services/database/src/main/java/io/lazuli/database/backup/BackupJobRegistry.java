@@ -20,8 +20,9 @@ import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Keeps the jobs of a storage node, and ends those that nobody calls any more. A job runs on the node of its database's primary,
- * which has the programs of the right version. A caller waits for each answer, so one piece of a job is in the mailbox at most.
+ * Tracks the dump and load jobs of a storage node, and cancels abandoned ones. A job runs on the node of its database's
+ * primary, which has the programs of the right version. A caller waits for each answer, so the mailbox holds at most one piece
+ * of each job.
  */
 public final class BackupJobRegistry {
 
@@ -81,7 +82,7 @@ public final class BackupJobRegistry {
         this.works = works;
     }
 
-    /** @param works by the id of the job and its beginning */
+    /** @param works creates the work of a job from its id and its first request */
     static Behavior<Command> create(BiFunction<String, Begin, Job.Work> works) {
         return Behaviors.withTimers(timers -> {
             BackupJobRegistry keeper = new BackupJobRegistry(timers, works);

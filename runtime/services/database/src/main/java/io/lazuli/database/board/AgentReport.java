@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.receptionist.ServiceKey;
 
-/** What an agent tells all nodes. Each replaces the one before. */
+/** The state that an agent broadcasts to all nodes. Each report replaces the previous one. */
 public record AgentReport(StorageNodes.Site site, ActorRef<AgentRequest> agent, List<Listing> copies) implements WireMessage {
 
     public static final ServiceKey<AgentReport> KEY =

@@ -25,7 +25,7 @@ import org.apache.pekko.actor.typed.receptionist.Receptionist;
 import org.apache.pekko.cluster.ClusterEvent.CurrentClusterState;
 import org.apache.pekko.cluster.typed.Cluster;
 
-/** What this node has heard from the agents. One actor writes it, and any thread reads it. */
+/** Caches the latest report of each agent, and derives the routes from them. One actor writes, and any thread reads. */
 public final class AgentReportCache implements Topology {
 
     private static final Duration SWEEP_INTERVAL = Duration.ofMillis(500);
@@ -49,7 +49,7 @@ public final class AgentReportCache implements Topology {
         this.node = node;
     }
 
-    /** @param inUse runs for each bulletin, of which a cloud without databases has none. It must not block */
+    /** @param inUse runs for each report, of which a cloud without databases has none. It must not block */
     public void start(Runnable inUse) {
         node.spawn(Behaviors.<Command>setup(context -> Behaviors.withTimers(timers -> {
             context.getSystem().receptionist().tell(Receptionist.register(AgentReport.KEY,
@@ -122,7 +122,7 @@ public final class AgentReportCache implements Topology {
         return storageNodes;
     }
 
-    /** It is known also for a node that is not reachable. */
+    /** Also returns the agent of an unreachable node. */
     public Optional<ActorRef<AgentRequest>> agentOf(String name) {
         return Optional.ofNullable(heard.get(name)).map(last -> last.bulletin().agent());
     }

@@ -15,7 +15,10 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Keeps the supervisors awake and informed, and finishes what a crash has left. All that is due follows from the catalog. */
+/**
+ * Keeps the supervisors running with the current definitions, and completes operations that a crash has interrupted. The
+ * catalog alone determines the pending work.
+ */
 record CatalogReconciler(StoredCatalog catalog, NodeIntentSync nodes, Passwords passwords, BooleanSupplier hasOptions)
         implements Runnable {
 
@@ -60,7 +63,7 @@ record CatalogReconciler(StoredCatalog catalog, NodeIntentSync nodes, Passwords 
         }
     }
 
-    /** Notes the extensions that the primary has, and takes back new settings with which a server has not started. */
+    /** Records the primary's extensions, and reverts new settings with which a server has failed to start. */
     static DatabaseOptions following(DatabaseOptions options, DatabaseStatus status) {
         DatabaseOptions next = status.facts().areKnown() ? options.withExtensions(status.facts().extensions()) : options;
         StartSettings wanted = StartSettings.of(options);

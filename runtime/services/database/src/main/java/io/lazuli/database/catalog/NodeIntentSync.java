@@ -18,7 +18,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Keeps the catalog's orders on nodes in step with those that the fabric and the store have got. The methods block. */
+/** Copies the drains of nodes from the fabric, and their retirements from the store, into the catalog. The methods block. */
 record NodeIntentSync(ServiceContext node, StoredCatalog catalog) {
 
     /** The nodes on which a new database can run. */
@@ -48,7 +48,7 @@ record NodeIntentSync(ServiceContext node, StoredCatalog catalog) {
         }
     }
 
-    /** Takes over what was ordered while the cloud had no database. */
+    /** Copies the drains and retirements that were ordered while the cloud had no database. */
     void catchUp() {
         Catalog before = catalog.read();
         if (before.entries().isEmpty()) {

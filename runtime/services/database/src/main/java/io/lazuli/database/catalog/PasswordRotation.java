@@ -8,7 +8,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Lets the two users of a login take turns. It blocks.
+ * Rotates the password of a login by alternating between its two users. It blocks.
  *
  * <pre>
  * store a new password for the idle user ▶ wait until the servers have it ▶ store that this user is the current one

@@ -5,13 +5,13 @@ import io.lazuli.database.plan.Report;
 import java.io.IOException;
 import java.util.Optional;
 
-/** What a copy needs of its node, beside its server. */
+/** The services that a copy needs from its node, apart from its server. */
 public interface CopyEnvironment {
 
-    /** Empty if it is missing or damaged. */
+    /** Returns empty if the record is missing or damaged. */
     Optional<CopyRecord> load() throws IOException;
 
-    /** Returns when it is synced. */
+    /** Returns after the record is synced to disk. */
     void save(CopyRecord record) throws IOException;
 
     /** Whether a database of this size fits in place of the copy's present data. */
@@ -19,13 +19,13 @@ public interface CopyEnvironment {
 
     Report.Host host();
 
-    /** Passes it on to the supervisor and the edges. */
+    /** Sends the report to the supervisor and the edges. */
     void publish(Definition definition, Report report);
 
     /** Lower-case letters and digits that never repeat. */
     String randomWord();
 
-    /** Of a monotonic clock. */
+    /** Reads a monotonic clock. */
     long nowMillis();
 
     /** Writes a line about this copy to the node's log. */

@@ -23,8 +23,8 @@ import java.util.OptionalLong;
 import java.util.function.Function;
 
 /**
- * Brings one server to what its newest order says, step by step. It reaches the world only by its server and its site, so the
- * simulation runs it as it is. One thread calls it, and a step blocks.
+ * Reconciles one server with its newest order, step by step. All I/O goes through {@link Server} and {@link CopyEnvironment},
+ * so the simulation runs this class unchanged. One thread calls it, and a step blocks.
  */
 public final class CopyReconciler {
 
@@ -78,7 +78,10 @@ public final class CopyReconciler {
         this.floorAtMillis = site.nowMillis();
     }
 
-    /** It is empty for a copy without a sound record, until there is an order. It ends what an earlier life has left running. */
+    /**
+     * Kills any server that an earlier process has left running. The result is empty for a copy without a valid record, until
+     * there is an order.
+     */
     public static Optional<CopyReconciler> open(CopyEnvironment site, Optional<Order> order, Function<Definition, Server> servers)
             throws IOException, InterruptedException {
         Optional<CopyRecordStore> promises = CopyRecordStore.open(site, order);
@@ -96,7 +99,7 @@ public final class CopyReconciler {
         return !state.exists() || (!promises.isOutdated(state) && !state.wantsCopyOn(site.host().node()));
     }
 
-    /** Does what is next, and publishes a report. Returns false after a failure, which the report names. */
+    /** Takes the next step, and publishes a report. Returns false after a failure, which the report names. */
     public boolean step(Optional<Order> newest) throws InterruptedException {
         seenInStep = false;
         try {
@@ -141,7 +144,7 @@ public final class CopyReconciler {
         return leadership.filter(lead -> lead.hasReplicated(lsn)).isPresent();
     }
 
-    /** Withdraws the copy from the edges, and ends its server. */
+    /** Withdraws the copy from the edges' routes, and stops its server. */
     public void close(boolean cleanly) throws IOException, InterruptedException {
         standDown();
         publish();
@@ -290,7 +293,7 @@ public final class CopyReconciler {
         raiseFloor();
     }
 
-    /** Its own disk counts also while no supervisor runs. */
+    /** The local disk pressure applies even while no supervisor runs. */
     private void limitWrites(Order order) throws IOException, InterruptedException {
         server.limitWrites(Collections.max(List.of(order.room(), site.host().room())));
     }
@@ -359,7 +362,7 @@ public final class CopyReconciler {
         return corrupt || (server.checkup().has(ServerHealth.Cause.FILES) && (leadership.isPresent() || !primaryIsUnfit));
     }
 
-    /** Without word of the primary a standby goes on as it is, because the supervisor may be what is missing. */
+    /** A standby keeps following while its order names no primary, because only the supervisor may be down. */
     private boolean keepsFollowing(boolean knowsPrimary) throws IOException, InterruptedException {
         observe();
         long nowMillis = site.nowMillis();

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** Keeps a copy's {@link CopyRecord}. Each change is synced before it counts. */
+/** Persists a copy's {@link CopyRecord}. Each change is synced to disk before it takes effect. */
 final class CopyRecordStore {
 
     /** Of starts that the supervisor has not stored, the oldest are forgotten. */
@@ -23,7 +23,7 @@ final class CopyRecordStore {
         this.site = site;
     }
 
-    /** Notes a start. It is empty for a copy without a sound record, until an order says what the copy is of. */
+    /** Records a start. The result is empty for a copy without a valid record, until an order names its database. */
     static Optional<CopyRecordStore> open(CopyEnvironment site, Optional<Order> order) throws IOException {
         Optional<CopyRecord> found = site.load().or(() -> order.map(first ->
                 new CopyRecord(first.state().definition(), site.randomWord(), List.of(), 0, 0, 0, WalPosition.NONE)));
@@ -46,7 +46,7 @@ final class CopyRecordStore {
         return record;
     }
 
-    /** Since the last one that has succeeded. */
+    /** Returns the number of consecutive failed saves. */
     int failedSaves() {
         return failedSaves;
     }
@@ -55,7 +55,10 @@ final class CopyRecordStore {
         return state.revision() < record.revision() || state.term().epoch() < record.epoch();
     }
 
-    /** Promises to obey no older state. Returns this copy as a member, once the state knows of its present start. */
+    /**
+     * Persists the state's revision and epoch, which fences off older orders. Returns this copy as a member, once the state
+     * includes its current start.
+     */
     Optional<Member> obey(DatabaseState state) throws IOException {
         Optional<Member> known = state.member(record.token());
         int start = known.map(member -> record.marks().indexOf(member.mark())).orElse(0);

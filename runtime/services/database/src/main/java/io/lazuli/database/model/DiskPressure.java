@@ -1,6 +1,6 @@
 package io.lazuli.database.model;
 
-/** How near a disk is to the store's reserve. */
+/** How close a disk's free space is to the store's reserve. */
 public enum DiskPressure {
     AMPLE,
     /** Transactions are read-only unless they ask for more, so that people can still delete. */

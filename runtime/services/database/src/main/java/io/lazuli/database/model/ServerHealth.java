@@ -3,7 +3,7 @@ package io.lazuli.database.model;
 import java.util.Optional;
 
 /**
- * How a server is. A thread of its own finds that out, so it is known also while the copy's thread hangs.
+ * The health of a server. A separate thread probes it, so it is known even while the copy's thread hangs.
  *
  * @param fault why it cannot serve, although it may answer. It is empty if it can
  * @param probeAgeMillis since the last probe that has ended began

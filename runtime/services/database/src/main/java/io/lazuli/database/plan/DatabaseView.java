@@ -13,10 +13,10 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * A database at one moment: what is stored, and what was heard.
+ * The planner's snapshot of a database: its stored state and the reports of its copies.
  *
  * @param reports by node; only recent ones
- * @param overdue the places that have been silent or unusable for so long that their copies are rebuilt elsewhere
+ * @param overdue the nodes that have been silent or unusable for so long that their copies are rebuilt elsewhere
  */
 record DatabaseView(DatabaseState state, Map<String, Report> reports, StorageNodes nodes, Set<String> overdue) {
 
@@ -72,7 +72,7 @@ record DatabaseView(DatabaseState state, Map<String, Report> reports, StorageNod
         return state.term().phase() == Term.Phase.LEADING && lead().filter(Lead::serving).isPresent();
     }
 
-    /** Whether the stored standings are in force, and a standby that they name has all older commits. */
+    /** Whether the stored voting states are in force, and a standby that they name has all older commits. */
     boolean isConfirmed() {
         return lead().filter(lead -> lead.confirmedRevision() == state.revision()).isPresent();
     }
@@ -83,7 +83,7 @@ record DatabaseView(DatabaseState state, Map<String, Report> reports, StorageNod
                 && reportInEpoch(member).filter(report -> report.role() == DatabaseStatus.Role.STANDBY).isPresent();
     }
 
-    /** Of a member that {@link #follows}. */
+    /** The member must be one that {@link #follows}. */
     long flushLagBytes(Member member) {
         return lead().orElseThrow().lagBytes().get(member.token());
     }
@@ -126,7 +126,7 @@ record DatabaseView(DatabaseState state, Map<String, Report> reports, StorageNod
         return state.primary().map(Member::node).orElse("");
     }
 
-    /** The places that keep their copies. Where there are too many, the primary and the voters stay. */
+    /** The nodes that keep their copies. Where there are too many, the primary and the voters stay. */
     List<String> staying() {
         return state.places().stream()
                 .filter(node -> !overdue.contains(node) && !state.definition().nodes().retired().contains(node))
@@ -135,7 +135,7 @@ record DatabaseView(DatabaseState state, Map<String, Report> reports, StorageNod
                 .limit(state.wantedCopies()).toList();
     }
 
-    /** Of a member whose node has reported. */
+    /** The member's node must have reported. */
     PrimaryPenalty burden(Member member) {
         Report report = reports.get(member.node());
         if (report.checkup().isUnfit()) {
@@ -154,7 +154,7 @@ record DatabaseView(DatabaseState state, Map<String, Report> reports, StorageNod
         return state.definition().nodes().drained().contains(member.node()) ? PrimaryPenalty.DRAINED : PrimaryPenalty.NONE;
     }
 
-    /** A commit needs room on the primary and on one standby. */
+    /** A commit needs disk space on the primary and on one standby. */
     DiskPressure room() {
         Stream<DiskPressure> bestStandby = followingVoters().stream()
                 .flatMap(member -> reportOf(member).stream()).map(report -> report.host().room()).sorted().limit(1);

@@ -9,7 +9,7 @@ import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Limits what a node does at the same time. One project gets at most half of the places. Any thread. */
+/** Limits the concurrent operations of a node. One project gets at most half of the permits. Thread-safe. */
 final class QueryLimiter {
 
     private final int count;
@@ -19,14 +19,14 @@ final class QueryLimiter {
     private final Condition freed = lock.newCondition();
     private final List<String> holders = new ArrayList<>();
 
-    /** @param what in the plural */
+    /** @param what names the operations in refusals, in the plural */
     QueryLimiter(int count, Duration maxWait, String what) {
         this.count = count;
         this.maxWait = maxWait;
         this.what = what;
     }
 
-    /** @throws ApiException if none becomes free in time */
+    /** @throws ApiException if no permit becomes free within the timeout */
     void take(String project) {
         lock.lock();
         try {

@@ -56,7 +56,7 @@ record ReportCatalog(String database, String project, List<SavedReport> reports,
         return reports.stream().filter(report -> report.schedule() != null).toList();
     }
 
-    /** It takes the place of the report of its name. */
+    /** Adds the report, or replaces the one with its name. */
     ReportCatalog with(SavedReport report) {
         return new ReportCatalog(database, project,
                 Stream.concat(reports.stream().filter(other -> !other.name().equals(report.name())), Stream.of(report))
@@ -84,7 +84,7 @@ record ReportCatalog(String database, String project, List<SavedReport> reports,
                 .map(report -> with(report.with(change.apply(report.schedule())))).orElse(this);
     }
 
-    /** A page goes with its last report. */
+    /** Also removes each page that had no other report. */
     ReportCatalog withoutReport(String name) {
         SavedReport gone = get(name);
         return new ReportCatalog(database, project, reports.stream().filter(report -> !report.equals(gone)).toList(), pages.stream()

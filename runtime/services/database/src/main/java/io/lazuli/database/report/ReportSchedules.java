@@ -8,7 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The schedules of the whole cloud at one look. Pure. */
+/** A snapshot of all report schedules of the cloud. Pure. */
 record ReportSchedules(List<ReportCatalog> books) {
 
     private static final Comparator<Line> BY_AGE = Comparator.<Line>comparingLong(line -> line.schedule().setMillis())
@@ -22,7 +22,7 @@ record ReportSchedules(List<ReportCatalog> books) {
         }
     }
 
-    /** The reports of a book for which something is to be done, those that have waited longest first. */
+    /** Returns the reports whose schedules are due, the most overdue first. */
     static List<SavedReport> dueIn(ReportCatalog book, long nowMillis) {
         return book.scheduled().stream().filter(report -> !report.schedule().at(nowMillis).equals(report.schedule()))
                 .sorted(Comparator.comparingLong(report -> report.schedule().nextMillis())).toList();

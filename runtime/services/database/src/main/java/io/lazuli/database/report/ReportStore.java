@@ -16,19 +16,19 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
- * Keeps the books by the names of their databases. A restore or a recovery gives a database a new id, and it keeps its book. All
- * methods block.
+ * Stores one {@link ReportCatalog} for each database name. A restore or a recovery gives a database a new id, and it keeps its
+ * reports. All methods block.
  *
- * @param names of the documents that begin with a text
+ * @param names lists the names of the documents with a given prefix
  */
 public record ReportStore(
         Documents documents, Function<String, List<String>> names, Databases databases, BooleanSupplier levelReached) {
 
-    /** Of the names of the documents. */
+    /** The prefix of the documents' names. */
     static final String PREFIX = "reports|";
 
     /**
-     * That of a live database.
+     * Reads the catalog of a live database.
      *
      * @param admittedIn a database of another project does not count
      */
@@ -40,14 +40,14 @@ public record ReportStore(
         return own(Blocking.await(documents.read(PREFIX + database.name())), ReportCatalog.empty(database.name(), database.project()));
     }
 
-    /** Those of all live databases, sorted by name. */
+    /** Reads the catalogs of all live databases, sorted by name. */
     List<ReportCatalog> all() {
         return databases.list().stream().map(entry -> of(entry.definition())).toList();
     }
 
     /**
-     * Changes a book atomically, and returns it. A change that is refused for the book as it was seen, or does nothing to it,
-     * writes nothing.
+     * Changes a catalog atomically, and returns it. Nothing is written if the change is refused for {@code seen}, or leaves it
+     * as it is.
      *
      * @param change may be called several times
      */
@@ -59,7 +59,7 @@ public record ReportStore(
         Optional<String> before = Blocking.await(documents.read(PREFIX + seen.database()));
         definition(seen.database(), Optional.of(seen.project()));
         return ReportCatalog.of(update(PREFIX + seen.database(), text -> {
-            // The name may have come to another project since the book was seen.
+            // Another project may have taken the name since the catalog was read.
             if (!text.equals(before) && text.map(ReportCatalog::of).filter(other -> !other.project().equals(seen.project())).isPresent()) {
                 throw Resource.database(seen.database()).notFound();
             }
@@ -93,7 +93,7 @@ public record ReportStore(
         names.apply(PREFIX).forEach(name -> tidy(name, change));
     }
 
-    /** Also of a book whose database is gone. */
+    /** Changes a catalog even if its database is gone. */
     private void tidy(String document, UnaryOperator<ReportCatalog> change) {
         if (Blocking.await(documents.read(document)).map(ReportCatalog::of).filter(book -> !change.apply(book).equals(book)).isPresent()) {
             update(document, text -> change.apply(ReportCatalog.of(text.orElseThrow())).text());

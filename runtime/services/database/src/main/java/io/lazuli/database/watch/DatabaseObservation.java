@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
-/** One database at one look. Its status and its archive are empty if they were not told in time. */
+/** A snapshot of one database. Its status and its archive are empty if they were not reported in time. */
 record DatabaseObservation(Definition definition, Optional<DatabaseStatus> status, Optional<Archive> archive) {
 
     String name() {

@@ -4,7 +4,10 @@ import io.lazuli.api.ApiException;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** The rules of names and texts. Each check returns what is stored, or throws an {@link ApiException} with 400. */
+/**
+ * Validates the names and texts of identities. Each check returns the normalized value, or throws an {@link ApiException} with
+ * 400.
+ */
 public final class IdentityNames {
 
     /** Of a display name, a mail address, a description, and a subject or group of an outside provider. */
@@ -64,7 +67,7 @@ public final class IdentityNames {
         return text.length() <= MAX_TEXT_LENGTH && !UNPRINTABLE.matcher(text).find();
     }
 
-    /** For what others have written: cuts and cleans it instead of refusing it. */
+    /** Truncates and cleans a text from an outside source instead of refusing it. */
     public static String cleaned(String text) {
         return UNPRINTABLE.matcher(text.substring(0, Math.min(text.length(), MAX_TEXT_LENGTH))).replaceAll(" ").strip();
     }

@@ -6,12 +6,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
-/** Waits for a lock within a limit. */
+/** Runs work under a lock that is acquired with a timeout. */
 public final class TimedLocks {
 
     private TimedLocks() {}
 
-    /** @throws ApiException 503 if the turn does not come in time */
+    /** @throws ApiException 503 if the lock is not acquired within the timeout */
     public static <T> T during(ReentrantLock lock, long maxWaitSeconds, Supplier<T> work) {
         try {
             if (!lock.tryLock(maxWaitSeconds, TimeUnit.SECONDS)) {

@@ -23,14 +23,17 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** The periodic work of the leader. Where identities are not used it reads one empty range of rows. It blocks. */
+/**
+ * The leader's periodic cleanup, key rotation and refresh of providers. Where identities are not used it reads one empty range
+ * of rows. It blocks.
+ */
 record IdentityMaintenance(Keys keys, Tickets tickets, Workloads workloads, Providers providers, Projects projects, Keyring keyring,
         long keyLifetimeMillis) {
 
     private static final int MAX_SEALED_PER_RUN = 1_000;
     private static final int MAX_DELETED_PER_RUN = 1_000;
 
-    /** Ends what a race or a crash has left of a deployment, an account or a project. */
+    /** Deletes the workload identities and grants that a race or a crash has orphaned. */
     void followOwners() {
         Directory directory = directory();
         directory.all(Workload.class).filter(own -> !workloads.lives(own))
@@ -66,7 +69,7 @@ record IdentityMaintenance(Keys keys, Tickets tickets, Workloads workloads, Prov
         tickets.sweep();
     }
 
-    /** Those that were stored before the cloud had a master key. */
+    /** Encrypts the secrets that were stored before the cloud had a master key. */
     private void sealClearSecrets() {
         DirectoryRows rows = keys.lease().rows();
         List<String> clear = keyring.generation() == 0 ? List.of() : rows.clearSecrets();

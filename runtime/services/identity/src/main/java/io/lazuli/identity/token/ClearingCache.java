@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** A cache that forgets all when it is full, so that a hit takes no lock. Any thread. */
+/** A cache that evicts all entries when it is full, so that a hit takes no lock. Thread-safe. */
 public final class ClearingCache<V> {
 
     private final long maxCharacters;
@@ -15,7 +15,7 @@ public final class ClearingCache<V> {
         this.maxCharacters = maxCharacters;
     }
 
-    /** Null if it is not there. */
+    /** Returns null on a miss. */
     public V get(String key) {
         return values.get(key);
     }

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs work that blocks or computes on virtual threads, within a limit. Any thread. */
+/** Runs blocking or CPU-heavy work on virtual threads, with a limit on concurrency. Thread-safe. */
 public final class IdentityExecutor {
 
     private static final long TIMEOUT_SECONDS = 10;
@@ -36,7 +36,7 @@ public final class IdentityExecutor {
         });
     }
 
-    /** Fails with what the work throws, or with an {@link IdentityException} if there is no place. */
+    /** Fails with what the work throws, or with an {@link IdentityException} if no permit is free. */
     public <T> CompletableFuture<T> start(Supplier<T> work) {
         if (!places.tryAcquire()) {
             return CompletableFuture.failedFuture(IdentityException.unavailable("this node has too many " + what + " under way"));
@@ -50,7 +50,7 @@ public final class IdentityExecutor {
         }, Thread::startVirtualThread);
     }
 
-    /** What a caller is told of any failure. */
+    /** Maps any failure to the exception that a caller gets. */
     public static IdentityException explained(Throwable failure) {
         Throwable cause = Failures.cause(failure);
         if (cause instanceof IdentityException known) {

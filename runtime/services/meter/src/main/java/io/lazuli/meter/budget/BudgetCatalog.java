@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * All budgets by name, and what they have done.
+ * All budgets by name, with their notifications and the deployments that they have stopped.
  *
  * @param stopped by name, the deployments as they were before they were stopped
  */

@@ -19,12 +19,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Notes when a deployment or an account comes to a project. Its leaving is not noted, so usage that is counted late stays with
- * the project that had it last. Any thread that may block.
+ * Records when a project becomes the owner of a deployment or an account. The end of an ownership is not recorded, so usage
+ * that is counted late stays with the last owner. It is thread-safe, and blocks.
  */
 public final class OwnershipHistory implements PayerSource {
 
-    /** A project's own account is made before the project. Its tenure learns the project's date at the next note. */
+    /** A project's own account is created before the project. The next {@link #note} fills in the project's creation time. */
     private static final long NOT_YET_CREATED = -1;
 
     private final TenureStore stored;
@@ -94,12 +94,12 @@ public final class OwnershipHistory implements PayerSource {
         return new Tenure(payer, fromMillis, used);
     }
 
-    /** Keeps so many of the known tenures, and lets another follow them. */
+    /** Keeps the first {@code kept} tenures, and appends {@code last}. */
     private void replace(String owner, List<Tenure> known, int kept, Tenure last) {
         List<Tenure> changed = Stream.concat(known.stream().limit(kept), Stream.of(last)).toList();
         writing.lock();
         try {
-            // Another note came first. If that one is outdated, the next call of current() mends it.
+            // A concurrent write wins. If it is outdated, the next call of current() corrects it.
             stored.update(owner, present -> present.equals(known) ? changed : present);
         } finally {
             writing.unlock();

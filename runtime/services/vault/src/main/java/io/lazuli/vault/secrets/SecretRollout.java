@@ -14,12 +14,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Begins the updates that a request could not begin, and seals what was stored in clear. What is due follows from the secrets and
- * the deployments alone, so a crash loses nothing. It runs on one thread.
+ * Rolls new secret versions out to the deployments whose update a request could not start, and encrypts secrets that were
+ * stored in clear. The secrets and deployments alone determine the pending work, so a crash loses nothing. It runs on one
+ * thread.
  */
 final class SecretRollout implements Runnable {
 
-    /** A swap or a rollback can make an update due although no secret has changed. Every so many rounds look for that. */
+    /** A swap or a rollback can make an update due although no secret has changed. A periodic full scan finds those. */
     static final int ROUNDS_PER_FULL_LOOK = 6;
     private static final Logger LOG = LoggerFactory.getLogger(SecretRollout.class);
 
@@ -52,7 +53,7 @@ final class SecretRollout implements Runnable {
         changed.forEach(this::seal);
     }
 
-    /** Another node does the work now, and reports it. */
+    /** Clears the state and the metrics, because another node has taken over the work. */
     void resign() {
         settled.clear();
         outdated.clear();

@@ -6,7 +6,7 @@ import io.lazuli.storage.partition.queue.QueueService;
 import io.lazuli.storage.store.RowStore;
 
 /**
- * What all feeds of a node share.
+ * The dependencies that all feeds of a node share.
  *
  * @param homeAccount that of the default project
  */

@@ -16,10 +16,10 @@ import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 
-/** Keeps one reader running for each feed that reads, and has a sweep follow each change of the feeds. */
+/** Runs one reader for each reading feed, and starts a sweep after each change of the feeds. */
 final class FeedSupervisor {
 
-    /** A round of a reader takes its own time. */
+    /** A reader paces its own rounds. */
     private static final Duration BETWEEN_ROUNDS = Duration.ofMillis(1);
     /** The reader and the instances of a role that has gone end meanwhile. They would create its queue again. */
     private static final Duration SWEEP_DELAY = Duration.ofSeconds(1);
@@ -30,9 +30,9 @@ final class FeedSupervisor {
     private final Map<BlobFeed, ActorRef<?>> readers = new HashMap<>();
     /** What the next sweep keeps; null if none is due. */
     private final AtomicReference<Map<FeedId, BlobFeed>> toKeep = new AtomicReference<>();
-    /** Null until the controller has told them. */
+    /** Null until the controller has sent the feeds. */
     private Map<FeedId, BlobFeed> feeds;
-    /** Null unless a sweep is due, or was at the controller's last word. */
+    /** Null unless a sweep is due, or was at the controller's last message. */
     private ActorRef<?> sweeper;
 
     private FeedSupervisor(ActorContext<Wanted> context, FeedSweep sweep, PeriodicActor.Needs periodic) {

@@ -9,7 +9,7 @@ import io.lazuli.service.Samples;
 import java.util.List;
 import java.util.Optional;
 
-/** Finishes the changes of projects that a crash or a race has left half done, and keeps their numbers for the metrics. */
+/** Completes the changes of projects that a crash or a race has interrupted, and caches their usage for the metrics. */
 final class ProjectReconciler {
 
     /** A removal has taken longer than any request may if its project is still closed after so many rounds. */

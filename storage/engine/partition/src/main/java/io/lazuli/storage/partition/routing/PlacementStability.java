@@ -8,11 +8,9 @@ import java.util.concurrent.TimeUnit;
 import org.apache.pekko.cluster.UniqueAddress;
 
 /**
- * Whether the partitions of a group may be moving just now. They are where the group is led, soon after it is led there. So
- * their place is <em>unsettled</em> while the leader is no reachable member, and for {@value #SETTLING_MILLIS} ms after
- * another one leads, or any storage node was lost or removed, which may have been the one that had the partitions or that
- * places them.
- * Pure; safe for use by any thread.
+ * Tracks whether the partitions of a group may be moving. They follow the group's leader with a short delay. Their placement is
+ * <em>unsettled</em> while the leader is not a reachable member, and for {@value #SETTLING_MILLIS} ms after the leader changes
+ * or any storage node is lost or removed. That node may have hosted or allocated the partitions. Pure and thread-safe.
  */
 final class PlacementStability {
 
@@ -22,7 +20,7 @@ final class PlacementStability {
     /** @param changes how often something has happened that may have moved the group's partitions */
     record Place(long changes, boolean unsettled) {}
 
-    /** A group's leader as last told, and since when. */
+    /** A group's last reported leader, and since when it leads. */
     private record Led(UniqueAddress leader, long changes, long atNanos) {}
 
     private final Map<Integer, Led> groups = new HashMap<>();
@@ -32,7 +30,7 @@ final class PlacementStability {
     private long lostAtNanos;
 
     /**
-     * Takes note of what is known now.
+     * Records the current leaders and members.
      *
      * @param leaders of the groups that have one
      */

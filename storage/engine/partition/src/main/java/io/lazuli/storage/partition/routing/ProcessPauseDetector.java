@@ -3,12 +3,12 @@ package io.lazuli.storage.partition.routing;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Notices that this process stood still, because a timer came late. Answers that have arrived meanwhile are to be read before
- * silence means anything. Pure; its owner lets one thread at a time use it.
+ * Detects a pause of this process from a late timer. Answers that arrived during the pause must be read before a missing answer
+ * counts as a timeout. Pure and not thread-safe.
  */
 final class ProcessPauseDetector {
 
-    /** Later than this, a timer was not merely delayed. */
+    /** A longer gap between two ticks counts as a pause. */
     static final long MIN_GAP_MILLIS = 500;
     /** Time to read what has arrived. */
     static final long CATCH_UP_MILLIS = 1_000;
@@ -21,7 +21,7 @@ final class ProcessPauseDetector {
         this.catchingUpUntilNanos = nowNanos;
     }
 
-    /** The timer has come. True while answers may wait to be read. */
+    /** Records a tick of the timer. Returns true while answers may still wait to be read. */
     boolean isCatchingUp(long nowNanos) {
         if (nowNanos - lookedAtNanos > TimeUnit.MILLISECONDS.toNanos(MIN_GAP_MILLIS)) {
             catchingUpUntilNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(CATCH_UP_MILLIS);

@@ -7,18 +7,18 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Decides when one request to a partition is sent again. Pure; its owner sends, and lets nobody else use it meanwhile.
+ * Decides when one request to a partition is sent again. Pure and not thread-safe; its owner does the sending.
  *
  * <pre>
- * sent --no answer: at once after each change of the place, and while it is unsettled after a silence--> sent
+ * sent --no answer: at once after each change of the placement, and while it is unsettled after a silence--> sent
  *   |--refused for a reason that passes: after a pause-------------------------------------------------> sent
  *   +--any other answer--> over
  * </pre>
  *
  * <p>Pauses double from {@value #MIN_PAUSE_MILLIS} to {@value #MAX_PAUSE_MILLIS} ms, silences from
- * {@value #MIN_SILENCE_MILLIS} ms on; both begin anew when the place changes. Each copy takes memory of a receiver that may only
- * be slow: silence is broken {@value #MAX_COPIES} times, until the place changes again. All is bounded by
- * {@value #MAX_SENDS}, and by the request's time, which its owner watches.
+ * {@value #MIN_SILENCE_MILLIS} ms on; both begin anew when the placement changes. Each copy takes memory of a receiver that may only
+ * be slow: silence is broken {@value #MAX_COPIES} times, until the placement changes again. All is bounded by
+ * {@value #MAX_SENDS}, and by the request's timeout, which its owner watches.
  */
 final class ResendPolicy {
 

@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * How much room the store's disk has, by the last look, and what may still be written. The store looks every quarter of
- * a second; between two looks the reserve covers what is written.
+ * The free space of the store's disk at the last poll, and what may still be written. The store polls four times a second. The
+ * reserve covers what is written between two polls.
  *
  * <pre>
  * free bytes   AMPLE | 2 reserves | LOW: a warning | reserve | FULL: nothing that grows | an entry's own need | nothing
@@ -32,9 +32,9 @@ public final class DiskCapacity {
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskCapacity.class);
-    /** Of a disk that is smaller than so many times the configured reserve, one part in so many is left free. */
+    /** The reserve is at most the disk's size divided by this number. */
     private static final int RESERVED_PARTS = 4;
-    /** To leave a level takes so much more than to enter it: a part of the reserve. */
+    /** Leaving a level takes more free space than entering it, by the reserve divided by this number. */
     private static final int HYSTERESIS_PARTS = 8;
     /**
      * An entry is written to the log, to a file of it, and the same again as rows, with what else goes on meanwhile.
@@ -54,13 +54,13 @@ public final class DiskCapacity {
         look();
     }
 
-    /** Of the disk that {@code directory}, which is created, lies on. */
+    /** Creates {@code directory}, and measures the disk that holds it. */
     public static DiskCapacity of(Path directory, StoreSettings settings) throws IOException {
         DurableFiles.ensureDirectory(directory);
         return new DiskCapacity(DataDisk.of(directory), settings.reserveBytes());
     }
 
-    /** For a store that shall not look after its disk. */
+    /** For a store that does not monitor its disk. */
     public static DiskCapacity unlimited() {
         try {
             return new DiskCapacity(() -> Long.MAX_VALUE, 0);
@@ -82,20 +82,17 @@ public final class DiskCapacity {
         return reserveBytes;
     }
 
-    /**
-     * Whether an entry of the Raft log, of whatever purpose, surely fits: a log that runs out of room stops its
-     * replica.
-     */
+    /** Whether any Raft log entry of this size surely fits. A log that runs out of space stops its replica. */
     public boolean hasRoomFor(long entryBytes) {
         return reserveBytes == 0 || freeBytes >= Math.min(LEAST_ROOM_BYTES, reserveBytes) + ROOM_PER_ENTRY_BYTE * entryBytes;
     }
 
-    /** Calls {@code listener} after each change of the level, on the thread that looked; it must not block. */
+    /** Calls {@code listener} after each change of the level, on the polling thread; it must not block. */
     public void onChange(Runnable listener) {
         listeners.add(listener);
     }
 
-    /** Asks the file system. If that fails, what was known stays. */
+    /** Reads the free space from the file system. After a failure the last value stays. */
     public void look() {
         try {
             freeBytes = disk.freeBytes();

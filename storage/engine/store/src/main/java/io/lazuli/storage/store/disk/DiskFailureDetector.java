@@ -3,14 +3,13 @@ package io.lazuli.storage.store.disk;
 import java.util.Optional;
 
 /**
- * Tells a sick disk from small writes that are tried on it, one at a time. It is sick when a write fails, or when one
- * has been under way for {@link #LATE_LOOKS}, and well again when that has not happened for {@link #WELL_LOOKS}. Time
- * is counted in looks: on a machine that stands still or starves they are as late as everything else, and nobody is
- * ill. Pure, not thread-safe.
+ * Detects a failing disk from small probe writes, one at a time. The disk is unhealthy when a write fails or takes
+ * {@link #LATE_LOOKS}, and healthy again after {@link #WELL_LOOKS} without either. Time is counted in polls, so a paused or
+ * starved machine, whose polls are late too, raises no false alarm. Pure, not thread-safe.
  */
 final class DiskFailureDetector {
 
-    /** How often to look. */
+    /** The interval between polls. */
     static final long LOOK_MILLIS = 250;
     /** Two seconds. */
     static final int LATE_LOOKS = 8;

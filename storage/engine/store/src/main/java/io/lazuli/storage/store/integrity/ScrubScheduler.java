@@ -117,7 +117,7 @@ public final class ScrubScheduler extends AbstractBehavior<ScrubScheduler.Comman
     private void look(int group) {
         Optional<RaftGroup> raft = node.raft(group);
         if (raft.isEmpty() || raft.get().status().failure() != null) {
-            // DiskSpaceMonitor opens what a sick or full disk has stopped.
+            // DiskSpaceMonitor reopens the replicas that an unhealthy or full disk has stopped.
             boolean ofRows = node.replica(group).isPresent() && node.rowDamage(group).isPresent();
             if (node.rowDamage(group).isPresent()
                     || node.diskHealth().trouble().isEmpty() && node.room().level() == DiskCapacity.Level.AMPLE) {

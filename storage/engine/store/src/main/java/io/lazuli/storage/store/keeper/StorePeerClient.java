@@ -19,7 +19,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
-/** What a {@link StoreKeeper} asks of those of all storage nodes. Any thread. */
+/** The client by which a {@link StoreKeeper} calls its peers on all storage nodes. Thread-safe. */
 final class StorePeerClient {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(15);

@@ -13,9 +13,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks at the store's disk and does what follows: one thread looks, gives up the {@link Ballast} and tells who leads;
- * another does what takes time. On a full disk that is to give back what deletions have freed, replica by replica, and,
- * when there is room and the disk is well, to open the replicas again that stopped for want of that. Owned by {@link StoreNode}.
+ * Monitors the free space of the store's disk. One thread polls, releases the {@link Ballast}, and bans the node from leading
+ * while the disk is full. Another does the slow work: it reclaims the space of deleted rows on a full disk, and reopens stopped
+ * replicas once the disk is healthy and has space. Owned by {@link StoreNode}.
  */
 final class DiskSpaceMonitor implements AutoCloseable {
 
@@ -24,14 +24,14 @@ final class DiskSpaceMonitor implements AutoCloseable {
     private static final long LOOK_MILLIS = 250;
     private static final long MEND_MILLIS = 1_000;
     private static final long REOPEN_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
-    /** A replica that stops so soon after the disk was low or sick has stopped for that. */
+    /** A replica that stops within this time after the disk was low or unhealthy is assumed to have stopped for that. */
     private static final long TROUBLED_LATELY_NANOS = TimeUnit.MINUTES.toNanos(1);
     private static final long STOP_SECONDS = 30;
     /** What an opening writes, roughly, as an entry's bytes. */
     private static final long REOPENING_BYTES = 8 << 10;
     /**
-     * The ballast is a part of the reserve, is given up when half as much is left, and made only on disks with less
-     * free room than so many reserves.
+     * The ballast is a fraction of the reserve. It is released when the free space falls below half its size, and created only
+     * on disks with less free space than {@link #BALLAST_WANTED_BELOW_RESERVES} reserves.
      */
     private static final int BALLAST_PARTS = 4;
     private static final int BALLAST_WANTED_BELOW_RESERVES = 8;
@@ -65,7 +65,7 @@ final class DiskSpaceMonitor implements AutoCloseable {
                 () -> logged("looking after the disk", this::mend), MEND_MILLIS, MEND_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /** Starts the compaction of replicas that have just been opened: at once, or later if the disk is low on room. */
+    /** Starts the compaction of replicas that have just been opened: at once, or later if the disk is low on space. */
     void opened() {
         compactionDelay.opened(System.nanoTime());
         startCompactionIfDue();
@@ -103,7 +103,7 @@ final class DiskSpaceMonitor implements AutoCloseable {
         makeRoom(room, ballast);
     }
 
-    /** Gives up the ballast if the last look found the disk all but full. */
+    /** Releases the ballast if the last poll found the disk almost full. */
     static void makeRoom(DiskCapacity room, Ballast ballast) throws IOException {
         if (room.freeBytes() < ballast.bytes() / 2 && ballast.giveUp()) {
             LOG.warn("the disk is all but full: the ballast is given up");
@@ -145,7 +145,7 @@ final class DiskSpaceMonitor implements AutoCloseable {
         }
     }
 
-    /** Waits for what is under way. */
+    /** Waits for a running repair. */
     @Override
     public void close() {
         looking.shutdown();

@@ -40,8 +40,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The one place that raises the cloud's {@link FormatLevel}: on the storage node that leads group 0, by
- * {@link FormatPlan}. Tells every member the level at an interval, so that a lost message costs little.
+ * Raises the cloud's {@link FormatLevel} as {@link FormatPlan} decides; nothing else does. It acts on the storage node that
+ * leads group 0. It broadcasts the level periodically, so that a lost message costs little.
  *
  * <pre>
  * row (only while this node leads group 0):  none --claim, read--> known --write failed, leadership lost--> none
@@ -167,7 +167,7 @@ public final class FormatUpgrader extends AbstractBehavior<FormatUpgrader.Comman
         });
     }
 
-    /** Of all groups that are written down, and of group 0; empty if one of them has no leader that answers. */
+    /** Returns the voters of group 0 and of all stored groups, or empty if a group has no leader that answers. */
     private CompletionStage<Optional<Set<String>>> voters() {
         RowRange table = RowRange.ascending(new byte[0], null, GroupRow.MAX_ROWS);
         CompletionStage<Set<Integer>> groups =

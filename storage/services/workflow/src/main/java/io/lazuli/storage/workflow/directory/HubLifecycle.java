@@ -9,7 +9,7 @@ import io.lazuli.storage.workflow.proto.HubEntry;
 import io.lazuli.storage.workflow.rows.HubRows;
 
 /**
- * What an entry of a directory is. An entry only ever goes to a later standing. Its row is a durable format:
+ * The lifecycle state of a hub's directory entry. An entry only moves to a later state. Its row is a durable format:
  *
  * <pre>
  * s name      HubEntry
@@ -38,7 +38,7 @@ public enum HubLifecycle {
         return new RowOp.Delete(keyOf(entry));
     }
 
-    /** All entries of one standing fit into this page. */
+    /** All entries of one state fit into this page. */
     public RowRange all() {
         return RowRange.ascending(HubRows.first((byte) tag), HubRows.end((byte) tag), StoreLimits.MAX_PAGE_ROWS);
     }

@@ -48,7 +48,7 @@ record HubCleanup(Hubs hubs, Supplier<? extends Collection<Integer>> groups, lon
         return endMillis >= header.getResumedMillis() ? endMillis : endMillis - header.getPauseMillis();
     }
 
-    /** What fails keeps nothing else from being done. The first failure is thrown at the end. */
+    /** A failed step does not stop the others. The first failure is thrown at the end. */
     @Override
     public void run() {
         List<RuntimeException> failures = new ArrayList<>();
@@ -109,7 +109,7 @@ record HubCleanup(Hubs hubs, Supplier<? extends Collection<Integer>> groups, lon
     }
 
     /**
-     * Clears partitions that no entry names. A partition gets its entry before its first row, and the standings are read in the
+     * Clears partitions that no entry names. A partition gets its entry before its first row, and the states are read in the
      * order in which entries move. So one that is missing here has been deleted for good.
      */
     private void sweep(int group) {

@@ -1,9 +1,8 @@
 package io.lazuli.storage.store.raft.transport;
 
 /**
- * Whether the disk has room for entries. A log that cannot be written stops its replica until that is opened again, so
- * an entry that may not fit is refused before; votes, heartbeats and reads go on. Any thread may ask; it must not
- * block.
+ * Checks that the disk has space for log entries. A failed write stops the replica until it is reopened, so an entry that may
+ * not fit is refused first. Votes, heartbeats and reads go on. It must be thread-safe, and must not block.
  */
 @FunctionalInterface
 public interface LogSpaceGuard {

@@ -3,8 +3,8 @@ package io.lazuli.storage.store.raft.transport;
 import com.alipay.sofa.jraft.storage.SnapshotThrottle;
 
 /**
- * Lets a snapshot that is being fetched wait while the disk has no room for its next piece: the library fails the
- * replica if a piece cannot be written, and asks again soon if it may copy nothing now.
+ * Pauses the download of a snapshot while the disk has no space for its next piece. The library fails the replica if a piece
+ * cannot be written, but retries soon if it is throttled to zero.
  */
 public final class SnapshotSpaceThrottle implements SnapshotThrottle {
 
