@@ -45,11 +45,11 @@ final class GatewayProcess {
     }
 
     public static void main(String[] args) throws IOException {
-        GatewayLocation place = new GatewayLocation("bench", "bench", LOOPBACK, Integer.parseInt(args[0]), 0, "", false);
+        GatewayLocation location = new GatewayLocation("bench", "bench", LOOPBACK, Integer.parseInt(args[0]), 0, "", false);
         WebInstance origin =
                 new WebInstance(new InstanceKey("bench", "web", 0), LOOPBACK, Integer.parseInt(args[1]), InstanceState.READY, "");
         GatewaySettings settings = GatewaySettings.of(ConfigFactory.load());
-        try (Gateway gateway = Gateway.start(settings, place, Clock.system(), () -> true).toCompletableFuture().join()) {
+        try (Gateway gateway = Gateway.start(settings, location, Clock.system(), () -> true).toCompletableFuture().join()) {
             gateway.update(List.of(new WebRoleInfo("bench", "web", List.of(Route.parse(LOOPBACK)), "")), List.of(origin));
             gateway.listen().toCompletableFuture().join();
             System.in.readAllBytes();

@@ -16,14 +16,14 @@ public final class FolderFingerprints {
 
     /** Returns a fingerprint for each path that goes into the package. Blocks. */
     public static Map<String, String> of(Path folder) throws IOException, PackingException {
-        Map<String, String> stamps = new HashMap<>();
+        Map<String, String> fingerprints = new HashMap<>();
         Selection.of(DiskFolder.of(folder), names -> names.size() < 2 || !INSTALLED.contains(names.get(names.size() - 2)))
-                .tree().walk((path, item) -> stamps.put(path, switch (item) {
+                .tree().walk((path, item) -> fingerprints.put(path, switch (item) {
                     case Item.File file -> file.bytes() + " " + file.modifiedMillis() + " " + file.mode();
                     case Item.Link link -> link.target();
                     case Item.Folder inner -> "";
                     case Item.Special special -> "";
                 }));
-        return stamps;
+        return fingerprints;
     }
 }

@@ -18,8 +18,8 @@ final class Connection {
     private final RemoteView view;
     private final Records records;
     private final Mailbox mailbox;
-    private final SyncReporter teller;
-    private final SyncTiming pace;
+    private final SyncReporter reporter;
+    private final SyncTiming timing;
     private final boolean once;
     private int failures;
     private long awaySince;
@@ -29,13 +29,13 @@ final class Connection {
     private boolean behind;
     private boolean ended;
 
-    Connection(Remote remote, RemoteView view, Records records, Mailbox mailbox, SyncReporter teller, SyncTiming pace, boolean once) {
+    Connection(Remote remote, RemoteView view, Records records, Mailbox mailbox, SyncReporter reporter, SyncTiming timing, boolean once) {
         this.remote = remote;
         this.view = view;
         this.records = records;
         this.mailbox = mailbox;
-        this.teller = teller;
-        this.pace = pace;
+        this.reporter = reporter;
+        this.timing = timing;
         this.once = once;
     }
 
@@ -49,7 +49,7 @@ final class Connection {
                 if (e.reason() != Reason.CURSOR_EXPIRED) {
                     throw e;
                 }
-                teller.notice("The folder has been away for longer than changes are kept, so the container is listed anew.");
+                reporter.notice("The folder has been away for longer than changes are kept, so the container is listed anew.");
             }
         }
         view.forget();
@@ -139,7 +139,7 @@ final class Connection {
 
     void answered() {
         if (failures > 0) {
-            teller.notice("The cloud answers again.");
+            reporter.notice("The cloud answers again.");
             records.unset(Fact.UNREACHABLE);
             failures = 0;
             pausedUntil = 0;
@@ -152,16 +152,16 @@ final class Connection {
             throw view.otherHistory("The cloud says: " + failure.getMessage() + ".");
         }
         long now = SyncTiming.now();
-        if (failure.reason() != Reason.UNREACHABLE || (once && failures > 0 && now - awaySince > pace.patience().toMillis())) {
+        if (failure.reason() != Reason.UNREACHABLE || (once && failures > 0 && now - awaySince > timing.connectTimeout().toMillis())) {
             throw failure;
         }
         if (failures == 0) {
             awaySince = now;
-            teller.notice("The cloud does not answer, and is tried again: " + failure.getMessage());
+            reporter.notice("The cloud does not answer, and is tried again: " + failure.getMessage());
             records.set(Fact.UNREACHABLE, String.valueOf(failure.getMessage()));
         }
         if (now >= pausedUntil) {
-            pausedUntil = now + pace.retry().delayMillis(++failures);
+            pausedUntil = now + timing.retry().delayMillis(++failures);
         }
     }
 }

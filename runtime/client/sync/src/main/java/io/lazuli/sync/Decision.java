@@ -82,7 +82,7 @@ final class Decision {
         if (entry.remote().isEmpty()) {
             return Action.DELETE_LOCAL;
         }
-        return entry.base().orElseThrow().attributes().equals(file.stamp().attributes())
+        return entry.base().orElseThrow().attributes().equals(file.fingerprint().attributes())
                 ? Action.NOTHING : Action.SEND_ATTRIBUTES;
     }
 
@@ -97,13 +97,13 @@ final class Decision {
 
     private static Action onlyDown(Action action, Entry entry, Local local) {
         return switch (action) {
-            case SEND -> local instanceof Local.File file && entry.mayAgreeWith(file.stamp()) ? Action.CHECK : Action.NOTHING;
+            case SEND -> local instanceof Local.File file && entry.mayAgreeWith(file.fingerprint()) ? Action.CHECK : Action.NOTHING;
             case SEND_ATTRIBUTES, SEND_FOLDER, DELETE_REMOTE -> Action.NOTHING;
             case NOTHING, REPORT, FORGET, RECORD_FOLDER, CHECK, FETCH, FETCH_FOLDER, YIELD, DELETE_LOCAL -> action;
         };
     }
 
     private static boolean isChanged(Entry entry, Local local) {
-        return local instanceof Local.File file && !entry.agreesWith(file.stamp());
+        return local instanceof Local.File file && !entry.agreesWith(file.fingerprint());
     }
 }

@@ -19,8 +19,8 @@ import java.util.stream.Stream;
 final class Dispatcher {
 
     /** The parts that a dispatcher works with. */
-    record Parts(Records records, SyncQueue agenda, Planner planner, RenamePlanner renames, RemoteView view, Connection connection,
-            Mailbox mailbox, SyncReporter teller) {}
+    record Parts(Records records, SyncQueue queue, Planner planner, RenamePlanner renames, RemoteView view, Connection connection,
+            Mailbox mailbox, SyncReporter reporter) {}
 
     /** What the run does for the dispatcher. */
     interface Folder {
@@ -40,39 +40,39 @@ final class Dispatcher {
     private static final Backoff LEASE_RETRY = Backoff.exponential(1_000, 15_000);
 
     private final Records records;
-    private final SyncQueue agenda;
+    private final SyncQueue queue;
     private final Planner planner;
     private final RenamePlanner renames;
     private final RemoteView view;
     private final Connection connection;
     private final Mailbox mailbox;
-    private final SyncReporter teller;
+    private final SyncReporter reporter;
     private final Transfers transfers;
     private final Remote remote;
-    private final SyncTiming pace;
+    private final SyncTiming timing;
     private final boolean once;
     private final Folder folder;
     private final Map<String, Lane> running = new HashMap<>();
     /** The other names of the renames that are running. */
     private final Set<String> reserved = new HashSet<>();
     private final Set<String> touched = new HashSet<>();
-    /** Touched names that may have been edited although their stamp is the same. */
+    /** Touched names that may have been edited although their fingerprint is the same. */
     private final Set<String> suspect = new HashSet<>();
     private boolean progress;
     private boolean ending;
 
-    Dispatcher(Parts parts, Transfers transfers, Remote remote, SyncTiming pace, boolean once, Folder folder) {
+    Dispatcher(Parts parts, Transfers transfers, Remote remote, SyncTiming timing, boolean once, Folder folder) {
         this.records = parts.records();
-        this.agenda = parts.agenda();
+        this.queue = parts.queue();
         this.planner = parts.planner();
         this.renames = parts.renames();
         this.view = parts.view();
         this.connection = parts.connection();
         this.mailbox = parts.mailbox();
-        this.teller = parts.teller();
+        this.reporter = parts.reporter();
         this.transfers = transfers;
         this.remote = remote;
-        this.pace = pace;
+        this.timing = timing;
         this.once = once;
         this.folder = folder;
     }
@@ -87,7 +87,7 @@ final class Dispatcher {
         }
     }
 
-    /** As {@link #plan}, for a name whose file may have been edited. Where its stamp is weak, it is read. */
+    /** As {@link #plan}, for a name whose file may have been edited. Where its fingerprint is weak, it is read. */
     void examine(Job job) {
         if (isWorkedOn(job.name())) {
             suspect.add(job.name());
@@ -115,7 +115,7 @@ final class Dispatcher {
     }
 
     boolean isBusy(Lane lane, long now) {
-        return running.containsValue(lane) || agenda.nextDue(lane) <= now;
+        return running.containsValue(lane) || queue.nextDue(lane) <= now;
     }
 
     /** Results are still recorded, but failures are those of the interruption. */
@@ -130,16 +130,16 @@ final class Dispatcher {
         }
         if (progress && !isBusy(Lane.SMALL, now) && !isBusy(Lane.CLEARED, now)) {
             progress = false;
-            agenda.release();
+            queue.release();
         }
         long next = SyncQueue.NEVER;
         for (Lane lane : List.of(Lane.SMALL, Lane.LARGE, Lane.CLEARED)) {
-            for (Task task : room(lane) > 0 ? agenda.due(lane, now, room(lane)) : List.<Task>of()) {
+            for (Task task : room(lane) > 0 ? queue.due(lane, now, room(lane)) : List.<Task>of()) {
                 begin(task);
             }
         }
         for (Lane lane : WIDTH.keySet()) {
-            next = room(lane) > 0 ? Math.min(next, agenda.nextDue(lane)) : next;
+            next = room(lane) > 0 ? Math.min(next, queue.nextDue(lane)) : next;
         }
         return progress && next == SyncQueue.NEVER && running.isEmpty() ? now : next;
     }
@@ -151,7 +151,7 @@ final class Dispatcher {
     private void begin(Task task) throws IOException {
         String name = task.name();
         if (isWorkedOn(name)) {
-            agenda.postpone(name, SyncTiming.now() + pace.retry().delayMillis(task.failures()), task.failures(), task.problem());
+            queue.postpone(name, SyncTiming.now() + timing.retry().delayMillis(task.failures()), task.failures(), task.problem());
             return;
         }
         Job job = planner.decide(name);
@@ -163,13 +163,13 @@ final class Dispatcher {
         busy.addAll(reserved);
         Optional<RenamePlanner.Step> step = renames.step(job, task, busy, SyncTiming.now());
         if (step.orElse(null) instanceof RenamePlanner.Wait(long until)) {
-            agenda.postpone(name, until, task.failures(), task.problem());
+            queue.postpone(name, until, task.failures(), task.problem());
         } else if (step.orElse(null) instanceof RenamePlanner.Respell(String target)) {
             start(task, job, Optional.of(target), () -> transfers.respell(job, target));
         } else if (!(step.orElse(null) instanceof RenamePlanner.Follow(String from, String to) && folder.rename(from, to))) {
             Optional<Planner.Obstacle> obstacle = planner.obstacle(job, running.keySet());
             if (obstacle.isPresent()) {
-                agenda.hold(name, obstacle.get().lane(), obstacle.get().reason());
+                queue.hold(name, obstacle.get().lane(), obstacle.get().reason());
             } else if (step.orElse(null) instanceof RenamePlanner.Move(Entry origin)) {
                 start(task, job, Optional.of(origin.name()), () -> transfers.send(job, Optional.of(origin)));
             } else {
@@ -180,7 +180,7 @@ final class Dispatcher {
 
     /** @param other a second name that the work may write */
     private void start(Task task, Job job, Optional<String> other, Mailbox.Task<Outcome> work) {
-        agenda.postpone(task.name(), SyncQueue.NEVER, task.failures(), task.problem());
+        queue.postpone(task.name(), SyncQueue.NEVER, task.failures(), task.problem());
         running.put(task.name(), task.lane());
         view.begin(task.name());
         other.ifPresent(reserved::add);
@@ -200,10 +200,10 @@ final class Dispatcher {
             other.ifPresent(second -> outcome.other().ifPresentOrElse(
                     its -> record(second, its), () -> view.end(second, Optional.empty(), SyncTiming.now())));
             if (!again && job.action() == Action.CHECK && outcome.base().equals(job.entry().base())) {
-                agenda.remove(name);
+                queue.remove(name);
                 return;
             }
-            agenda.done(name);
+            queue.done(name);
         } catch (IOException | RemoteException e) {
             view.end(name, Optional.empty(), SyncTiming.now());
             other.ifPresent(second -> view.end(second, Optional.empty(), SyncTiming.now()));
@@ -229,11 +229,11 @@ final class Dispatcher {
         view.end(name, outcome.written(), SyncTiming.now());
         outcome.base().ifPresentOrElse(base -> records.setBase(name, base), () -> records.forgetBase(name));
         folder.recorded(name);
-        outcome.event().ifPresent(teller::tell);
+        outcome.event().ifPresent(reporter::tell);
     }
 
     private void retry(Task task, Job job, Exception failure) throws RemoteException {
-        int failures = agenda.fail(task,
+        int failures = queue.fail(task,
                 failure instanceof RemoteException lost && lost.reason() == RemoteException.Reason.UNREACHABLE);
         Backoff backoff = PROBLEM_RETRY;
         if (failure instanceof RemoteException refusal) {
@@ -243,10 +243,10 @@ final class Dispatcher {
                     if (failures == 1) {
                         connection.failed(refusal);
                     }
-                    backoff = pace.retry();
+                    backoff = timing.retry();
                 }
                 case CHANGED -> {
-                    backoff = pace.retry();
+                    backoff = timing.retry();
                     if (failures >= FAILURES_BEFORE_DOUBT && !ending) {
                         doubt(job);
                     }
@@ -256,13 +256,13 @@ final class Dispatcher {
             }
         } else if (failure instanceof LocalChange || failure instanceof NoSuchFileException
                 || failure instanceof FileAlreadyExistsException) {
-            backoff = pace.retry();
+            backoff = timing.retry();
         }
-        boolean passing = backoff.equals(pace.retry()) && (failures < MAX_QUIET_FAILURES || !connection.isCurrent());
+        boolean passing = backoff.equals(timing.retry()) && (failures < MAX_QUIET_FAILURES || !connection.isCurrent());
         Optional<String> problem = passing ? Optional.empty() : Optional.of(LocalFolder.reason(failure));
-        problem.ifPresent(text -> teller.problem(new SyncStatus.Problem(task.name(), text)));
+        problem.ifPresent(text -> reporter.problem(new SyncStatus.Problem(task.name(), text)));
         long due = once && problem.isPresent() ? SyncQueue.NEVER : SyncTiming.now() + backoff.delayMillis(failures);
-        agenda.postpone(task.name(), due, failures, problem);
+        queue.postpone(task.name(), due, failures, problem);
     }
 
     /** A condition keeps failing although the changes show nothing. What the blob really is, is merged as in a first run. */
@@ -280,7 +280,7 @@ final class Dispatcher {
                             .orElse(new Remote.Item(name, Remote.Kind.DELETED, "", 0)));
                 }
             } catch (RemoteException e) {
-                teller.problem(new SyncStatus.Problem(name, e.getMessage()));
+                reporter.problem(new SyncStatus.Problem(name, e.getMessage()));
             }
             planAnew(name);
         });

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 
-/** Plans on a copy of the state, and tells the agenda. */
+/** Plans on a copy of the state, and reports the queued actions. */
 final class DryRun {
 
     private static final int PAGE = 1000;
@@ -26,31 +26,31 @@ final class DryRun {
         this.first = records.files() == 0;
     }
 
-    static void run(Path root, Database copy, SyncOptions options, Remote remote, SyncReporter teller, SyncTiming pace,
+    static void run(Path root, Database copy, SyncOptions options, Remote remote, SyncReporter reporter, SyncTiming timing,
             CompletableFuture<Void> stop) throws IOException, RemoteException {
         Records records = new Records(copy);
-        SyncQueue agenda = new SyncQueue(copy);
+        SyncQueue queue = new SyncQueue(copy);
         Mailbox mailbox = new Mailbox(stop);
-        agenda.restart();
+        queue.restart();
         try {
-            new Connection(remote, new RemoteView(copy), records, mailbox, teller, pace, true).open();
+            new Connection(remote, new RemoteView(copy), records, mailbox, reporter, timing, true).open();
         } finally {
             mailbox.end();
         }
         LocalFolder folder = new LocalFolder(root, FolderTraits.remembered(root, records));
         MountPoints mounts = new MountPoints(folder, copy);
         DeletionGuard guard = new DeletionGuard(copy, mounts, options, 0);
-        Planner planner = new Planner(folder, copy, guard, options.direction(), pace, true);
+        Planner planner = new Planner(folder, copy, guard, options.direction(), timing, true);
         planner.ignore(Ignores.read(root, options.ignore()));
         new Scanner(folder, copy, planner, mounts, prefix -> mailbox.checkStop())
                 .scan("", job -> planner.plan(planner.distrust(job)));
         mounts.gone().forEach(prefix -> guard.unmounted(prefix, false));
         DryRun run = new DryRun(folder, records, planner);
-        for (List<Task> page = agenda.page("", PAGE); !page.isEmpty(); page = agenda.page(page.getLast().name(), PAGE)) {
+        for (List<Task> page = queue.page("", PAGE); !page.isEmpty(); page = queue.page(page.getLast().name(), PAGE)) {
             for (Task task : page) {
                 mailbox.checkStop();
                 task.problem().map(reason -> SyncEvent.of(Kind.PROBLEM, task.name(), reason))
-                        .or(() -> run.foresee(planner.decide(task.name()))).ifPresent(teller::tell);
+                        .or(() -> run.foresee(planner.decide(task.name()))).ifPresent(reporter::tell);
             }
         }
         guard.askAgain();
@@ -64,7 +64,7 @@ final class DryRun {
                     .map(found -> SyncEvent.of(Kind.RENAMED, found.to(), found.from()));
         }
         try {
-            boolean untouched = job.stamp().isEmpty() || hasAgreedBytes(job);
+            boolean untouched = job.fingerprint().isEmpty() || hasAgreedBytes(job);
             Kind kind = switch (job.action()) {
                 case SEND, CHECK -> !untouched ? (job.action() == Action.SEND ? Kind.UPLOADED : null)
                         : job.entry().remote().isEmpty() ? Kind.DELETED_LOCAL : null;
@@ -90,9 +90,9 @@ final class DryRun {
     }
 
     private boolean hasAgreedBytes(Job job) throws IOException {
-        FileFingerprint stamp = job.stamp().orElseThrow();
-        return job.entry().agreesWith(stamp)
-                || (job.entry().mayAgreeWith(stamp) && sha256(job).equals(job.entry().base().orElseThrow().sha256()));
+        FileFingerprint fingerprint = job.fingerprint().orElseThrow();
+        return job.entry().agreesWith(fingerprint)
+                || (job.entry().mayAgreeWith(fingerprint) && sha256(job).equals(job.entry().base().orElseThrow().sha256()));
     }
 
     /** The old name of a renamed file. */
@@ -100,7 +100,7 @@ final class DryRun {
         if (job.length() == 0 || first) {
             return Optional.empty();
         }
-        return records.withContent(sha256(job), job.stamp().orElseThrow().modified()).stream().map(Entry::name)
+        return records.withContent(sha256(job), job.fingerprint().orElseThrow().modified()).stream().map(Entry::name)
                 .filter(name -> folder.look(name) instanceof Local.Absent).findFirst();
     }
 

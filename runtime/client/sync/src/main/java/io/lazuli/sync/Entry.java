@@ -22,12 +22,12 @@ record Entry(String name, Optional<Base> base, Optional<Remote.Item> remote) {
     }
 
     /** Whether the local file is known to have the agreed bytes. */
-    boolean agreesWith(FileFingerprint stamp) {
-        return fileBase().filter(agreed -> agreed.stamp().isUnchanged(stamp)).isPresent();
+    boolean agreesWith(FileFingerprint fingerprint) {
+        return fileBase().filter(agreed -> agreed.fingerprint().isUnchanged(fingerprint)).isPresent();
     }
 
     /** Whether only reading the local file can tell that. */
-    boolean mayAgreeWith(FileFingerprint stamp) {
-        return fileBase().filter(agreed -> agreed.stamp().length() == stamp.length()).isPresent() && !agreesWith(stamp);
+    boolean mayAgreeWith(FileFingerprint fingerprint) {
+        return fileBase().filter(agreed -> agreed.fingerprint().length() == fingerprint.length()).isPresent() && !agreesWith(fingerprint);
     }
 }

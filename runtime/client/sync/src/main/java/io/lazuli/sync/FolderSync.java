@@ -23,8 +23,8 @@ public final class FolderSync {
 
     private final SyncOptions options;
     private final Remote remote;
-    private final SyncReporter teller;
-    private final SyncTiming pace;
+    private final SyncReporter reporter;
+    private final SyncTiming timing;
     private volatile CompletableFuture<Void> stop = new CompletableFuture<>();
     private volatile boolean stopped;
 
@@ -32,11 +32,11 @@ public final class FolderSync {
         this(options, remote, events, SyncTiming.USUAL);
     }
 
-    FolderSync(SyncOptions options, Remote remote, Consumer<SyncEvent> events, SyncTiming pace) {
+    FolderSync(SyncOptions options, Remote remote, Consumer<SyncEvent> events, SyncTiming timing) {
         this.options = options;
         this.remote = remote;
-        this.teller = new SyncReporter(events);
-        this.pace = pace;
+        this.reporter = new SyncReporter(events);
+        this.timing = timing;
     }
 
     /** Runs until nothing is left to do. It gives up on a cloud that stays unreachable. */
@@ -53,8 +53,8 @@ public final class FolderSync {
                 if (stopped || !(Database.isFull(e) || SystemErrors.isNoSpace(e))) {
                     throw e;
                 }
-                teller.problem(new SyncStatus.Problem(StateFolder.NAME, "the disk is full; sync goes on when there is room"));
-                stop.copy().completeOnTimeout(null, pace.grace().toMillis(), TimeUnit.MILLISECONDS).join();
+                reporter.problem(new SyncStatus.Problem(StateFolder.NAME, "the disk is full; sync goes on when there is room"));
+                stop.copy().completeOnTimeout(null, timing.grace().toMillis(), TimeUnit.MILLISECONDS).join();
             }
         }
     }
@@ -77,7 +77,7 @@ public final class FolderSync {
             try (Database copy = Database.open(scratch.resolve("copy"), this::tellDamage)) {
                 try {
                     bind(new Records(copy));
-                    DryRun.run(root, copy, options, remote, teller, pace, nextStop());
+                    DryRun.run(root, copy, options, remote, reporter, timing, nextStop());
                 } catch (Stopped end) {
                     note(copy, end);
                 }
@@ -152,7 +152,7 @@ public final class FolderSync {
             try {
                 bind(new Records(database));
                 database.commit();
-                while (!completes(new Run(state, database, options, remote, teller, pace, nextStop(), once))) {
+                while (!completes(new Run(state, database, options, remote, reporter, timing, nextStop(), once))) {
                     new RemoteView(database).forget();
                 }
             } catch (Stopped end) {
@@ -210,7 +210,7 @@ public final class FolderSync {
     }
 
     private void tellDamage() {
-        teller.notice("The state of the folder is damaged. Both sides are merged as in a first run.");
+        reporter.notice("The state of the folder is damaged. Both sides are merged as in a first run.");
     }
 
     private static void note(Database database, Stopped end) {
@@ -227,11 +227,11 @@ public final class FolderSync {
 
     private static SyncStatus status(Database database, boolean running, boolean asking) {
         Records records = new Records(database);
-        SyncQueue agenda = new SyncQueue(database);
+        SyncQueue queue = new SyncQueue(database);
         Optional<Question> question = records.fact(Fact.QUESTION).filter(kind -> asking)
                 .map(kind -> new Question(Question.Kind.valueOf(kind), records.fact(Fact.QUESTION_TEXT).orElseThrow()));
-        return new SyncStatus(records.fact(Fact.ADDRESS).orElse(""), running, records.files(), records.bytes(), agenda.pending(),
-                agenda.problemCount(), agenda.problems(), question, records.fact(Fact.LAST_IN_SYNC).map(Instant::parse),
+        return new SyncStatus(records.fact(Fact.ADDRESS).orElse(""), running, records.files(), records.bytes(), queue.pending(),
+                queue.problemCount(), queue.problems(), question, records.fact(Fact.LAST_IN_SYNC).map(Instant::parse),
                 records.fact(Fact.UNREACHABLE));
     }
 }

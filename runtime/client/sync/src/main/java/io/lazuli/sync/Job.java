@@ -41,13 +41,13 @@ record Job(Action action, Entry entry, Local local) {
         return entry.name();
     }
 
-    Optional<FileFingerprint> stamp() {
-        return local instanceof Local.File file ? Optional.of(file.stamp()) : Optional.empty();
+    Optional<FileFingerprint> fingerprint() {
+        return local instanceof Local.File file ? Optional.of(file.fingerprint()) : Optional.empty();
     }
 
     /** While this stays the same, neither side has changed. */
     String premise() {
-        return stamp().map(stamp -> Records.nanos(stamp.changed()) + " " + stamp.inode()).orElse("")
+        return fingerprint().map(fingerprint -> Records.nanos(fingerprint.changed()) + " " + fingerprint.inode()).orElse("")
                 + "|" + entry.etag().orElse("");
     }
 
@@ -55,7 +55,7 @@ record Job(Action action, Entry entry, Local local) {
     long length() {
         return switch (action) {
             case FETCH, YIELD, DELETE_REMOTE -> entry.remote().orElseThrow().length();
-            case CHECK, SEND, DELETE_LOCAL -> stamp().map(FileFingerprint::length).orElse(0L);
+            case CHECK, SEND, DELETE_LOCAL -> fingerprint().map(FileFingerprint::length).orElse(0L);
             case NOTHING, REPORT, FORGET, RECORD_FOLDER, SEND_ATTRIBUTES, SEND_FOLDER, FETCH_FOLDER -> 0;
         };
     }

@@ -6,7 +6,7 @@ sealed interface Local {
     /** The system has said that there is nothing. */
     record Absent() implements Local {}
 
-    record File(FileFingerprint stamp) implements Local {}
+    record File(FileFingerprint fingerprint) implements Local {}
 
     record Folder(boolean empty) implements Local {}
 

@@ -130,7 +130,7 @@ final class LocalFolder {
             Map<String, Object> all =
                     Files.readAttributes(path, "unix:mode,size,lastModifiedTime,ctime,creationTime,ino,dev", NOFOLLOW_LINKS);
             return switch ((Integer) all.get("mode") & TYPE_BITS) {
-                case REGULAR -> new Local.File(stamp(all, devices.computeIfAbsent(all.get("dev"), device -> traitsOf(path))));
+                case REGULAR -> new Local.File(fingerprint(all, devices.computeIfAbsent(all.get("dev"), device -> traitsOf(path))));
                 case DIRECTORY -> new Local.Folder(false);
                 case LINK -> A_LINK;
                 default -> NO_FILE;
@@ -142,7 +142,7 @@ final class LocalFolder {
         }
     }
 
-    private static FileFingerprint stamp(Map<String, Object> all, FolderTraits device) {
+    private static FileFingerprint fingerprint(Map<String, Object> all, FolderTraits device) {
         return new FileFingerprint((Long) all.get("size"), time(all.get("lastModifiedTime")), time(all.get("ctime")),
                 device.changeTime() ? (Long) all.get("ino") : FileFingerprint.NO_INODE,
                 device.executableBit() && ((Integer) all.get("mode") & OWNER_EXECUTES) != 0,

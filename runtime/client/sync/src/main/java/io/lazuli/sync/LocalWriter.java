@@ -50,7 +50,7 @@ final class LocalWriter {
     private final LocalFolder folder;
     private final Records records;
     private final String device;
-    private final SyncTiming pace;
+    private final SyncTiming timing;
     private final Consumer<SyncEvent> events;
     private final Path drafts;
     private final Path asides;
@@ -58,12 +58,12 @@ final class LocalWriter {
     private final long reserveBytes;
     private long counter;
 
-    LocalWriter(StateFolder state, LocalFolder folder, Records records, String device, SyncTiming pace, Consumer<SyncEvent> events)
+    LocalWriter(StateFolder state, LocalFolder folder, Records records, String device, SyncTiming timing, Consumer<SyncEvent> events)
             throws IOException {
         this.folder = folder;
         this.records = records;
         this.device = device;
-        this.pace = pace;
+        this.timing = timing;
         this.events = events;
         this.drafts = state.subfolder("drafts");
         this.asides = state.subfolder("aside");
@@ -95,7 +95,7 @@ final class LocalWriter {
 
     /** Gives the file the time, the executable bit, and the other permissions of {@code like}. */
     void setAttributes(Path file, Path like, Remote.Attributes attributes) throws IOException {
-        pace.beforeStep().run();
+        timing.beforeStep().run();
         Instant time = attributes.modified();
         // Java cannot set a fraction of a second before 1970.
         Files.getFileAttributeView(file, BasicFileAttributeView.class, NOFOLLOW_LINKS).setTimes(
@@ -115,9 +115,9 @@ final class LocalWriter {
         }
     }
 
-    /** Gives a finished draft a name that is free, and returns its stamp. */
+    /** Gives a finished draft a name that is free, and returns its fingerprint. */
     synchronized FileFingerprint create(String name, Path draft) throws IOException {
-        FileFingerprint written = stamp(draft);
+        FileFingerprint written = fingerprint(draft);
         makeFolder(SyncPaths.parent(name));
         long start = SyncTiming.now();
         if (!moveToFreeName(draft, folder.path(name))) {
@@ -131,13 +131,13 @@ final class LocalWriter {
                 ? found : written.doubted();
     }
 
-    /** Puts the draft in the place of a file that has this stamp and these bytes. */
+    /** Puts the draft in the place of a file that has this fingerprint and these bytes. */
     synchronized FileFingerprint replace(String name, FileFingerprint old, String sha256, Path draft) throws IOException {
         remove(name, old, sha256);
         return create(name, draft);
     }
 
-    /** Takes away a file that has this stamp and these bytes. */
+    /** Takes away a file that has this fingerprint and these bytes. */
     synchronized void remove(String name, FileFingerprint old, String sha256) throws IOException {
         long start = SyncTiming.now();
         folder.expect(name, new Local.File(old));
@@ -152,7 +152,7 @@ final class LocalWriter {
     /** Gives a file or folder a name that is free. The records say which bytes a file may lose in a crash. */
     synchronized void rename(String from, String to) throws IOException {
         makeFolder(SyncPaths.parent(to));
-        pace.beforeStep().run();
+        timing.beforeStep().run();
         Local found = folder.look(from);
         if (!(found instanceof Local.File || found instanceof Local.Folder) || !(folder.look(to) instanceof Local.Absent)) {
             throw new LocalChange();
@@ -218,7 +218,7 @@ final class LocalWriter {
     /** A name for a conflict copy that neither side is known to have. */
     String conflictName(String name) {
         for (int number = 1; ; number++) {
-            String copy = SyncPaths.conflictCopy(name, device, LocalDate.now(pace.clock()), number);
+            String copy = SyncPaths.conflictCopy(name, device, LocalDate.now(timing.clock()), number);
             if (!records.get(copy).isKnown() && !Files.exists(folder.path(copy), NOFOLLOW_LINKS)) {
                 return copy;
             }
@@ -238,7 +238,7 @@ final class LocalWriter {
             }
             if (!(found instanceof Local.Folder)) {
                 keepAsConflictCopy(step);
-                pace.beforeStep().run();
+                timing.beforeStep().run();
                 Files.createDirectory(path);
             }
         }
@@ -281,7 +281,7 @@ final class LocalWriter {
         Instant now;
         synchronized (this) {
             // No step that began before this time is still at work on its file.
-            now = pace.clock().instant();
+            now = timing.clock().instant();
         }
         Set<Path> open = OpenFiles.in(asides);
         try (DirectoryStream<Path> all = Files.newDirectoryStream(asides)) {
@@ -301,13 +301,13 @@ final class LocalWriter {
     }
 
     private void sweep(Path path, DisplacedFile aside, boolean open) throws IOException {
-        if (folder.stat(path) instanceof Local.File(FileFingerprint stamp) && !aside.sha256().equals(DisplacedFile.UNKNOWN)) {
-            if (open && stamp.modified().isBefore(aside.since().minus(stamp.tick()))) {
+        if (folder.stat(path) instanceof Local.File(FileFingerprint fingerprint) && !aside.sha256().equals(DisplacedFile.UNKNOWN)) {
+            if (open && fingerprint.modified().isBefore(aside.since().minus(fingerprint.tick()))) {
                 return;
             }
             if (sha256(path).filter(aside.sha256()::equals).isPresent()) {
                 if (!open) {
-                    pace.beforeStep().run();
+                    timing.beforeStep().run();
                     Files.delete(path);
                 }
                 return;
@@ -331,12 +331,12 @@ final class LocalWriter {
 
     private Path moveAside(String name, String sha256) throws IOException {
         Path aside = aside(name, sha256);
-        pace.beforeStep().run();
+        timing.beforeStep().run();
         return Files.move(folder.path(name), aside, StandardCopyOption.ATOMIC_MOVE);
     }
 
     private Path aside(String name, String sha256) {
-        return asides.resolve(new DisplacedFile(pace.clock().instant(), ++counter, sha256, name).fileName());
+        return asides.resolve(new DisplacedFile(timing.clock().instant(), ++counter, sha256, name).fileName());
     }
 
     /** The copy lies beside its original, or at the top if that folder is gone. */
@@ -367,7 +367,7 @@ final class LocalWriter {
 
     /** Returns false if the name is taken. A link cannot replace anything; without links, a look must do. */
     private boolean moveToFreeName(Path source, Path target) throws IOException {
-        pace.beforeStep().run();
+        timing.beforeStep().run();
         try {
             try {
                 Files.createLink(target, source);
@@ -383,18 +383,18 @@ final class LocalWriter {
         } catch (FileAlreadyExistsException taken) {
             return false;
         }
-        pace.beforeStep().run();
+        timing.beforeStep().run();
         Files.delete(source);
         return true;
     }
 
-    private static boolean isWithinTick(long start, FileFingerprint stamp) {
-        return SyncTiming.now() - start < stamp.tick().toMillis();
+    private static boolean isWithinTick(long start, FileFingerprint fingerprint) {
+        return SyncTiming.now() - start < fingerprint.tick().toMillis();
     }
 
-    private FileFingerprint stamp(Path file) throws LocalChange {
-        if (folder.stat(file) instanceof Local.File(FileFingerprint stamp)) {
-            return stamp;
+    private FileFingerprint fingerprint(Path file) throws LocalChange {
+        if (folder.stat(file) instanceof Local.File(FileFingerprint fingerprint)) {
+            return fingerprint;
         }
         throw new LocalChange();
     }

@@ -32,7 +32,7 @@ final class Mailbox {
 
     private static final long MAX_END_SECONDS = 60;
 
-    private final BlockingQueue<Completion> letters = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Completion> completions = new LinkedBlockingQueue<>();
     private final CompletableFuture<Void> stop;
     private final ExecutorService threads =
             Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("sync-", 1).factory());
@@ -46,8 +46,8 @@ final class Mailbox {
         return threads;
     }
 
-    void post(Completion letter) {
-        letters.add(letter);
+    void post(Completion completion) {
+        completions.add(completion);
     }
 
     void wake() {
@@ -73,9 +73,9 @@ final class Mailbox {
     /** Reads the letters that are there, or waits until that time for one. */
     void read(long until) throws IOException, RemoteException {
         try {
-            Completion letter = letters.poll(until - SyncTiming.now(), TimeUnit.MILLISECONDS);
-            for (int left = letters.size(); letter != null; letter = left-- > 0 ? letters.poll() : null) {
-                letter.read();
+            Completion completion = completions.poll(until - SyncTiming.now(), TimeUnit.MILLISECONDS);
+            for (int left = completions.size(); completion != null; completion = left-- > 0 ? completions.poll() : null) {
+                completion.read();
             }
         } catch (InterruptedException e) {
             stop.complete(null);

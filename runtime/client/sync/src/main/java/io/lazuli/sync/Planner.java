@@ -9,7 +9,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
-/** Puts names onto the agenda and takes them off it, and knows which must wait for which. */
+/** Puts names onto the queue and takes them off it, and knows which must wait for which. */
 final class Planner {
 
     /** Why a job cannot begin, and where it waits. */
@@ -26,20 +26,20 @@ final class Planner {
 
     private final LocalFolder folder;
     private final Records records;
-    private final SyncQueue agenda;
+    private final SyncQueue queue;
     private final DeletionGuard guard;
     private final Direction direction;
-    private final SyncTiming pace;
+    private final SyncTiming timing;
     private final boolean once;
     private final List<Ignores> ignores = new ArrayList<>();
 
-    Planner(LocalFolder folder, Database database, DeletionGuard guard, Direction direction, SyncTiming pace, boolean once) {
+    Planner(LocalFolder folder, Database database, DeletionGuard guard, Direction direction, SyncTiming timing, boolean once) {
         this.folder = folder;
         this.records = new Records(database);
-        this.agenda = new SyncQueue(database);
+        this.queue = new SyncQueue(database);
         this.guard = guard;
         this.direction = direction;
-        this.pace = pace;
+        this.timing = timing;
         this.once = once;
     }
 
@@ -77,12 +77,12 @@ final class Planner {
         return new Job(action, entry, local);
     }
 
-    /** The job once a weak stamp is not believed any more. A deletion reads such a file itself, and so keeps its answer. */
+    /** The job once a weak fingerprint is not believed any more. A deletion reads such a file itself, and so keeps its answer. */
     Job distrust(Job job) {
-        if (job.action() == Action.DELETE_LOCAL || job.stamp().filter(FileFingerprint::isWeak).filter(job.entry()::agreesWith).isEmpty()) {
+        if (job.action() == Action.DELETE_LOCAL || job.fingerprint().filter(FileFingerprint::isWeak).filter(job.entry()::agreesWith).isEmpty()) {
             return job;
         }
-        records.setBase(job.name(), job.entry().base().orElseThrow().with(job.stamp().orElseThrow().doubted()));
+        records.setBase(job.name(), job.entry().base().orElseThrow().with(job.fingerprint().orElseThrow().doubted()));
         return decide(records.get(job.name()), job.local());
     }
 
@@ -90,9 +90,9 @@ final class Planner {
         String name = job.name();
         switch (job.action()) {
             case NOTHING -> {
-                agenda.remove(name);
-                job.stamp().filter(job.entry()::agreesWith).ifPresent(stamp -> job.entry().base()
-                        .filter(base -> !base.stamp().equals(stamp)).ifPresent(base -> records.setBase(name, base.with(stamp))));
+                queue.remove(name);
+                job.fingerprint().filter(job.entry()::agreesWith).ifPresent(fingerprint -> job.entry().base()
+                        .filter(base -> !base.fingerprint().equals(fingerprint)).ifPresent(base -> records.setBase(name, base.with(fingerprint))));
             }
             case FORGET -> {
                 records.forgetBase(name);
@@ -100,7 +100,7 @@ final class Planner {
             }
             case RECORD_FOLDER -> {
                 records.setBase(name, Base.ofFolder(job.entry().etag().orElseThrow()));
-                agenda.remove(name);
+                queue.remove(name);
             }
             case REPORT -> report(name, job.local() instanceof Local.Blocked blocked ? blocked.reason()
                     : job.entry().remoteIs(Remote.Kind.INCOMPLETE) ? "a copy to this blob is pending or has failed"
@@ -111,7 +111,7 @@ final class Planner {
     }
 
     void report(String name, String reason) {
-        agenda.put(new Task(name, Action.REPORT, "", Lane.REPORTED, 0, SyncQueue.Trace.NONE, SyncTiming.now(), 0, SyncQueue.NEVER, 0,
+        queue.put(new Task(name, Action.REPORT, "", Lane.REPORTED, 0, SyncQueue.Trace.NONE, SyncTiming.now(), 0, SyncQueue.NEVER, 0,
                 Optional.of(reason)));
     }
 
@@ -120,7 +120,7 @@ final class Planner {
     }
 
     private void schedule(Job job) {
-        Optional<Task> earlier = agenda.get(job.name());
+        Optional<Task> earlier = queue.get(job.name());
         if (earlier.filter(task -> isPlanned(job, task)).isPresent()) {
             return;
         }
@@ -134,28 +134,28 @@ final class Planner {
             guard.note(now);
         }
         long due = restless && once ? SyncQueue.NEVER : now + settle(job, now - since);
-        agenda.put(new Task(job.name(), job.action(), job.premise(), lane, job.length(), trace(job), since, changes, due, 0,
+        queue.put(new Task(job.name(), job.action(), job.premise(), lane, job.length(), trace(job), since, changes, due, 0,
                 restless ? Optional.of("it keeps changing") : Optional.empty()));
     }
 
     private static SyncQueue.Trace trace(Job job) {
-        Optional<FileFingerprint> file = job.stamp().or(() -> job.entry().base().map(Base::stamp));
+        Optional<FileFingerprint> file = job.fingerprint().or(() -> job.entry().base().map(Base::fingerprint));
         Instant created = job.entry().remote().map(Remote.Item::created)
-                .or(() -> file.map(stamp -> stamp.hasIdentity() ? stamp.born() : stamp.modified())).orElse(Instant.EPOCH);
+                .or(() -> file.map(fingerprint -> fingerprint.hasIdentity() ? fingerprint.born() : fingerprint.modified())).orElse(Instant.EPOCH);
         return new SyncQueue.Trace(file.map(FileFingerprint::inode).orElse(0L), file.map(FileFingerprint::modified).map(Records::nanos).orElse(0L),
                 Records.nanos(created));
     }
 
-    /** A file is read only when its ctime lies a tick back. Then every write from there on changes its stamp. */
+    /** A file is read only when its ctime lies a tick back. Then every write from there on changes its fingerprint. */
     private long settle(Job job, long changingMillis) {
-        if (!(job.local() instanceof Local.File(FileFingerprint stamp)) || job.entry().agreesWith(stamp)) {
+        if (!(job.local() instanceof Local.File(FileFingerprint fingerprint)) || job.entry().agreesWith(fingerprint)) {
             return 0;
         }
-        long forLength = job.entry().fileBase().filter(base -> isGrowing(base.stamp(), stamp)).isPresent() ? MAX_SETTLE_MILLIS
-                : Math.min(stamp.length() / FileFingerprint.LARGE * SETTLE_MILLIS_PER_MIB, MAX_SETTLE_FOR_LENGTH_MILLIS);
+        long forLength = job.entry().fileBase().filter(base -> isGrowing(base.fingerprint(), fingerprint)).isPresent() ? MAX_SETTLE_MILLIS
+                : Math.min(fingerprint.length() / FileFingerprint.LARGE * SETTLE_MILLIS_PER_MIB, MAX_SETTLE_FOR_LENGTH_MILLIS);
         long forChanges = changingMillis > RESTLESS_MILLIS ? 0 : Math.min(changingMillis / 2, MAX_SETTLE_MILLIS);
-        long wanted = Math.max(stamp.tick().toMillis(), Math.max(pace.settle().toMillis() + forLength, forChanges));
-        return Math.clamp(wanted - Duration.between(stamp.changed(), pace.clock().instant()).toMillis(), 0, wanted);
+        long wanted = Math.max(fingerprint.tick().toMillis(), Math.max(timing.settle().toMillis() + forLength, forChanges));
+        return Math.clamp(wanted - Duration.between(fingerprint.changed(), timing.clock().instant()).toMillis(), 0, wanted);
     }
 
     /** A large file whose writer had only paused when it was sent. */
@@ -170,12 +170,12 @@ final class Planner {
         Optional<String> obstacle = switch (job.action()) {
             case SEND -> job.entry().remote().isEmpty() && records.hasRemoteBelow(name)
                     ? Optional.of("the container has a folder of this name") : fileAbove(job);
-            case SEND_FOLDER -> agenda.hasBelow(name, Action.FETCH) || agenda.hasBelow(name, Action.FETCH_FOLDER)
-                    || agenda.hasBelow(name, Action.DELETE_LOCAL) || isLeaving(SyncPaths.bare(name))
+            case SEND_FOLDER -> queue.hasBelow(name, Action.FETCH) || queue.hasBelow(name, Action.FETCH_FOLDER)
+                    || queue.hasBelow(name, Action.DELETE_LOCAL) || isLeaving(SyncPaths.bare(name))
                     ? Optional.of("it waits for the files in it") : fileAbove(job);
             case FETCH, FETCH_FOLDER -> SyncPaths.steps(name).stream().filter(this::isLeaving)
                     .findFirst().map(step -> "it waits for the deletion of " + step);
-            case YIELD -> agenda.hasBelow(name + "/", Action.DELETE_LOCAL)
+            case YIELD -> queue.hasBelow(name + "/", Action.DELETE_LOCAL)
                     ? Optional.of("it waits for the deletion of a folder of this name") : Optional.empty();
             case NOTHING, REPORT, FORGET, RECORD_FOLDER, CHECK, SEND_ATTRIBUTES, DELETE_REMOTE, DELETE_LOCAL -> Optional.empty();
         };
@@ -193,7 +193,7 @@ final class Planner {
     }
 
     private boolean isLeaving(String name) {
-        return agenda.get(name).filter(task -> task.action() == Action.DELETE_LOCAL).isPresent();
+        return queue.get(name).filter(task -> task.action() == Action.DELETE_LOCAL).isPresent();
     }
 
     private Optional<String> fileAbove(Job job) {
@@ -208,8 +208,8 @@ final class Planner {
         boolean onlyHere = job.entry().remote().isEmpty();
         List<String> others = new ArrayList<>(running);
         SyncPaths.steps(name).forEach(step -> records.spelling(step)
-                .or(() -> agenda.oldestSpelling(step, Action.FETCH))
-                .or(() -> onlyHere ? agenda.oldestSpelling(step, Action.SEND) : Optional.empty()).ifPresent(others::add));
+                .or(() -> queue.oldestSpelling(step, Action.FETCH))
+                .or(() -> onlyHere ? queue.oldestSpelling(step, Action.SEND) : Optional.empty()).ifPresent(others::add));
         return others.stream().filter(other -> SyncPaths.clash(name, other)).findFirst()
                 .map(other -> "the name differs only in case or Unicode form from " + other);
     }

@@ -80,15 +80,15 @@ final class Records {
     }
 
     void setBase(String name, Base base) {
-        FileFingerprint stamp = base.stamp();
+        FileFingerprint fingerprint = base.fingerprint();
         database.run("""
                 insert into entries (name, fold, base_etag, sha256, length, modified, changed, inode, executable, agreed_modified,
                     agreed_executable, md5, born) values (?1, ?2, ?3, ?4, ?5, ?6, ?7, ?8, ?9, ?10, ?11, ?12, ?13)
                 on conflict do update set base_etag = ?3, sha256 = ?4, length = ?5, modified = ?6, changed = ?7, inode = ?8,
                     executable = ?9, agreed_modified = ?10, agreed_executable = ?11, md5 = ?12, born = ?13""",
-                name, SyncPaths.fold(name), base.etag(), base.sha256(), stamp.length(), nanos(stamp.modified()),
-                nanos(stamp.changed()), stamp.inode(), stamp.executable(), nanos(base.attributes().modified()),
-                base.attributes().executable(), base.md5(), nanos(stamp.born()));
+                name, SyncPaths.fold(name), base.etag(), base.sha256(), fingerprint.length(), nanos(fingerprint.modified()),
+                nanos(fingerprint.changed()), fingerprint.inode(), fingerprint.executable(), nanos(base.attributes().modified()),
+                base.attributes().executable(), base.md5(), nanos(fingerprint.born()));
     }
 
     /** Without its base a name is merged as in a first run. */
@@ -204,10 +204,10 @@ final class Records {
     }
 
     /** The names under which this very file is synced, with this length. */
-    List<String> withIdentity(FileFingerprint stamp) {
-        return !stamp.hasIdentity() ? List.of() : database.all(
+    List<String> withIdentity(FileFingerprint fingerprint) {
+        return !fingerprint.hasIdentity() ? List.of() : database.all(
                 "select name from entries where born = ? and born > 0 and inode = ? and +length = ? limit " + MAX_CANDIDATES,
-                row -> row.getString(1), nanos(stamp.born()), stamp.inode(), stamp.length());
+                row -> row.getString(1), nanos(fingerprint.born()), fingerprint.inode(), fingerprint.length());
     }
 
     /** Blobs that have these bytes. Those with this time come first, since a rename keeps it. */

@@ -29,20 +29,20 @@ final class RenamePlanner {
 
     private final LocalFolder folder;
     private final Records records;
-    private final SyncQueue agenda;
+    private final SyncQueue queue;
     private final Planner planner;
     private final DeletionGuard guard;
     private final Direction direction;
     private final long pauseMillis;
 
-    RenamePlanner(LocalFolder folder, Database database, Planner planner, DeletionGuard guard, Direction direction, SyncTiming pace) {
+    RenamePlanner(LocalFolder folder, Database database, Planner planner, DeletionGuard guard, Direction direction, SyncTiming timing) {
         this.folder = folder;
         this.records = new Records(database);
-        this.agenda = new SyncQueue(database);
+        this.queue = new SyncQueue(database);
         this.planner = planner;
         this.guard = guard;
         this.direction = direction;
-        this.pauseMillis = pace.quiet().toMillis();
+        this.pauseMillis = timing.quiet().toMillis();
     }
 
     /** @param busy the names that are being worked on */
@@ -76,11 +76,11 @@ final class RenamePlanner {
 
     /** It waits for a pause, as a deletion does. A program that saves puts another file at the old name meanwhile. */
     private Optional<Step> move(Job job, long now) {
-        return records.withIdentity(job.stamp().orElseThrow()).stream()
+        return records.withIdentity(job.fingerprint().orElseThrow()).stream()
                 .filter(origin -> !TemporaryNames.mayBeSave(origin, job.name())).map(planner::decide)
                 .filter(old -> old.action() == Action.DELETE_REMOTE && old.local() instanceof Local.Absent).findFirst()
                 .map(old -> {
-                    long due = agenda.get(old.name()).or(() -> agenda.get(job.name())).map(Task::since).orElse(0L)
+                    long due = queue.get(old.name()).or(() -> queue.get(job.name())).map(Task::since).orElse(0L)
                             + guard.quietMillis();
                     return now < due ? new Wait(due) : new Move(old.entry());
                 });
@@ -118,7 +118,7 @@ final class RenamePlanner {
             return Optional.empty();
         }
         if (old.entry().remote().isPresent()) {
-            return patient && old.stamp().isPresent() && old.entry().etag().equals(old.entry().base().map(Base::etag))
+            return patient && old.fingerprint().isPresent() && old.entry().etag().equals(old.entry().base().map(Base::etag))
                     ? Optional.of(soon(now)) : Optional.empty();
         }
         return followFolder(rename, old, next, now).or(() -> followFile(rename, old, next));
@@ -141,7 +141,7 @@ final class RenamePlanner {
             return followAsWhole(from, to);
         }
         // The container has both spellings. Either the rename is still under way, or these are two folders.
-        if (!rename.moved() && old.entry().base().orElseThrow().stamp().length() != next.length()) {
+        if (!rename.moved() && old.entry().base().orElseThrow().fingerprint().length() != next.length()) {
             return Optional.empty();
         }
         return guard.due() != SyncQueue.NEVER && now < guard.due() ? Optional.of(new Wait(guard.due())) : followAsWhole(from, to);
@@ -157,7 +157,7 @@ final class RenamePlanner {
     /** A change that was made here goes along, but not to a temporary name. */
     private Optional<Step> followFile(Records.Rename rename, Job old, Job next) {
         boolean twin = SyncPaths.parent(old.name()).equals(SyncPaths.parent(next.name())) && SyncPaths.clash(old.name(), next.name());
-        if (old.stamp().isEmpty() || old.entry().fileBase().isEmpty() || next.action() != Action.FETCH
+        if (old.fingerprint().isEmpty() || old.entry().fileBase().isEmpty() || next.action() != Action.FETCH
                 || (old.action() != Action.DELETE_LOCAL && TemporaryNames.mayBeSave(old.name(), next.name()))
                 || (!twin && planner.obstacle(next, List.of()).isPresent())) {
             return Optional.empty();

@@ -26,11 +26,11 @@ final class Run implements Dispatcher.Folder {
     private final StateFolder state;
     private final Database database;
     private final SyncOptions options;
-    private final SyncReporter teller;
-    private final SyncTiming pace;
+    private final SyncReporter reporter;
+    private final SyncTiming timing;
     private final boolean once;
     private final Records records;
-    private final SyncQueue agenda;
+    private final SyncQueue queue;
     private final LocalFolder folder;
     private final LocalWriter writer;
     private final Mailbox mailbox;
@@ -47,7 +47,7 @@ final class Run implements Dispatcher.Folder {
     private final Set<String> unsynced = new HashSet<>();
     private long committedAt;
     private long scannedAt;
-    /** When all files with a weak stamp were last read. */
+    /** When all files with a weak fingerprint were last read. */
     private long examinedAt;
     private long scanMillis;
     /** When the patterns have stayed the same for long enough to drop the earlier ones. */
@@ -58,32 +58,32 @@ final class Run implements Dispatcher.Folder {
     /** Whether a conflict copy was made. A single run has no watcher that would find it. */
     private boolean rescued;
 
-    Run(StateFolder state, Database database, SyncOptions options, Remote remote, SyncReporter teller, SyncTiming pace,
+    Run(StateFolder state, Database database, SyncOptions options, Remote remote, SyncReporter reporter, SyncTiming timing,
             CompletableFuture<Void> stop, boolean once) throws IOException {
         this.state = state;
         this.database = database;
         this.options = options;
-        this.teller = teller;
-        this.pace = pace;
+        this.reporter = reporter;
+        this.timing = timing;
         this.once = once;
         records = new Records(database);
-        agenda = new SyncQueue(database);
+        queue = new SyncQueue(database);
         mailbox = new Mailbox(stop);
         folder = new LocalFolder(state.root(), FolderTraits.probe(state.root(), records));
-        writer = new LocalWriter(state, folder, records, options.device(), pace, event -> mailbox.post(() -> {
+        writer = new LocalWriter(state, folder, records, options.device(), timing, event -> mailbox.post(() -> {
             rescued |= event.kind() == SyncEvent.Kind.CONFLICT;
-            teller.tell(event);
+            reporter.tell(event);
         }));
         view = new RemoteView(database);
-        connection = new Connection(remote, view, records, mailbox, teller, pace, once);
+        connection = new Connection(remote, view, records, mailbox, reporter, timing, once);
         mounts = new MountPoints(folder, database);
-        guard = new DeletionGuard(database, mounts, options, once ? 0 : pace.quiet().toMillis());
-        planner = new Planner(folder, database, guard, options.direction(), pace, once);
+        guard = new DeletionGuard(database, mounts, options, once ? 0 : timing.quiet().toMillis());
+        planner = new Planner(folder, database, guard, options.direction(), timing, once);
         transfers = new Transfers(remote, state, folder, writer, records, options.direction(), mailbox.threads());
-        RenamePlanner renames = new RenamePlanner(folder, database, planner, guard, options.direction(), pace);
-        dispatcher = new Dispatcher(new Dispatcher.Parts(records, agenda, planner, renames, view, connection, mailbox, teller),
-                transfers, remote, pace, once, this);
-        watcher = new Watcher(state.root(), mailbox::wake, teller::notice);
+        RenamePlanner renames = new RenamePlanner(folder, database, planner, guard, options.direction(), timing);
+        dispatcher = new Dispatcher(new Dispatcher.Parts(records, queue, planner, renames, view, connection, mailbox, reporter),
+                transfers, remote, timing, once, this);
+        watcher = new Watcher(state.root(), mailbox::wake, reporter::notice);
         scanner = new Scanner(folder, database, planner, mounts, prefix -> {
             mailbox.checkStop();
             if (!once) {
@@ -112,7 +112,7 @@ final class Run implements Dispatcher.Folder {
     }
 
     private void open() throws IOException, RemoteException {
-        agenda.restart();
+        queue.restart();
         sweepAt = writer.sweep(Duration.ZERO) ? SyncTiming.now() + OPEN_FILES_MILLIS : SyncQueue.NEVER;
         connection.open();
         if (options.direction() != Direction.DOWN) {
@@ -122,7 +122,7 @@ final class Run implements Dispatcher.Folder {
                 if (e.reason() != RemoteException.Reason.REFUSED) {
                     throw e;
                 }
-                teller.notice("The container cannot be made to keep versions, so nothing is written to it: " + e.getMessage());
+                reporter.notice("The container cannot be made to keep versions, so nothing is written to it: " + e.getMessage());
             }
         }
         if (!once) {
@@ -179,7 +179,7 @@ final class Run implements Dispatcher.Folder {
         }
         checkMounts();
         guard.judge(SyncTiming.now());
-        if (agenda.nextDue(Lane.CLEARED) != SyncQueue.NEVER) {
+        if (queue.nextDue(Lane.CLEARED) != SyncQueue.NEVER) {
             return false;
         }
         if (sweepAt != SyncQueue.NEVER) {
@@ -199,23 +199,23 @@ final class Run implements Dispatcher.Folder {
 
     private void noteIdle() throws IOException {
         boolean was = idle;
-        idle = !dispatcher.isRunning() && connection.isCurrent() && view.isConfirmed() && !agenda.hasPending();
+        idle = !dispatcher.isRunning() && connection.isCurrent() && view.isConfirmed() && !queue.hasPending();
         if (idle && !was) {
             rest();
             commit();
-            teller.tell(SyncEvent.of(SyncEvent.Kind.IDLE, "", ""));
+            reporter.tell(SyncEvent.of(SyncEvent.Kind.IDLE, "", ""));
         } else if (idle) {
-            agenda.problems().forEach(teller::problem);
+            queue.problems().forEach(reporter::problem);
         }
     }
 
     private void rest() throws IOException {
-        agenda.problems().forEach(teller::problem);
-        records.set(Fact.LAST_IN_SYNC, pace.clock().instant().toString());
-        if (!agenda.hasDownloads()) {
+        queue.problems().forEach(reporter::problem);
+        records.set(Fact.LAST_IN_SYNC, timing.clock().instant().toString());
+        if (!queue.hasDownloads()) {
             records.unset(Fact.HISTORY_ANSWER);
         }
-        if (!agenda.has(Lane.LARGE)) {
+        if (!queue.has(Lane.LARGE)) {
             writer.dropDrafts();
         }
     }
@@ -234,14 +234,14 @@ final class Run implements Dispatcher.Folder {
             return false;
         }
         records.moveBases(from, to);
-        agenda.removeBelow(from + "/");
+        queue.removeBelow(from + "/");
         try {
             writer.prune(SyncPaths.parent(from));
         } catch (IOException e) {
             LOG.log(System.Logger.Level.DEBUG, "cannot remove the folder that " + from + " has left", e);
         }
         String slash = folder.look(to) instanceof Local.Folder ? "/" : "";
-        teller.tell(SyncEvent.of(SyncEvent.Kind.RENAMED, to + slash, from + slash));
+        reporter.tell(SyncEvent.of(SyncEvent.Kind.RENAMED, to + slash, from + slash));
         for (String name : List.of(from, to)) {
             recorded(name);
             scanner.scan(name, dispatcher::examine);
@@ -254,7 +254,7 @@ final class Run implements Dispatcher.Folder {
         idle = false;
         unsynced.add("");
         unsynced.addAll(SyncPaths.ancestors(name));
-        sweepAt = Math.min(sweepAt, SyncTiming.now() + 2 * pace.grace().toMillis());
+        sweepAt = Math.min(sweepAt, SyncTiming.now() + 2 * timing.grace().toMillis());
     }
 
     private long nextScan() {
@@ -272,13 +272,13 @@ final class Run implements Dispatcher.Folder {
         }
     }
 
-    /** @param examine whether files with a weak stamp are read */
+    /** @param examine whether files with a weak fingerprint are read */
     private void scan(Set<String> names, boolean examine) throws IOException {
         Consumer<Job> receiver = examine ? dispatcher::examine : dispatcher::plan;
         boolean all = names.contains("");
         if (all || names.contains(Ignores.FILE)) {
             planner.ignore(Ignores.read(state.root(), options.ignore()));
-            relaxAt = planner.hasEarlierPatterns() ? SyncTiming.now() + 2 * pace.quiet().toMillis() : SyncQueue.NEVER;
+            relaxAt = planner.hasEarlierPatterns() ? SyncTiming.now() + 2 * timing.quiet().toMillis() : SyncQueue.NEVER;
         }
         if (all) {
             long start = SyncTiming.now();
@@ -300,13 +300,13 @@ final class Run implements Dispatcher.Folder {
         if (!sweeping && now >= sweepAt) {
             sweeping = true;
             sweepAt = SyncQueue.NEVER;
-            mailbox.start(() -> writer.sweep(pace.grace()), result -> {
+            mailbox.start(() -> writer.sweep(timing.grace()), result -> {
                 sweeping = false;
                 boolean left = true;
                 try {
                     left = result.run();
                 } catch (IOException e) {
-                    teller.problem(new SyncStatus.Problem(StateFolder.NAME, LocalFolder.reason(e)));
+                    reporter.problem(new SyncStatus.Problem(StateFolder.NAME, LocalFolder.reason(e)));
                 }
                 sweepAt = Math.min(sweepAt, left ? SyncTiming.now() + OPEN_FILES_MILLIS : SyncQueue.NEVER);
             });
@@ -332,7 +332,7 @@ final class Run implements Dispatcher.Folder {
             writer.sync(name);
         }
         unsynced.clear();
-        pace.beforeStep().run();
+        timing.beforeStep().run();
         database.commit();
         committedAt = SyncTiming.now();
     }

@@ -19,7 +19,7 @@ final class Scanner {
 
     private final LocalFolder folder;
     private final Records records;
-    private final SyncQueue agenda;
+    private final SyncQueue queue;
     private final Planner planner;
     private final MountPoints mounts;
     private final Consumer<String> beforeListing;
@@ -30,7 +30,7 @@ final class Scanner {
     Scanner(LocalFolder folder, Database database, Planner planner, MountPoints mounts, Consumer<String> beforeListing) {
         this.folder = folder;
         this.records = new Records(database);
-        this.agenda = new SyncQueue(database);
+        this.queue = new SyncQueue(database);
         this.planner = planner;
         this.mounts = mounts;
         this.beforeListing = beforeListing;
@@ -48,7 +48,7 @@ final class Scanner {
                 decideParent(name);
             }
         }
-        agenda.removeReports(prefix);
+        queue.removeReports(prefix);
         long known = records.count(prefix);
         met = 0;
         if (isFolder && (job == null || !planner.isIgnored(name, true))) {

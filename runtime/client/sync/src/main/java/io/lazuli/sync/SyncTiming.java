@@ -10,11 +10,11 @@ import java.time.Duration;
  * @param settle how long a small file must have been left alone before it is read
  * @param quiet deletions wait until no further one has come for this long
  * @param grace how long a replaced file stays aside, and a run that has met a full disk waits
- * @param patience how long a single run tries to reach the cloud
+ * @param connectTimeout how long a single run tries to reach the cloud
  * @param retry after a lost race, or while the cloud is away
  * @param beforeStep is called before each step that changes the folder or commits the state
  */
-record SyncTiming(Clock clock, Duration settle, Duration quiet, Duration grace, Duration patience, Backoff retry, Runnable beforeStep) {
+record SyncTiming(Clock clock, Duration settle, Duration quiet, Duration grace, Duration connectTimeout, Backoff retry, Runnable beforeStep) {
 
     static final SyncTiming USUAL = new SyncTiming(Clock.systemDefaultZone(), Duration.ofMillis(50), Duration.ofMillis(500),
             Duration.ofSeconds(10), Duration.ofSeconds(30), Backoff.exponential(100, 5_000), () -> {});

@@ -48,10 +48,10 @@ final class Transfers {
             case FETCH -> fetch(job);
             case YIELD -> yieldName(job);
             case SEND_ATTRIBUTES -> {
-                FileFingerprint stamp = job.stamp().orElseThrow();
-                String etag = writable().setAttributes(name, job.entry().etag().orElseThrow(), stamp.attributes());
-                yield Outcome.of(job.entry().base().orElseThrow().with(etag, stamp.attributes()))
-                        .wrote(name, Remote.Kind.FILE, etag, stamp.length());
+                FileFingerprint fingerprint = job.fingerprint().orElseThrow();
+                String etag = writable().setAttributes(name, job.entry().etag().orElseThrow(), fingerprint.attributes());
+                yield Outcome.of(job.entry().base().orElseThrow().with(etag, fingerprint.attributes()))
+                        .wrote(name, Remote.Kind.FILE, etag, fingerprint.length());
             }
             case SEND_FOLDER -> {
                 String etag = writable().makeFolder(name);
@@ -106,7 +106,7 @@ final class Transfers {
         String free = there.isKnown() ? writer.conflictName(target) : target;
         // The file at the target takes the blob over. It may be a twin that has nothing to do with it.
         boolean sure = there.isKnown() || !(folder.look(target) instanceof Local.File(FileFingerprint twin))
-                || job.entry().base().filter(base -> base.stamp().isOfSameFile(twin)).isPresent();
+                || job.entry().base().filter(base -> base.fingerprint().isOfSameFile(twin)).isPresent();
         Optional<Remote.Moved> moved = sure ? writable().move(name, blob.etag(), free) : Optional.empty();
         Remote.Blob copy = moved.isPresent() ? moved.get().blob()
                 : writable().copy(name, blob.etag(), free, Optional.empty(), blob.attributes());
@@ -119,13 +119,13 @@ final class Transfers {
 
     /** @param origin the name that this very file has had */
     Outcome send(Job job, Optional<Entry> origin) throws IOException, RemoteException {
-        FileFingerprint stamp = job.stamp().orElseThrow();
+        FileFingerprint fingerprint = job.fingerprint().orElseThrow();
         Entry entry = job.entry();
         try (FileChannel file = folder.open(job.name())) {
             FutureTask<String> hash = new FutureTask<>(() -> hash(job, file));
-            if (stamp.length() >= FileFingerprint.LARGE && !stamp.isWeak()
-                    && records.withLength(stamp.length(), Optional.empty()).isEmpty()) {
-                // No synced file can have these bytes, so the upload need not wait for their hash. With a weak stamp it must,
+            if (fingerprint.length() >= FileFingerprint.LARGE && !fingerprint.isWeak()
+                    && records.withLength(fingerprint.length(), Optional.empty()).isEmpty()) {
+                // No synced file can have these bytes, so the upload need not wait for their hash. With a weak fingerprint it must,
                 // since only a hash before and one after it show an edit in between.
                 threads.execute(hash);
                 return upload(job, file, hash);
@@ -133,7 +133,7 @@ final class Transfers {
             hash.run();
             String sha256 = await(hash);
             if (entry.fileBase().filter(base -> base.sha256().equals(sha256)).isPresent()) {
-                return Outcome.of(entry.base().orElseThrow().with(stamp));
+                return Outcome.of(entry.base().orElseThrow().with(fingerprint));
             }
             if (job.action() == Action.CHECK) {
                 return Outcome.of(entry.base());
@@ -145,12 +145,12 @@ final class Transfers {
     }
 
     private Outcome upload(Job job, FileChannel file, FutureTask<String> hash) throws IOException, RemoteException {
-        FileFingerprint stamp = job.stamp().orElseThrow();
+        FileFingerprint fingerprint = job.fingerprint().orElseThrow();
         Remote.Blob blob = writable().upload(job.name(), job.entry().etag(),
-                new Remote.Upload(file, stamp.length(), stamp.attributes(), () -> {
+                new Remote.Upload(file, fingerprint.length(), fingerprint.attributes(), () -> {
                     String sha256 = await(hash);
                     folder.expect(job.name(), job.local());
-                    if (stamp.isWeak() && !LocalFolder.sha256(file).equals(sha256)) {
+                    if (fingerprint.isWeak() && !LocalFolder.sha256(file).equals(sha256)) {
                         throw new LocalChange();
                     }
                 }));
@@ -163,11 +163,11 @@ final class Transfers {
             return Optional.empty();
         }
         expectGone(origin.name(), new Local.Absent());
-        FileFingerprint stamp = job.stamp().orElseThrow();
+        FileFingerprint fingerprint = job.fingerprint().orElseThrow();
         return writable().move(origin.name(), base.etag(), job.name()).map(moved -> {
-            Outcome stored = Outcome.of(base.with(stamp).with(moved.blob().etag(), base.attributes()))
-                    .wrote(job.name(), Remote.Kind.FILE, moved.blob().etag(), stamp.length())
-                    .telling(new SyncEvent(Kind.COPIED, job.name(), origin.name(), stamp.length(), sha256));
+            Outcome stored = Outcome.of(base.with(fingerprint).with(moved.blob().etag(), base.attributes()))
+                    .wrote(job.name(), Remote.Kind.FILE, moved.blob().etag(), fingerprint.length())
+                    .telling(new SyncEvent(Kind.COPIED, job.name(), origin.name(), fingerprint.length(), sha256));
             return moved.complete()
                     ? stored.with(deleted(origin.name()).telling(SyncEvent.of(Kind.DELETED_REMOTE, origin.name(), ""))) : stored;
         });
@@ -175,13 +175,13 @@ final class Transfers {
 
     /** A small file is copied only from a name that has lost it, since an upload is as quick. */
     private Optional<Outcome> copy(Job job, String sha256) throws RemoteException {
-        FileFingerprint stamp = job.stamp().orElseThrow();
-        if (stamp.length() == 0 || job.entry().remoteIs(Remote.Kind.INCOMPLETE)) {
+        FileFingerprint fingerprint = job.fingerprint().orElseThrow();
+        if (fingerprint.length() == 0 || job.entry().remoteIs(Remote.Kind.INCOMPLETE)) {
             // A copy that has failed once may fail for ever.
             return Optional.empty();
         }
-        Optional<Entry> source = records.withContent(sha256, stamp.modified()).stream()
-                .filter(other -> stamp.length() >= FileFingerprint.LARGE
+        Optional<Entry> source = records.withContent(sha256, fingerprint.modified()).stream()
+                .filter(other -> fingerprint.length() >= FileFingerprint.LARGE
                         || !(folder.look(other.name()) instanceof Local.File(FileFingerprint there) && other.agreesWith(there)))
                 .findFirst();
         if (source.isEmpty()) {
@@ -189,7 +189,7 @@ final class Transfers {
         }
         try {
             Remote.Blob blob = writable().copy(source.get().name(), source.get().etag().orElseThrow(), job.name(),
-                    job.entry().etag(), stamp.attributes());
+                    job.entry().etag(), fingerprint.attributes());
             return Optional.of(stored(job, blob, sha256, Kind.COPIED, source.get().name()));
         } catch (RemoteException e) {
             if (e.reason() == RemoteException.Reason.UNREACHABLE) {
@@ -201,20 +201,20 @@ final class Transfers {
     }
 
     private static Outcome stored(Job job, Remote.Blob blob, String sha256, Kind how, String detail) {
-        FileFingerprint stamp = job.stamp().orElseThrow();
-        return Outcome.of(Base.of(blob, sha256, stamp)).wrote(job.name(), Remote.Kind.FILE, blob.etag(), stamp.length())
-                .telling(new SyncEvent(how, job.name(), detail, stamp.length(), sha256));
+        FileFingerprint fingerprint = job.fingerprint().orElseThrow();
+        return Outcome.of(Base.of(blob, sha256, fingerprint)).wrote(job.name(), Remote.Kind.FILE, blob.etag(), fingerprint.length())
+                .telling(new SyncEvent(how, job.name(), detail, fingerprint.length(), sha256));
     }
 
     private Outcome fetch(Job job) throws IOException, RemoteException {
         Entry entry = job.entry();
         Optional<String> localHash = localHash(job);
         Optional<Base> same = entry.fileBase().filter(base -> localHash.equals(Optional.of(base.sha256())));
-        if (same.isPresent() && !entry.agreesWith(job.stamp().orElseThrow())) {
-            return Outcome.of(same.get().with(job.stamp().orElseThrow()));
+        if (same.isPresent() && !entry.agreesWith(job.fingerprint().orElseThrow())) {
+            return Outcome.of(same.get().with(job.fingerprint().orElseThrow()));
         }
         Optional<String> known = records.remoteSha256(job.name(), entry.etag().orElseThrow());
-        if (known.isPresent() && job.stamp().isPresent()
+        if (known.isPresent() && job.fingerprint().isPresent()
                 && (known.equals(localHash) || known.equals(entry.fileBase().map(Base::sha256)))) {
             Remote.Blob blob = stat(job);
             return blob.kind() != Remote.Kind.FILE ? noFile(job, blob)
@@ -254,7 +254,7 @@ final class Transfers {
             hash.run();
         }
         String sha256 = await(hash);
-        Decision.Merge merge = job.stamp().isEmpty() ? Decision.Merge.ONLY_REMOTE
+        Decision.Merge merge = job.fingerprint().isEmpty() ? Decision.Merge.ONLY_REMOTE
                 : Decision.merge(base.map(Base::sha256), localHash, sha256);
         if (merge == Decision.Merge.EQUAL) {
             return Outcome.of(adopt(job, blob, sha256));
@@ -265,14 +265,14 @@ final class Transfers {
         if (direction == Direction.UP) {
             String copy = writer.conflictName(name);
             writable().copy(name, blob.etag(), copy, Optional.empty(), blob.attributes());
-            return Outcome.of(Base.of(blob, sha256, job.stamp().orElseThrow().doubted()))
+            return Outcome.of(Base.of(blob, sha256, job.fingerprint().orElseThrow().doubted()))
                     .telling(SyncEvent.of(Kind.CONFLICT, name, copy));
         }
-        writer.setAttributes(draft, job.stamp().isPresent() ? folder.path(name) : draft, blob.attributes());
+        writer.setAttributes(draft, job.fingerprint().isPresent() ? folder.path(name) : draft, blob.attributes());
         target.force(true);
         if (merge == Decision.Merge.BOTH) {
             Optional<Question.Answer> answer = records.fact(Records.Fact.HISTORY_ANSWER).map(Question.Answer::valueOf);
-            FileFingerprint local = job.stamp().orElseThrow();
+            FileFingerprint local = job.fingerprint().orElseThrow();
             if (answer.isEmpty()) {
                 writer.keepAsConflictCopy(name);
             } else if (Decision.keepsName(answer.get(), local.modified(), blob.attributes().modified())) {
@@ -282,10 +282,10 @@ final class Transfers {
                 writer.keepFileOnce(name);
             }
         }
-        FileFingerprint stamp = merge == Decision.Merge.BOTH || job.stamp().isEmpty() ? writer.create(name, draft)
-                : writer.replace(name, job.stamp().get(), base.orElseThrow().sha256(), draft);
+        FileFingerprint fingerprint = merge == Decision.Merge.BOTH || job.fingerprint().isEmpty() ? writer.create(name, draft)
+                : writer.replace(name, job.fingerprint().get(), base.orElseThrow().sha256(), draft);
         boolean intact = blob.length() >= FileFingerprint.LARGE || LocalFolder.sha256(target).equals(sha256);
-        return Outcome.of(Base.of(blob, sha256, intact ? stamp : stamp.doubted()))
+        return Outcome.of(Base.of(blob, sha256, intact ? fingerprint : fingerprint.doubted()))
                 .telling(new SyncEvent(Kind.DOWNLOADED, name, "", blob.length(), sha256));
     }
 
@@ -296,27 +296,27 @@ final class Transfers {
 
     /** Both sides have the same bytes. The blob's attributes win, unless the executable bit was changed here. */
     private Base adopt(Job job, Remote.Blob blob, String sha256) throws IOException {
-        FileFingerprint stamp = job.stamp().orElseThrow();
+        FileFingerprint fingerprint = job.fingerprint().orElseThrow();
         boolean wasExecutable = job.entry().fileBase().map(base -> base.attributes().executable()).orElse(false);
-        boolean changedHere = stamp.executable() != wasExecutable && stamp.executable() != blob.attributes().executable();
-        if (changedHere || direction == Direction.UP || stamp.attributes().equals(blob.attributes())) {
-            return Base.of(blob, sha256, stamp).with(blob.etag(), blob.attributes());
+        boolean changedHere = fingerprint.executable() != wasExecutable && fingerprint.executable() != blob.attributes().executable();
+        if (changedHere || direction == Direction.UP || fingerprint.attributes().equals(blob.attributes())) {
+            return Base.of(blob, sha256, fingerprint).with(blob.etag(), blob.attributes());
         }
         folder.expect(job.name(), job.local());
         writer.setAttributes(folder.path(job.name()), folder.path(job.name()), blob.attributes());
         // Setting the time may have hidden a write.
-        return Base.of(blob, sha256, (folder.look(job.name()) instanceof Local.File(FileFingerprint set) ? set : stamp).doubted());
+        return Base.of(blob, sha256, (folder.look(job.name()) instanceof Local.File(FileFingerprint set) ? set : fingerprint).doubted());
     }
 
     /** Empty if there is no local file, or if its length shows that it is neither the agreed one nor the blob. */
     private Optional<String> localHash(Job job) throws IOException {
-        if (!(job.local() instanceof Local.File(FileFingerprint stamp))) {
+        if (!(job.local() instanceof Local.File(FileFingerprint fingerprint))) {
             return Optional.empty();
         }
-        if (job.entry().agreesWith(stamp)) {
+        if (job.entry().agreesWith(fingerprint)) {
             return job.entry().base().map(Base::sha256);
         }
-        return job.entry().mayAgreeWith(stamp) || stamp.length() == job.length() ? Optional.of(sha256(job)) : Optional.empty();
+        return job.entry().mayAgreeWith(fingerprint) || fingerprint.length() == job.length() ? Optional.of(sha256(job)) : Optional.empty();
     }
 
     private String sha256(Job job) throws IOException {
@@ -327,10 +327,10 @@ final class Transfers {
 
     /** The file that the blob seems to be a copy of, or else the one that it replaces; null if there is none. */
     private FileChannel similar(Job job) throws RemoteException {
-        Optional<String> name = job.stamp().map(stamp -> job.name());
+        Optional<String> name = job.fingerprint().map(fingerprint -> job.name());
         if (records.withLength(job.length(), Optional.empty()).isPresent()) {
             name = remote.stat(job.name()).flatMap(blob -> records.withLength(job.length(), Optional.of(blob.md5())))
-                    .or(() -> job.stamp().map(stamp -> job.name()));
+                    .or(() -> job.fingerprint().map(fingerprint -> job.name()));
         }
         try {
             return name.isPresent() ? folder.open(name.get()) : null;
@@ -369,12 +369,12 @@ final class Transfers {
 
     private Outcome deleteLocal(Job job) throws IOException {
         Outcome outcome = Outcome.of(Optional.empty());
-        if (job.local() instanceof Local.File(FileFingerprint stamp)) {
+        if (job.local() instanceof Local.File(FileFingerprint fingerprint)) {
             Base base = job.entry().base().orElseThrow();
-            if (stamp.isWeak() && !sha256(job).equals(base.sha256())) {
-                return Outcome.of(base.with(stamp.doubted()));
+            if (fingerprint.isWeak() && !sha256(job).equals(base.sha256())) {
+                return Outcome.of(base.with(fingerprint.doubted()));
             }
-            writer.remove(job.name(), stamp, base.sha256());
+            writer.remove(job.name(), fingerprint, base.sha256());
             writer.prune(SyncPaths.parent(job.name()));
         } else {
             writer.prune(SyncPaths.bare(job.name()) + "/");

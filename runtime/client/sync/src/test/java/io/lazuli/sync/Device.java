@@ -55,7 +55,7 @@ final class Device {
     String address = "account/container";
     int deletionLimit = SyncOptions.DEFAULT_DELETION_LIMIT;
     boolean syncedBefore;
-    Duration patience = Duration.ofSeconds(PATIENCE_SECONDS);
+    Duration connectTimeout = Duration.ofSeconds(PATIENCE_SECONDS);
 
     private final MemoryCloud cloud;
 
@@ -65,7 +65,7 @@ final class Device {
     }
 
     FolderSync sync() {
-        SyncTiming pace = new SyncTiming(Clock.system(ZoneOffset.UTC), Duration.ZERO, Duration.ofMillis(50), Duration.ofMillis(100), patience,
+        SyncTiming timing = new SyncTiming(Clock.system(ZoneOffset.UTC), Duration.ZERO, Duration.ofMillis(50), Duration.ofMillis(100), connectTimeout,
                 Backoff.exponential(1, 20), () -> beforeStep.run());
         Remote remote = cloud.remote(address, (request, name) -> {
             requests.add(request + " " + name);
@@ -73,7 +73,7 @@ final class Device {
         });
         String name = root.getFileName().toString();
         return new FolderSync(new SyncOptions(root, direction, name, List.of(), deletionLimit, syncedBefore),
-                remote, events::add, pace);
+                remote, events::add, timing);
     }
 
     SyncStatus once() throws IOException, RemoteException {

@@ -176,8 +176,8 @@ class FilesTest extends TwoDevices {
             for (int i = 0; i < count; i++) {
                 String name = "folder" + i / 1000 + "/file" + i;
                 Files.createDirectories(folder.path(name).getParent());
-                FileFingerprint stamp = ((Local.File) folder.stat(Files.createFile(folder.path(name)))).stamp();
-                records.setBase(name, new Base("etag", "hash" + i, stamp, stamp.attributes(), ""));
+                FileFingerprint fingerprint = ((Local.File) folder.stat(Files.createFile(folder.path(name)))).fingerprint();
+                records.setBase(name, new Base("etag", "hash" + i, fingerprint, fingerprint.attributes(), ""));
                 records.setRemote(new Remote.Item(name, Remote.Kind.FILE, "etag", 0));
             }
             database.commit();

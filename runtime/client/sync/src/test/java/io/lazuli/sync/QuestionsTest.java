@@ -250,7 +250,7 @@ class QuestionsTest extends TwoDevices {
 
     @Test
     void aSingleRunGivesUpOnACloudThatStaysAway() throws Exception {
-        desk.patience = Duration.ZERO;
+        desk.connectTimeout = Duration.ZERO;
         desk.hook = refusing("cursor", "", RemoteException.Reason.UNREACHABLE);
         assertThrows(RemoteException.class, desk::once);
         SyncStatus status = FolderSync.status(desk.root).orElseThrow();

@@ -259,8 +259,8 @@ final class FabricActors {
         return asking.again(deadlineNanos, () -> askOnce(name, request, DeploymentPreconditions.within(requester.admittedIn())));
     }
 
-    private CompletionStage<DeploymentState> askOnce(String name, DeploymentRequest request, DeploymentPreconditions terms) {
-        Function<ActorRef<DeploymentReply>, Deployment.Command> question = replyTo -> new Deployment.Ask(request, replyTo, terms);
+    private CompletionStage<DeploymentState> askOnce(String name, DeploymentRequest request, DeploymentPreconditions preconditions) {
+        Function<ActorRef<DeploymentReply>, Deployment.Command> question = replyTo -> new Deployment.Ask(request, replyTo, preconditions);
         return ask(deployments.apply(name), question).thenApply(reply -> switch (reply) {
             case DeploymentReply.Done done -> done.state();
             case DeploymentReply.Refused refused -> throw new FabricException(refused.code(), refused.message());

@@ -105,10 +105,10 @@ class AdmissionTest {
     void aChangeIsMadeOnlyToTheRevisionForWhichItWasAdmitted() {
         DeploymentState state = after(FREE, deploy(WEB), Requester.within("open"));
         DeploymentRequest scale = new DeploymentRequest.Scale(Map.of("web", 3));
-        DeploymentPreconditions terms = admission(state, scale, Requester.CLOUD).terms();
+        DeploymentPreconditions preconditions = admission(state, scale, Requester.CLOUD).terms();
         DeploymentState other = after(state, new DeploymentRequest.Scale(Map.of("web", 1)), Requester.CLOUD);
         assertEquals(Optional.of(FabricErrorCode.UNAVAILABLE),
-                ProjectAssignment.decide(other, scale, terms, 9, 0).refusal().map(Refused::code));
+                ProjectAssignment.decide(other, scale, preconditions, 9, 0).refusal().map(Refused::code));
     }
 
     @Test

@@ -50,8 +50,8 @@ public final class Gateway implements AutoCloseable {
     private final Optional<ChannelListener> sharedListener;
     private final Optional<ChannelListener> loopbackListener;
 
-    private Gateway(GatewaySettings settings, GatewayLocation place, Clock clock, BooleanSupplier nodeReady) {
-        shared = new SharedState(settings, place, clock, nodeReady);
+    private Gateway(GatewaySettings settings, GatewayLocation location, Clock clock, BooleanSupplier nodeReady) {
+        shared = new SharedState(settings, location, clock, nodeReady);
         vertx = (VertxInternal) Vertx.vertx(new VertxOptions()
                 .setAddressResolverOptions(new AddressResolverOptions().setCacheMaxTimeToLive(NameCache.FOUND_SECONDS))
                 .setPreferNativeTransport(true).setEventLoopPoolSize(settings.eventLoops())
@@ -64,16 +64,16 @@ public final class Gateway implements AutoCloseable {
         int connections = settings.limits().connections();
         ClientAcceptor acceptor =
                 new ClientAcceptor("gateway", settings.security(), connections, settings.trustedProxies(), () -> false);
-        boolean shares = place.sharedPort() != 0;
-        boolean samePort = shares && place.sharedPort() == place.port();
-        ownListener = listener(place.bindHost(), place.port(), samePort, acceptor);
+        boolean shares = location.sharedPort() != 0;
+        boolean samePort = shares && location.sharedPort() == location.port();
+        ownListener = listener(location.bindHost(), location.port(), samePort, acceptor);
         sharedListener = shares && !samePort
-                ? Optional.of(listener(place.bindHost(), place.sharedPort(), true, acceptor))
+                ? Optional.of(listener(location.bindHost(), location.sharedPort(), true, acceptor))
                 : Optional.empty();
         loopbackListener = settings.security().loopback().map(port ->
                 listener(LoopbackPort.HOST, port.number(), false, ClientAcceptor.ofLoopback(settings.security(), connections)));
         if (shares && !vertx.isNativeTransportEnabled()) {
-            LOG.info("One node at a time listens on port {}: this machine has no native transport", place.sharedPort());
+            LOG.info("One node at a time listens on port {}: this machine has no native transport", location.sharedPort());
         }
     }
 
@@ -88,9 +88,9 @@ public final class Gateway implements AutoCloseable {
      * @param nodeReady answers {@code /ready}; called on event loops
      */
     public static CompletionStage<Gateway> start(
-            GatewaySettings settings, GatewayLocation place, Clock clock, BooleanSupplier nodeReady) {
+            GatewaySettings settings, GatewayLocation location, Clock clock, BooleanSupplier nodeReady) {
         return CompletableFuture.supplyAsync(
-                () -> new Gateway(settings, place, clock, nodeReady),
+                () -> new Gateway(settings, location, clock, nodeReady),
                 task -> Thread.ofPlatform().name("gateway-start").start(task));
     }
 

@@ -35,12 +35,12 @@ final class Pages {
     private static final Pattern TOKEN = Pattern.compile("[A-Za-z0-9_-]+");
     private static final int MAX_LISTED = 100;
 
-    private final GatewayLocation place;
+    private final GatewayLocation location;
     private final PortSecurity security;
     private final BooleanSupplier nodeReady;
 
-    Pages(GatewayLocation place, PortSecurity security, BooleanSupplier nodeReady) {
-        this.place = place;
+    Pages(GatewayLocation location, PortSecurity security, BooleanSupplier nodeReady) {
+        this.location = location;
         this.security = security;
         this.nodeReady = nodeReady;
     }
@@ -79,17 +79,17 @@ final class Pages {
                     : new Page(HttpResponseStatus.SERVICE_UNAVAILABLE, "not ready\n");
         }
         if (own && target.path().equals(RouteTable.IDENTITY_PATH)) {
-            return new Page(HttpResponseStatus.OK, place.processId() + " " + place.node());
+            return new Page(HttpResponseStatus.OK, location.processId() + " " + location.node());
         }
         String text = "No web role has the address " + target.host() + RequestLog.printable(target.path());
-        return Page.error(HttpResponseStatus.NOT_FOUND, place.development() ? text + "\n\n" + deployed(table, target) : text);
+        return Page.error(HttpResponseStatus.NOT_FOUND, location.development() ? text + "\n\n" + deployed(table, target) : text);
     }
 
     private String deployed(RouteTable table, RequestTarget target) {
         String port = target.port().isEmpty() ? "" : ":" + target.port();
         List<String> lines = new ArrayList<>();
         for (WebRoleInfo role : table.roles()) {
-            for (Route route : role.allRoutes(place.cloudDomain())) {
+            for (Route route : role.allRoutes(location.cloudDomain())) {
                 lines.add(role.deployment() + "/" + role.role() + "  " + security.mode().scheme() + "://" + route.host() + port
                         + route.pathPrefix());
             }
@@ -109,7 +109,7 @@ final class Pages {
 
     private Page unavailable(ServedRole role, String why) {
         String text = subject(role) + " " + why + ".";
-        if (place.development()) {
+        if (location.development()) {
             List<String> lines = new ArrayList<>();
             if (!role.info().problem().isEmpty()) {
                 lines.add(role.info().problem());
@@ -132,7 +132,7 @@ final class Pages {
 
     /** @param what the role did, such as "did not answer in time" */
     Page failed(HttpResponseStatus status, ServedRole role, String what) {
-        return Page.error(status, subject(role) + " " + what + "." + (place.development() ? hint(role) : ""));
+        return Page.error(status, subject(role) + " " + what + "." + (location.development() ? hint(role) : ""));
     }
 
     private static String subject(ServedRole role) {

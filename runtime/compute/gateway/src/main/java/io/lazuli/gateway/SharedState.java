@@ -34,19 +34,19 @@ final class SharedState {
     volatile boolean majority = true;
     volatile TrafficListener traffic = (deployment, requests, bytesIn, bytesOut) -> { };
 
-    SharedState(GatewaySettings settings, GatewayLocation place, Clock clock, BooleanSupplier nodeReady) {
+    SharedState(GatewaySettings settings, GatewayLocation location, Clock clock, BooleanSupplier nodeReady) {
         this.settings = settings;
         this.clock = clock;
-        pages = new Pages(place, settings.security(), () -> !stopping && nodeReady.getAsBoolean());
-        origins = new Origins(Stream.concat(Stream.of(place.port(), place.sharedPort()), settings.publicPorts().stream())
+        pages = new Pages(location, settings.security(), () -> !stopping && nodeReady.getAsBoolean());
+        origins = new Origins(Stream.concat(Stream.of(location.port(), location.sharedPort()), settings.publicPorts().stream())
                 .filter(port -> port > 0).map(String::valueOf).collect(Collectors.toSet()),
-                settings.security().requiresTls(), place.development());
+                settings.security().requiresTls(), location.development());
         log = new RequestLog(settings.limits().logEntriesPerDeployment(), settings.limits().logEntries());
         waitingRequests = new Semaphore(settings.limits().waitingRequests());
         GatewaySettings.Hold hold = settings.hold().within(JvmFacts.ofThisProcess().maxFiles());
         holdRoom = new HeldRequestLimiter(hold);
         extraConnections = new Semaphore(hold.requests());
         table = new RouteTable(
-                place.cloudDomain(), Stream.concat(Stream.of(place.host()), settings.roleHost().stream()).toList());
+                location.cloudDomain(), Stream.concat(Stream.of(location.host()), settings.roleHost().stream()).toList());
     }
 }

@@ -119,11 +119,11 @@ abstract class GatewayFixture {
         list(first.ready());
     }
 
-    Gateway create(String settings, GatewayLocation place, Clock time) throws Exception {
+    Gateway create(String settings, GatewayLocation location, Clock time) throws Exception {
         Config config = ConfigFactory.parseString("lazuli.gateway { event-loops = 1, connect-timeout = 60s\n" + settings + "}")
                 .withFallback(ConfigFactory.defaultReference());
         GatewaySettings chosen = way == null ? GatewaySettings.of(config) : way.settings(config);
-        return closedLater(await(Gateway.start(chosen, place, time, nodeReady::get)));
+        return closedLater(await(Gateway.start(chosen, location, time, nodeReady::get)));
     }
 
     /** Without the native transport. */

@@ -21,7 +21,7 @@ class ArchiveItemsTest extends RepositoryFixture {
     private static final Set<String> OF_BOOKS = Set.of("ARCHIVE//books/1f", "ARCHIVE//books/2e");
     private static final Set<String> OF_GONE = Set.of("ARCHIVE//gone/3d");
 
-    private final RestoreOptions wish = new RestoreOptions();
+    private final RestoreOptions restoreOptions = new RestoreOptions();
 
     @BeforeEach
     void fill() {
@@ -36,14 +36,14 @@ class ArchiveItemsTest extends RepositoryFixture {
 
     @Test
     void archivesComeWithTheirProjectButWithTheirDatabaseOnlyIfAskedFor() {
-        assertEquals(cloud.data(), wish.data());
+        assertEquals(cloud.data(), restoreOptions.data());
         assertEquals(Set.of(), archivesWith(ItemKind.DATABASE, "books"));
         assertEquals(OF_BOOKS, archivesWith(ItemKind.PROJECT, "team"));
         assertEquals(Set.of(), archivesWith(ItemKind.DEPLOYMENT, "web"));
-        wish.as = "old";
+        restoreOptions.as = "old";
         assertEquals(Set.of(), archivesWith(ItemKind.DATABASE, "books"));
-        wish.items = List.of(new ItemName(ItemKind.DATABASE, "books"), new ItemName(ItemKind.ARCHIVE, "books"));
-        assertEquals(Set.of("PROJECT//team", "DATABASE//old", "ARCHIVE//old/1f", "ARCHIVE//old/2e"), wish.data().keySet());
+        restoreOptions.items = List.of(new ItemName(ItemKind.DATABASE, "books"), new ItemName(ItemKind.ARCHIVE, "books"));
+        assertEquals(Set.of("PROJECT//team", "DATABASE//old", "ARCHIVE//old/1f", "ARCHIVE//old/2e"), restoreOptions.data().keySet());
     }
 
     @Test
@@ -51,35 +51,35 @@ class ArchiveItemsTest extends RepositoryFixture {
         assertRefused("--archive gone", () -> archivesWith(ItemKind.DATABASE, "gone"));
         assertRefused("holds no archive 'went'", () -> archivesWith(ItemKind.ARCHIVE, "went"));
         assertEquals(OF_GONE, archivesWith(ItemKind.ARCHIVE, "gone"));
-        wish.items = List.of(new ItemName(ItemKind.ARCHIVE, "books"));
-        wish.as = "old";
-        assertEquals(Set.of("PROJECT//team", "ARCHIVE//old/1f", "ARCHIVE//old/2e"), wish.data().keySet());
+        restoreOptions.items = List.of(new ItemName(ItemKind.ARCHIVE, "books"));
+        restoreOptions.as = "old";
+        assertEquals(Set.of("PROJECT//team", "ARCHIVE//old/1f", "ARCHIVE//old/2e"), restoreOptions.data().keySet());
     }
 
     @Test
     void archivesAreLeftOutByThemselvesOrWithTheirOwner() {
         for (String name : List.of("archive:books", "database:books", "project:team")) {
-            wish.except = List.of(name);
+            restoreOptions.except = List.of(name);
             assertEquals(OF_GONE, archives(), name);
         }
-        wish.except = List.of("archive:books/1f", "archive:books/2e");
+        restoreOptions.except = List.of("archive:books/1f", "archive:books/2e");
         assertEquals(OF_GONE, archives());
-        wish.except = List.of("archive");
+        restoreOptions.except = List.of("archive");
         assertEquals(Set.of(), archives());
-        assertTrue(wish.data().containsKey("DATABASE//books"));
-        wish.except = List.of("archive:book");
-        assertRefused("there is no archive:book", wish::data);
+        assertTrue(restoreOptions.data().containsKey("DATABASE//books"));
+        restoreOptions.except = List.of("archive:book");
+        assertRefused("there is no archive:book", restoreOptions::data);
     }
 
     @Test
     void anArchiveThatTheCloudHasIsNoObstacleAndIsRestoredAgainOnlyByName() {
         cloud.items.remove("DATABASE//books");
-        wish.items = List.of(new ItemName(ItemKind.PROJECT, "team"));
-        assertEquals(List.of("books"), wish.into(cloud).keptArchives());
-        wish.replace = true;
-        assertEquals(List.of(), wish.into(cloud).archives());
-        wish.items = List.of(new ItemName(ItemKind.ARCHIVE, "books"));
-        assertEquals(List.of("books"), wish.into(cloud).archives());
+        restoreOptions.items = List.of(new ItemName(ItemKind.PROJECT, "team"));
+        assertEquals(List.of("books"), restoreOptions.into(cloud).keptArchives());
+        restoreOptions.replace = true;
+        assertEquals(List.of(), restoreOptions.into(cloud).archives());
+        restoreOptions.items = List.of(new ItemName(ItemKind.ARCHIVE, "books"));
+        assertEquals(List.of("books"), restoreOptions.into(cloud).archives());
     }
 
     @Test
@@ -100,20 +100,20 @@ class ArchiveItemsTest extends RepositoryFixture {
     void anArchiveWithAnObstacleIsLeftOutAndNamedUnlessItWasAskedFor() {
         List.of("DATABASE//books", "ARCHIVE//books/1f", "ARCHIVE//books/2e").forEach(cloud.items::remove);
         cloud.obstacles.put("books/1f", "no archives here");
-        wish.items = List.of(new ItemName(ItemKind.ARCHIVE, "books"));
-        assertRefused("no archives here", () -> wish.into(cloud));
-        wish.items = List.of(new ItemName(ItemKind.PROJECT, "team"));
-        assertEquals(Map.of("books/1f", "no archives here"), wish.into(cloud).leftOutArchives());
+        restoreOptions.items = List.of(new ItemName(ItemKind.ARCHIVE, "books"));
+        assertRefused("no archives here", () -> restoreOptions.into(cloud));
+        restoreOptions.items = List.of(new ItemName(ItemKind.PROJECT, "team"));
+        assertEquals(Map.of("books/1f", "no archives here"), restoreOptions.into(cloud).leftOutArchives());
         assertEquals(List.of("ARCHIVE//books/2e", "DATABASE//books"),
                 cloud.items.keySet().stream().filter(key -> key.contains("books")).sorted().toList());
     }
 
     private Set<String> archivesWith(ItemKind kind, String name) {
-        wish.items = List.of(new ItemName(kind, name));
+        restoreOptions.items = List.of(new ItemName(kind, name));
         return archives();
     }
 
     private Set<String> archives() {
-        return wish.data().keySet().stream().filter(key -> key.startsWith("ARCHIVE")).collect(Collectors.toSet());
+        return restoreOptions.data().keySet().stream().filter(key -> key.startsWith("ARCHIVE")).collect(Collectors.toSet());
     }
 }

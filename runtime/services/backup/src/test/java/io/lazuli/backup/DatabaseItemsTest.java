@@ -22,7 +22,7 @@ class DatabaseItemsTest extends RepositoryFixture {
 
     private static final ItemName BOOKS = new ItemName(ItemKind.DATABASE, "books");
 
-    private final RestoreOptions wish = new RestoreOptions();
+    private final RestoreOptions restoreOptions = new RestoreOptions();
 
     @BeforeEach
     void fill() {
@@ -39,39 +39,39 @@ class DatabaseItemsTest extends RepositoryFixture {
         MemoryCloud target = empty();
         List<String> calls = new CopyOnWriteArrayList<>();
         target.before = calls::add;
-        wish.items = List.of(new ItemName(ItemKind.DEPLOYMENT, "site"));
-        wish.into(target);
+        restoreOptions.items = List.of(new ItemName(ItemKind.DEPLOYMENT, "site"));
+        restoreOptions.into(target);
         assertEquals(List.of("finish team", "finish books", "finish site"),
                 calls.stream().filter(call -> call.startsWith("finish")).toList());
-        wish.replace = true;
-        assertEquals(Set.of(ItemKind.DEPLOYMENT), wish.into(target).restored().keySet());
-        wish.items = List.of(wish.items.getFirst(), BOOKS);
-        assertEquals(Set.of(ItemKind.DATABASE, ItemKind.DEPLOYMENT), wish.into(target).restored().keySet());
+        restoreOptions.replace = true;
+        assertEquals(Set.of(ItemKind.DEPLOYMENT), restoreOptions.into(target).restored().keySet());
+        restoreOptions.items = List.of(restoreOptions.items.getFirst(), BOOKS);
+        assertEquals(Set.of(ItemKind.DATABASE, ItemKind.DEPLOYMENT), restoreOptions.into(target).restored().keySet());
     }
 
     @Test
     void aDatabaseUnderANewNameBringsItsProject() {
         backup();
-        wish.items = List.of(BOOKS);
-        wish.as = "old-books";
-        assertEquals(Set.of("PROJECT//team", "DATABASE//old-books"), wish.data().keySet());
-        wish.accounts = List.of("shop");
-        assertRefused("name only one", wish::data);
+        restoreOptions.items = List.of(BOOKS);
+        restoreOptions.as = "old-books";
+        assertEquals(Set.of("PROJECT//team", "DATABASE//old-books"), restoreOptions.data().keySet());
+        restoreOptions.accounts = List.of("shop");
+        assertRefused("name only one", restoreOptions::data);
     }
 
     @Test
     void aPartialRestoreIsForOneDatabaseUnderANewNameAndReplacesNothing() {
         backup();
-        wish.partial = true;
-        assertRefused("a partial restore", wish::data);
-        wish.items = List.of(BOOKS);
-        assertRefused("a partial restore", wish::data);
-        wish.as = "books";
-        assertRefused("a partial restore", wish::data);
-        wish.as = "old-books";
-        assertEquals(List.of(), wish.into(empty()).missing());
-        wish.replace = true;
-        assertRefused("a partial restore", wish::data);
+        restoreOptions.partial = true;
+        assertRefused("a partial restore", restoreOptions::data);
+        restoreOptions.items = List.of(BOOKS);
+        assertRefused("a partial restore", restoreOptions::data);
+        restoreOptions.as = "books";
+        assertRefused("a partial restore", restoreOptions::data);
+        restoreOptions.as = "old-books";
+        assertEquals(List.of(), restoreOptions.into(empty()).missing());
+        restoreOptions.replace = true;
+        assertRefused("a partial restore", restoreOptions::data);
     }
 
     @Test
@@ -79,7 +79,7 @@ class DatabaseItemsTest extends RepositoryFixture {
         AtomicInteger pages = new AtomicInteger();
         failPagesOfBooks(() -> pages.incrementAndGet() == 3);
         assertEquals(Map.of(), backup().generation().gaps());
-        assertEquals(cloud.data(), wish.data());
+        assertEquals(cloud.data(), restoreOptions.data());
     }
 
     @Test
@@ -91,9 +91,9 @@ class DatabaseItemsTest extends RepositoryFixture {
         assertEquals("database books (it waits)", newest.describeGaps());
         on(destination).prune(1, QUIET);
         assertEquals(List.of(whole, newest.id()), generations(destination));
-        assertRefused("--except database:books", wish::data);
-        wish.except = List.of("database:books");
-        assertEquals(cloud.data().size() - 1, wish.data().size());
+        assertRefused("--except database:books", restoreOptions::data);
+        restoreOptions.except = List.of("database:books");
+        assertEquals(cloud.data().size() - 1, restoreOptions.data().size());
 
         failPagesOfBooks(() -> false);
         String mended = backup().generation().id();
@@ -112,8 +112,8 @@ class DatabaseItemsTest extends RepositoryFixture {
                 throw new BackupException(Reason.WORKING, "it builds an index");
             }
         };
-        wish.items = List.of(BOOKS);
-        assertEquals(20, wish.into(target).restored().get(ItemKind.DATABASE).entries());
+        restoreOptions.items = List.of(BOOKS);
+        assertEquals(20, restoreOptions.into(target).restored().get(ItemKind.DATABASE).entries());
     }
 
     private void failPagesOfBooks(BooleanSupplier fails) {

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 /** The project team has the account wiki, the deployment site and two secrets. */
 class ProjectRestoreTest extends RepositoryFixture {
 
-    private final RestoreOptions wish = new RestoreOptions();
+    private final RestoreOptions restoreOptions = new RestoreOptions();
 
     @BeforeEach
     void backUp() {
@@ -33,32 +33,32 @@ class ProjectRestoreTest extends RepositoryFixture {
         MemoryCloud target = empty();
         List<String> finished = new CopyOnWriteArrayList<>();
         target.before = call -> finished.addAll(call.startsWith("finish ") ? List.of(call.substring(7)) : List.of());
-        wish.items = List.of(new ItemName(ItemKind.DEPLOYMENT, "site"));
+        restoreOptions.items = List.of(new ItemName(ItemKind.DEPLOYMENT, "site"));
 
-        wish.into(target);
+        restoreOptions.into(target);
         assertEquals(List.of("team", "wiki", "team/used", "site"), finished);
 
-        wish.replace = true;
-        assertEquals(Set.of(ItemKind.DEPLOYMENT), wish.into(target).restored().keySet());
+        restoreOptions.replace = true;
+        assertEquals(Set.of(ItemKind.DEPLOYMENT), restoreOptions.into(target).restored().keySet());
     }
 
     @Test
     void anAccountBringsItsProject() {
-        wish.accounts = List.of("wiki");
+        restoreOptions.accounts = List.of("wiki");
 
-        assertEquals(Set.of("PROJECT//team", "ACCOUNT/wiki/wiki", "QUEUE/wiki/jobs"), wish.data().keySet());
+        assertEquals(Set.of("PROJECT//team", "ACCOUNT/wiki/wiki", "QUEUE/wiki/jobs"), restoreOptions.data().keySet());
     }
 
     @Test
     void aProjectIsRestoredOrLeftOutWithAllThatItOwns() {
-        wish.items = List.of(new ItemName(ItemKind.PROJECT, "team"));
+        restoreOptions.items = List.of(new ItemName(ItemKind.PROJECT, "team"));
         assertEquals(Set.of("PROJECT//team", "ACCOUNT/wiki/wiki", "QUEUE/wiki/jobs", "SECRET//team/used", "SECRET//team/spare",
-                "DEPLOYMENT//site"), wish.data().keySet());
+                "DEPLOYMENT//site"), restoreOptions.data().keySet());
 
-        wish.items = List.of();
-        wish.except = List.of("project:team", "audit");
+        restoreOptions.items = List.of();
+        restoreOptions.except = List.of("project:team", "audit");
         assertEquals(Set.of("ACCOUNT/shop/shop", "QUEUE/shop/jobs", "TABLE/shop/Orders", "CONTAINER/shop/photos",
-                "DEPLOYMENT//web", "BILLING//usage"), wish.data().keySet());
+                "DEPLOYMENT//web", "BILLING//usage"), restoreOptions.data().keySet());
     }
 
     @Test
@@ -67,7 +67,7 @@ class ProjectRestoreTest extends RepositoryFixture {
         target.put(ItemKind.PROJECT, "", "team", List.of());
         String before = target.data().get("PROJECT//team");
 
-        wish.into(target);
+        restoreOptions.into(target);
 
         assertEquals(cloud.data().keySet(), target.data().keySet());
         assertEquals(before, target.data().get("PROJECT//team"));

@@ -101,8 +101,8 @@ class RemovalTest extends RepositoryFixture {
     @Test
     void aRunningRestoreKeepsItsGenerationAndItsPacks() {
         Map<String, String> old = cloud.data();
-        RestoreOptions wish = new RestoreOptions();
-        wish.generation = twoGenerations();
+        RestoreOptions restoreOptions = new RestoreOptions();
+        restoreOptions.generation = twoGenerations();
         MemoryCloud target = empty();
         target.before = call -> {
             if (call.equals("begin Orders")) {
@@ -110,7 +110,7 @@ class RemovalTest extends RepositoryFixture {
             }
         };
 
-        wish.into(target);
+        restoreOptions.into(target);
 
         assertEquals(old, target.data());
     }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** A restore over a cloud that has other data under all names, through the calls of the management API. */
 class ReplacingRestoreTest extends RepositoryFixture {
 
-    private final RestoreOptions wish = new RestoreOptions();
+    private final RestoreOptions restoreOptions = new RestoreOptions();
     private final MemoryCloud target = filled("later");
     private final Map<String, String> before = target.data();
     private final TransferServer server = new TransferServer(target, target, ticker::nanos);
@@ -27,7 +27,7 @@ class ReplacingRestoreTest extends RepositoryFixture {
     @BeforeEach
     void backUp() {
         backup();
-        wish.replace = true;
+        restoreOptions.replace = true;
     }
 
     @Test
@@ -35,11 +35,11 @@ class ReplacingRestoreTest extends RepositoryFixture {
         target.obstacles.put("photos", "it is held");
 
         assertRefused("nothing was restored, because of container shop/photos (it is held); to restore the rest, add "
-                + "--except container:shop/photos", () -> wish.into(remote));
+                + "--except container:shop/photos", () -> restoreOptions.into(remote));
         assertEquals(before, target.data());
 
-        wish.except = List.of("container:shop/photos");
-        wish.into(remote);
+        restoreOptions.except = List.of("container:shop/photos");
+        restoreOptions.into(remote);
         assertRestoredExcept("CONTAINER/shop/photos");
     }
 
@@ -47,7 +47,7 @@ class ReplacingRestoreTest extends RepositoryFixture {
     void damageOfTheBackupIsFoundBeforeTheFirstChange() {
         damage(photos().getLast());
 
-        assertRefused("because of container shop/photos (the backup is damaged: ", () -> wish.into(remote));
+        assertRefused("because of container shop/photos (the backup is damaged: ", () -> restoreOptions.into(remote));
         assertEquals(before, target.data());
     }
 
@@ -55,25 +55,25 @@ class ReplacingRestoreTest extends RepositoryFixture {
     void aDeploymentIsJudgedByItsPackageBeforeTheFirstChange() {
         target.obstacles.put("web", "its route is taken");
 
-        assertRefused("deployment web (its route is taken)", () -> wish.into(remote));
+        assertRefused("deployment web (its route is taken)", () -> restoreOptions.into(remote));
         assertEquals(before, target.data());
         assertEquals(Set.of(), target.begun.keySet());
     }
 
     @Test
     void anAccountIsLeftOutWithAllThatIsInIt() {
-        wish.except = List.of("account:wiki", "table:shop/oRDERS", "billing");
+        restoreOptions.except = List.of("account:wiki", "table:shop/oRDERS", "billing");
 
-        wish.into(remote);
+        restoreOptions.into(remote);
 
         assertRestoredExcept("ACCOUNT/wiki/wiki", "QUEUE/wiki/jobs", "TABLE/shop/Orders", "BILLING//usage");
     }
 
     @Test
     void aMisspeltExclusionReplacesNothing() {
-        wish.except = List.of("container:photos");
+        restoreOptions.except = List.of("container:photos");
 
-        assertRefused("there is no container:photos to leave out", () -> wish.into(remote));
+        assertRefused("there is no container:photos to leave out", () -> restoreOptions.into(remote));
         assertEquals(before, target.data());
     }
 
@@ -82,23 +82,23 @@ class ReplacingRestoreTest extends RepositoryFixture {
         target.items.remove("QUEUE/wiki/jobs");
         failAt("finish photos", Reason.FAILED);
 
-        String message = assertRefused("container shop/photos: no luck; replaced: ", () -> wish.into(remote)).getMessage();
+        String message = assertRefused("container shop/photos: no luck; replaced: ", () -> restoreOptions.into(remote)).getMessage();
 
         assertEquals(Set.of("account shop", "account wiki", "queue shop/jobs", "table shop/Orders"),
                 Set.of(message.replaceAll(".*replaced: ([^;]*).*", "$1").split(", ")));
         assertTrue(message.endsWith("shop/Orders; added: queue wiki/jobs"), message);
-        wish.except = List.of("container:shop/photos");
-        assertEquals(5, wish.into(remote).skippedItems());
+        restoreOptions.except = List.of("container:shop/photos");
+        assertEquals(5, restoreOptions.into(remote).skippedItems());
         assertRestoredExcept("CONTAINER/shop/photos");
     }
 
     @Test
     void anItemWhoseOutcomeIsUnknownIsNamedAsSuch() {
         failAt("finish Orders", Reason.BUSY);
-        assertRefused("; perhaps changed: table shop/Orders", () -> wish.into(remote));
+        assertRefused("; perhaps changed: table shop/Orders", () -> restoreOptions.into(remote));
 
         failAt("finish web", Reason.FAILED);
-        assertRefused("; perhaps changed: deployment web; restored by an earlier run: account shop", () -> wish.into(remote));
+        assertRefused("; perhaps changed: deployment web; restored by an earlier run: account shop", () -> restoreOptions.into(remote));
     }
 
     private void failAt(String failing, Reason reason) {

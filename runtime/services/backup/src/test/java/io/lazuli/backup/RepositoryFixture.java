@@ -142,10 +142,10 @@ abstract class RepositoryFixture {
     }
 
     Map<String, String> restored(Destination place, String generation) {
-        RestoreOptions wish = new RestoreOptions();
-        wish.from = place;
-        wish.generation = generation;
-        return wish.data();
+        RestoreOptions restoreOptions = new RestoreOptions();
+        restoreOptions.from = place;
+        restoreOptions.generation = generation;
+        return restoreOptions.data();
     }
 
     List<String> generations(Destination place) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 
 class RestoreTest extends RepositoryFixture {
 
-    private final RestoreOptions wish = new RestoreOptions();
+    private final RestoreOptions restoreOptions = new RestoreOptions();
     private final MemoryCloud target = empty();
 
     @Test
@@ -30,11 +30,11 @@ class RestoreTest extends RepositoryFixture {
         target.put(ItemKind.DEPLOYMENT, "", "web", List.of());
         Map<String, String> before = target.data();
 
-        assertEquals(Reason.EXISTS, assertRefused("deployment web", () -> wish.into(target)).reason());
+        assertEquals(Reason.EXISTS, assertRefused("deployment web", () -> restoreOptions.into(target)).reason());
         assertEquals(before, target.data());
 
-        wish.replace = true;
-        assertEquals(List.of("web"), wish.into(target).deployments());
+        restoreOptions.replace = true;
+        assertEquals(List.of("web"), restoreOptions.into(target).deployments());
         assertEquals(cloud.data(), target.data());
     }
 
@@ -45,49 +45,49 @@ class RestoreTest extends RepositoryFixture {
         Map<String, String> expected = cloud.data();
         expected.putAll(target.data());
 
-        assertEquals(List.of("shop"), wish.into(target).keptAccounts());
+        assertEquals(List.of("shop"), restoreOptions.into(target).keptAccounts());
         assertEquals(expected, target.data());
     }
 
     @Test
     void oneTableComesBackAloneAndNeverReplacesItsAccount() {
         backup();
-        wish.items = List.of(new ItemName(ItemKind.TABLE, "oRDERS"));
-        assertEquals(Set.of("ACCOUNT/shop/shop", "TABLE/shop/Orders"), wish.data().keySet());
+        restoreOptions.items = List.of(new ItemName(ItemKind.TABLE, "oRDERS"));
+        assertEquals(Set.of("ACCOUNT/shop/shop", "TABLE/shop/Orders"), restoreOptions.data().keySet());
 
         target.put(ItemKind.ACCOUNT, "shop", "shop", List.of());
         target.put(ItemKind.TABLE, "shop", "Orders", List.of());
-        wish.replace = true;
-        wish.passphrase = null;
+        restoreOptions.replace = true;
+        restoreOptions.passphrase = null;
 
-        assertEquals(List.of("shop"), wish.into(target).keptAccounts());
+        assertEquals(List.of("shop"), restoreOptions.into(target).keptAccounts());
         assertEquals(cloud.data().get("TABLE/shop/Orders"), target.data().get("TABLE/shop/Orders"));
     }
 
     @Test
     void aSelectionMustMatchExactlyOneThing() {
         backup();
-        wish.items = List.of(new ItemName(ItemKind.QUEUE, "jobs"));
-        assertRefused("in shop, wiki", wish::data);
-        wish.accounts = List.of("wiki");
-        assertEquals(Set.of("ACCOUNT/wiki/wiki", "QUEUE/wiki/jobs"), wish.data().keySet());
-        wish.items = List.of(new ItemName(ItemKind.CONTAINER, "photos"));
-        assertRefused("holds no container 'photos' in wiki", wish::data);
-        wish.items = List.of(new ItemName(ItemKind.DEPLOYMENT, "web"));
-        assertEquals(Set.of("DEPLOYMENT//web"), wish.data().keySet());
-        wish.accounts = List.of("blog");
-        assertRefused("no generation holds the account blog", wish::data);
+        restoreOptions.items = List.of(new ItemName(ItemKind.QUEUE, "jobs"));
+        assertRefused("in shop, wiki", restoreOptions::data);
+        restoreOptions.accounts = List.of("wiki");
+        assertEquals(Set.of("ACCOUNT/wiki/wiki", "QUEUE/wiki/jobs"), restoreOptions.data().keySet());
+        restoreOptions.items = List.of(new ItemName(ItemKind.CONTAINER, "photos"));
+        assertRefused("holds no container 'photos' in wiki", restoreOptions::data);
+        restoreOptions.items = List.of(new ItemName(ItemKind.DEPLOYMENT, "web"));
+        assertEquals(Set.of("DEPLOYMENT//web"), restoreOptions.data().keySet());
+        restoreOptions.accounts = List.of("blog");
+        assertRefused("no generation holds the account blog", restoreOptions::data);
     }
 
     @Test
     void aRenamedAccountGetsNoKeysAndNeedsNoPassphrase() {
         backup();
-        wish.as = "copy";
-        assertRefused("exactly one account", wish::data);
-        wish.accounts = List.of("wiki");
-        wish.passphrase = null;
+        restoreOptions.as = "copy";
+        assertRefused("exactly one account", restoreOptions::data);
+        restoreOptions.accounts = List.of("wiki");
+        restoreOptions.passphrase = null;
 
-        assertEquals(List.of("account copy"), wish.into(target).withoutSecrets());
+        assertEquals(List.of("account copy"), restoreOptions.into(target).withoutSecrets());
         assertEquals(Set.of("ACCOUNT/copy/copy", "QUEUE/copy/jobs"), target.data().keySet());
         assertTrue(target.items.get("ACCOUNT/copy/copy").item().secrets().isEmpty());
     }
@@ -95,17 +95,17 @@ class RestoreTest extends RepositoryFixture {
     @Test
     void encryptedSecretsNeedTheirPassphraseOrAnExplicitWish() {
         backup();
-        wish.passphrase = "tea";
-        assertRefused("passphrase is not the one", () -> wish.into(target));
-        wish.passphrase = null;
-        assertRefused("give the passphrase", () -> wish.into(target));
+        restoreOptions.passphrase = "tea";
+        assertRefused("passphrase is not the one", () -> restoreOptions.into(target));
+        restoreOptions.passphrase = null;
+        assertRefused("give the passphrase", () -> restoreOptions.into(target));
         assertEquals(Map.of(), target.data());
 
-        wish.passphrase = "cafe\u0301 au lait";
-        assertEquals(cloud.data(), wish.data());
-        wish.passphrase = null;
-        wish.withoutSecrets = true;
-        assertEquals(3, wish.into(target).withoutSecrets().size());
+        restoreOptions.passphrase = "cafe\u0301 au lait";
+        assertEquals(cloud.data(), restoreOptions.data());
+        restoreOptions.passphrase = null;
+        restoreOptions.withoutSecrets = true;
+        assertEquals(3, restoreOptions.into(target).withoutSecrets().size());
     }
 
     @Test
@@ -113,19 +113,19 @@ class RestoreTest extends RepositoryFixture {
         Generation first = backup().generation();
         Generation second = backup().generation();
         Generation part = backup("wiki").generation();
-        assertEquals(second, wish.into(empty()).generation());
-        wish.accounts = List.of("wiki");
-        assertEquals(part, wish.into(empty()).generation());
-        wish.at = Instant.parse(first.to());
-        assertEquals(first, wish.into(empty()).generation());
-        wish.at = wish.at.minusMillis(1);
-        assertRefused("the oldest ended at " + first.to(), wish::data);
+        assertEquals(second, restoreOptions.into(empty()).generation());
+        restoreOptions.accounts = List.of("wiki");
+        assertEquals(part, restoreOptions.into(empty()).generation());
+        restoreOptions.at = Instant.parse(first.to());
+        assertEquals(first, restoreOptions.into(empty()).generation());
+        restoreOptions.at = restoreOptions.at.minusMillis(1);
+        assertRefused("the oldest ended at " + first.to(), restoreOptions::data);
 
-        wish.at = null;
+        restoreOptions.at = null;
         Generation other = backup(filled("other"), destination).generation();
-        assertRefused("several clouds (home, other)", wish::data);
-        wish.cloudName = "home";
-        assertEquals(part, wish.into(empty()).generation());
+        assertRefused("several clouds (home, other)", restoreOptions::data);
+        restoreOptions.cloudName = "home";
+        assertEquals(part, restoreOptions.into(empty()).generation());
         assertNotEquals(cloud.data(), restored(destination, other.id()));
     }
 
@@ -137,13 +137,13 @@ class RestoreTest extends RepositoryFixture {
                 throw new BackupException(Reason.FAILED, "the disk is full");
             }
         };
-        assertRefused("container shop/photos: the disk is full", () -> wish.into(target));
+        assertRefused("container shop/photos: the disk is full", () -> restoreOptions.into(target));
         assertEquals(Set.of(), target.begun.keySet());
         target.before = call -> { };
 
-        assertEquals(5, wish.into(target).skippedItems());
+        assertEquals(5, restoreOptions.into(target).skippedItems());
         assertEquals(cloud.data(), target.data());
-        assertEquals(Reason.EXISTS, assertRefused("queue shop/jobs", () -> wish.into(target)).reason());
+        assertEquals(Reason.EXISTS, assertRefused("queue shop/jobs", () -> restoreOptions.into(target)).reason());
     }
 
     @Test
@@ -157,7 +157,7 @@ class RestoreTest extends RepositoryFixture {
             }
         };
 
-        wish.into(target);
+        restoreOptions.into(target);
 
         assertEquals(cloud.data(), target.data());
     }
@@ -168,7 +168,7 @@ class RestoreTest extends RepositoryFixture {
         setPhotos(List.of(blob("a", shared), blob("a", shared, shared), blob("copy", shared)));
         backup("shop");
 
-        wish.into(target);
+        restoreOptions.into(target);
 
         assertEquals(BLOB_BYTES, cloud.readBytes.get());
         assertEquals(2 * BLOB_BYTES, target.uploadedBytes.get());
@@ -185,7 +185,7 @@ class RestoreTest extends RepositoryFixture {
             }
         };
 
-        wish.into(target);
+        restoreOptions.into(target);
 
         assertEquals(2L * photos().size() * BLOB_BYTES, target.uploadedBytes.get());
         assertEquals(cloud.data().get("CONTAINER/shop/photos"), target.data().get("CONTAINER/shop/photos"));
@@ -195,22 +195,22 @@ class RestoreTest extends RepositoryFixture {
     void theRateIsKept() {
         backup();
         long startNanos = ticker.nanos();
-        wish.rateBytesPerSecond = 10_000;
+        restoreOptions.rateBytesPerSecond = 10_000;
 
-        wish.into(target);
+        restoreOptions.into(target);
 
-        assertTrue(ticker.hasPassed(Duration.ofSeconds(target.uploadedBytes.get() / wish.rateBytesPerSecond - 1), startNanos));
+        assertTrue(ticker.hasPassed(Duration.ofSeconds(target.uploadedBytes.get() / restoreOptions.rateBytesPerSecond - 1), startNanos));
     }
 
     @Test
     void theBackupOfOneAccountIsNotTakenForThoseOfSeveral() {
         backup("shop");
-        assertTrue(wish.data().containsKey("TABLE/shop/Orders"));
+        assertTrue(restoreOptions.data().containsKey("TABLE/shop/Orders"));
         backup("wiki");
 
-        assertRefused("single accounts (shop, wiki)", wish::data);
+        assertRefused("single accounts (shop, wiki)", restoreOptions::data);
 
-        wish.accounts = List.of("shop");
-        assertTrue(wish.data().containsKey("TABLE/shop/Orders"));
+        restoreOptions.accounts = List.of("shop");
+        assertTrue(restoreOptions.data().containsKey("TABLE/shop/Orders"));
     }
 }

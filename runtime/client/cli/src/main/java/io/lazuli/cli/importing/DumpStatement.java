@@ -27,7 +27,7 @@ record DumpStatement(long line, String text, List<Word> words) {
         return index >= 0 && index < words.size() && words.get(index).shape().equals(shape);
     }
 
-    /** The word as the server reads a name. */
+    /** The identifier as PostgreSQL parses it: without its quotes, or else in lower case. */
     String name(int index) {
         String word = text.substring(words.get(index).start(), words.get(index).end());
         String quote = word.substring(0, 1);

@@ -46,9 +46,9 @@ final class FolderWatch {
     Map<String, String> look() {
         long startNanos = System.nanoTime();
         try {
-            Map<String, String> stamps = FolderFingerprints.of(folder);
-            stamps.keySet().removeIf(path -> Sources.OF_EDITORS.matcher(path.substring(path.lastIndexOf('/') + 1)).matches());
-            return stamps;
+            Map<String, String> fingerprints = FolderFingerprints.of(folder);
+            fingerprints.keySet().removeIf(path -> Sources.OF_EDITORS.matcher(path.substring(path.lastIndexOf('/') + 1)).matches());
+            return fingerprints;
         } catch (IOException | PackingException e) {
             return Map.of("", e.toString());
         } finally {

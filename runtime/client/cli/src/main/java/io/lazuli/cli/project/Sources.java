@@ -24,7 +24,7 @@ public record Sources(Path project, Map<Path, Fingerprint> files) {
     private static final int MAX_DEPTH = 64;
     static final Pattern OF_EDITORS = Pattern.compile(".*~|\\..*\\.sw.|\\.?#.*|\\.DS_Store");
 
-    /** What tells that a file has changed. */
+    /** The metadata that detect a change of a file. */
     public record Fingerprint(FileTime modified, long bytes) {}
 
     public static Sources of(Path project) {

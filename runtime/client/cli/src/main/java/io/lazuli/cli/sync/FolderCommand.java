@@ -93,10 +93,10 @@ abstract class FolderCommand extends CloudCommand {
     }
 
     /** Asks the cloud, unless the folder has a link. Only a failure that is UNREACHABLE may pass by itself. */
-    final SyncConnection wayOf(Folder folder) throws RemoteException {
+    final SyncConnection connectionOf(Folder folder) throws RemoteException {
         Optional<Link> link = linkOf(folder.target());
         if (link.isPresent()) {
-            return new SyncConnection(link.get().place(), link.get().access(folder.via(), options().trust()), new SyncConnection.ByLink());
+            return new SyncConnection(link.get().location(), link.get().access(folder.via(), options().trust()), new SyncConnection.ByLink());
         }
         prepareClients();
         try {
@@ -119,11 +119,11 @@ abstract class FolderCommand extends CloudCommand {
     }
 
     /** It finds other nodes and credentials after a failure, but never another place. */
-    final Connection connect(Folder folder, SyncConnection way) {
-        Folder settled = folder.withTarget(folder.target(), way.place().account());
-        return new Connection(way.place(), way.access(), () -> {
+    final Connection connect(Folder folder, SyncConnection syncConnection) {
+        Folder settled = folder.withTarget(folder.target(), syncConnection.location().account());
+        return new Connection(syncConnection.location(), syncConnection.access(), () -> {
             try {
-                return Optional.of(wayOf(settled)).filter(now -> now.place().equals(way.place())).map(SyncConnection::access);
+                return Optional.of(connectionOf(settled)).filter(now -> now.location().equals(syncConnection.location())).map(SyncConnection::access);
             } catch (RemoteException | CliException untold) {
                 // The request that follows takes the old way, and its failure is reported.
                 return Optional.empty();

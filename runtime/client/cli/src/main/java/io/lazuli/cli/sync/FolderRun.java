@@ -27,21 +27,21 @@ final class FolderRun {
     enum Mode { DRY, ONCE, WATCH, SERVICE }
 
     private final FolderCommand command;
-    private final SyncArguments wishes;
+    private final SyncArguments arguments;
     private final Mode mode;
-    private final SyncPrinter teller;
+    private final SyncPrinter printer;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private Folder folder;
     private boolean remembered;
     private volatile FolderSync engine;
     private volatile Outcome outcome = Outcome.FAILED;
 
-    FolderRun(FolderCommand command, Folder folder, SyncArguments wishes, Mode mode, SyncPrinter teller) {
+    FolderRun(FolderCommand command, Folder folder, SyncArguments arguments, Mode mode, SyncPrinter printer) {
         this.command = command;
         this.folder = folder;
-        this.wishes = wishes;
+        this.arguments = arguments;
         this.mode = mode;
-        this.teller = teller;
+        this.printer = printer;
     }
 
     Outcome outcome() {
@@ -63,7 +63,7 @@ final class FolderRun {
             }
             outcome = runAsOftenAsNeeded();
         } catch (CliException e) {
-            teller.failure(e);
+            printer.failure(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -77,7 +77,7 @@ final class FolderRun {
                 return runWhenReachable();
             } catch (RemoteException | IOException | CliException e) {
                 if (!e.toString().equals(told)) {
-                    teller.failure(e);
+                    printer.failure(e);
                 }
                 told = e.toString();
             }
@@ -89,11 +89,11 @@ final class FolderRun {
     private Outcome runWhenReachable() throws RemoteException, IOException, InterruptedException {
         for (int tries = 1; ; tries++) {
             try {
-                SyncConnection way = command.wayOf(folder);
-                try (Connection connection = command.connect(folder, way)) {
+                SyncConnection syncConnection = command.connectionOf(folder);
+                try (Connection connection = command.connect(folder, syncConnection)) {
                     HttpRemote remote = new HttpRemote(connection);
-                    remote.check(mode != Mode.DRY && wishes.uploads() && !wasSynced());
-                    folder = folder.withTarget(folder.target(), way.place().account());
+                    remote.check(mode != Mode.DRY && arguments.uploads() && !wasSynced());
+                    folder = folder.withTarget(folder.target(), syncConnection.location().account());
                     return sync(remote);
                 }
             } catch (RemoteException e) {
@@ -101,7 +101,7 @@ final class FolderRun {
                     throw e;
                 }
                 if (tries == 1) {
-                    teller.event(new SyncEvent(SyncEvent.Kind.NOTICE, "", e.getMessage() + "; sync keeps trying", 0, ""));
+                    printer.event(new SyncEvent(SyncEvent.Kind.NOTICE, "", e.getMessage() + "; sync keeps trying", 0, ""));
                 }
             }
             if (isStoppedWithin(CONNECT_PAUSES.delay(tries))) {
@@ -114,9 +114,9 @@ final class FolderRun {
         while (true) {
             folder = folder.withSynced(wasSynced());
             remembered = false;
-            engine = new FolderSync(wishes.options(folder), remote, event -> {
+            engine = new FolderSync(arguments.options(folder), remote, event -> {
                 remember(remote);
-                teller.event(event);
+                printer.event(event);
             });
             if (isStopped()) {
                 return watches() ? Outcome.DONE : Outcome.FAILED;
@@ -136,7 +136,7 @@ final class FolderRun {
         if (status.unreachable().isPresent()) {
             throw new RemoteException(RemoteException.Reason.UNREACHABLE, status.unreachable().get());
         }
-        teller.end(status);
+        printer.end(status);
         return isStopped() ? Outcome.FAILED : status.problemCount() > 0 || mode == Mode.ONCE && status.pending() > 0
                 ? Outcome.PROBLEMS : Outcome.DONE;
     }
@@ -153,11 +153,11 @@ final class FolderRun {
     private boolean isAnswered(Question question) throws InterruptedException {
         Optional<Keyboard> keyboard = Keyboard.find().filter(present -> mode == Mode.ONCE || mode == Mode.WATCH);
         if (keyboard.isPresent()) {
-            Optional<Question.Answer> answer = teller.ask(question, keyboard.get());
+            Optional<Question.Answer> answer = printer.ask(question, keyboard.get());
             answer.ifPresent(given -> command.folders().answer(folder.path(), given));
             return answer.isPresent();
         }
-        teller.question(question, mode == Mode.SERVICE);
+        printer.question(question, mode == Mode.SERVICE);
         while (mode == Mode.SERVICE && !isStoppedWithin(ANSWER_POLL)) {
             // Whoever answers holds the folder's lock for a moment.
             if (Folders.status(folder.path()).filter(now -> now.question().isEmpty() && !now.running()).isPresent()) {

@@ -55,7 +55,7 @@ final class RestoreFilesCommand extends FolderCommand {
         Path path = pathOf(given);
         Folder folder = inThisCloud(folders().around(path));
         String name = folder.nameOf(path);
-        try (Connection connection = connect(folder, wayOf(folder))) {
+        try (Connection connection = connect(folder, connectionOf(folder))) {
             Versions versions = new Versions(connection);
             if (at == null && id == null) {
                 versions.visit(name, this::list);

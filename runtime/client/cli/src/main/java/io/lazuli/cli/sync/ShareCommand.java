@@ -38,21 +38,21 @@ final class ShareCommand extends FolderCommand {
         }
         Path path = pathOf(given);
         Folder folder = inThisCloud(folders().around(path));
-        SyncConnection way = wayOf(folder);
+        SyncConnection syncConnection = connectionOf(folder);
         Share share = new Share(
-                way.place(), folder.nameOf(path), Files.isDirectory(path), write, Instant.now().plus(Duration.ofHours(hours)));
-        try (Connection connection = connect(folder, way)) {
+                syncConnection.location(), folder.nameOf(path), Files.isDirectory(path), write, Instant.now().plus(Duration.ofHours(hours)));
+        try (Connection connection = connect(folder, syncConnection)) {
             if (!share.folder() && (share.name().isEmpty() || new HttpRemote(connection).stat(share.name()).isEmpty())) {
                 throw new CliException(path + " is not in the cloud; sync it first");
             }
         }
-        if (way.signer() instanceof SyncConnection.ByUser && hours > MAX_HOURS_OF_USER) {
+        if (syncConnection.signer() instanceof SyncConnection.ByUser && hours > MAX_HOURS_OF_USER) {
             throw new CliException("the link of a signed-in user lasts at most " + MAX_HOURS_OF_USER + " hours");
         }
-        return switch (way.signer()) {
+        return switch (syncConnection.signer()) {
             case SyncConnection.ByLink link -> throw new CliException(folder + " is synced by a link, which cannot make another one");
-            case SyncConnection.ByUser user -> show(share.signedByUser(way.access()));
-            case SyncConnection.ByToken token -> token.route().key().map(key -> show(share.signedWithKey(way.access(), key)))
+            case SyncConnection.ByUser user -> show(share.signedByUser(syncConnection.access()));
+            case SyncConnection.ByToken token -> token.route().key().map(key -> show(share.signedWithKey(syncConnection.access(), key)))
                     .orElseGet(() -> byManagement(share));
         };
     }
@@ -66,7 +66,7 @@ final class ShareCommand extends FolderCommand {
         if (share.folder() && !share.path().isEmpty()) {
             throw new CliException("the link to a folder needs the account's key, or 'lazuli login' and a data role");
         }
-        return options().execute("blob", "url", share.place().container() + "/" + share.path(),
-                "--account=" + share.place().account(), "--hours=" + hours, "--permissions=" + share.permissions());
+        return options().execute("blob", "url", share.location().container() + "/" + share.path(),
+                "--account=" + share.location().account(), "--hours=" + hours, "--permissions=" + share.permissions());
     }
 }

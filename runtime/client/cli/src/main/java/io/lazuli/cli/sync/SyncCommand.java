@@ -23,7 +23,7 @@ public final class SyncCommand extends FolderCommand {
     private static final Duration STOP_TIME = Duration.ofSeconds(10);
 
     @Mixin
-    private SyncArguments wishes;
+    private SyncArguments arguments;
 
     @Option(names = "--once", description = "End when nothing is left to do.")
     private boolean once;
@@ -46,12 +46,12 @@ public final class SyncCommand extends FolderCommand {
         if (dryRun && answer != null || waits && (once || dryRun)) {
             throw misunderstood("--dry-run takes no --answer, and only a run that goes on takes --wait-for-answers");
         }
-        List<Folder> all = wishes.folders(this);
+        List<Folder> all = arguments.folders(this);
         FolderRun.Mode mode = dryRun ? FolderRun.Mode.DRY : once ? FolderRun.Mode.ONCE
                 : waits ? FolderRun.Mode.SERVICE : FolderRun.Mode.WATCH;
         CountDownLatch ended = new CountDownLatch(all.size());
         List<FolderRun> runs = all.stream().map(folder -> new FolderRun(
-                this, folder, wishes, mode, new SyncPrinter(this, folder.path(), all.size() > 1, json, dryRun))).toList();
+                this, folder, arguments, mode, new SyncPrinter(this, folder.path(), all.size() > 1, json, dryRun))).toList();
         Thread hook = new Thread(() -> stop(runs, ended), "stop-sync");
         Runtime.getRuntime().addShutdownHook(hook);
         runs.forEach(run -> Thread.ofPlatform().daemon().name("sync-folder").start(() -> {

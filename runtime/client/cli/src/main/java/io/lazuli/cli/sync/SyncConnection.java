@@ -23,7 +23,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** The location, endpoints and credential of a folder's container. */
-record SyncConnection(RemoteLocation place, Access access, Signer signer) {
+record SyncConnection(RemoteLocation location, Access access, Signer signer) {
 
     private static final Duration ADDRESS_TIMEOUT = Duration.ofSeconds(5);
 
@@ -52,8 +52,8 @@ record SyncConnection(RemoteLocation place, Access access, Signer signer) {
             }
             if (accounts.size() == 1) {
                 login.get().token();
-                RemoteLocation place = RemoteLocation.of(accounts.getFirst(), folder.target());
-                return of(place, addresses(admin).map(url -> url + place.account()), login.get(), admin, new ByUser());
+                RemoteLocation location = RemoteLocation.of(accounts.getFirst(), folder.target());
+                return of(location, addresses(admin).map(url -> url + location.account()), login.get(), admin, new ByUser());
             }
             if (who.grants().stream().noneMatch(grant -> List.of("owner", "operator").contains(grant.role()))) {
                 throw new IllegalArgumentException("you have no role on the container " + container + "; an owner gives one with "
@@ -67,9 +67,9 @@ record SyncConnection(RemoteLocation place, Access access, Signer signer) {
                 new ByToken(route));
     }
 
-    private static SyncConnection of(RemoteLocation place, Stream<String> accountUrls, Credential credential, AdminClient admin, Signer signer) {
-        List<String> urls = accountUrls.map(url -> url + "/" + place.container()).toList();
-        return new SyncConnection(place, new Access(urls, new Lasting(credential), admin.trust(), ""), signer);
+    private static SyncConnection of(RemoteLocation location, Stream<String> accountUrls, Credential credential, AdminClient admin, Signer signer) {
+        List<String> urls = accountUrls.map(url -> url + "/" + location.container()).toList();
+        return new SyncConnection(location, new Access(urls, new Lasting(credential), admin.trust(), ""), signer);
     }
 
     /** Returns the blob endpoints of the nodes that answer now. */

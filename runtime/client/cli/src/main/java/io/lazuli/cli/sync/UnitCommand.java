@@ -22,14 +22,14 @@ final class UnitCommand extends FolderCommand {
     enum Manager { SYSTEMD, LAUNCHD }
 
     @Mixin
-    private SyncArguments wishes;
+    private SyncArguments arguments;
 
     @Option(names = "--for", paramLabel = "systemd|launchd", description = "The service manager (default: that of this system).")
     private Manager manager = System.getProperty("os.name").startsWith("Mac") ? Manager.LAUNCHD : Manager.SYSTEMD;
 
     @Override
     int run() {
-        List<Folder> all = wishes.folders(this);
+        List<Folder> all = arguments.folders(this);
         if (all.stream().anyMatch(folder -> !folder.cloud().isEmpty()) && needsTokenOfThisCommand()) {
             throw new CliException("a unit holds no token; run 'lazuli login' first, or keep the token in a context");
         }
@@ -37,13 +37,13 @@ final class UnitCommand extends FolderCommand {
         for (Folder folder : all) {
             // Its link would replace that of the unit which runs now.
             linkOf(folder.target()).flatMap(link -> Folders.status(folder.path()).map(SyncStatus::address)
-                    .filter(address -> !address.isEmpty() && !address.equals(link.place().toString()))).ifPresent(address -> {
+                    .filter(address -> !address.isEmpty() && !address.equals(link.location().toString()))).ifPresent(address -> {
                         throw new CliException(folder + " is synced with " + address + ", and the link leads elsewhere");
                     });
             command.add(folder.path().toString());
             command.add((folder.cloud().isEmpty() ? folders().save(folder) : folder).target());
         }
-        command.addAll(wishes.asWords());
+        command.addAll(arguments.asWords());
         command.add("--wait-for-answers");
         command.addAll(cloudOptions());
         options().givenCa().ifPresent(file -> command.add("--ca=" + file));

@@ -44,15 +44,15 @@ public final class Connection implements AutoCloseable {
     /** The cloud's time at an instant of this machine. */
     private record Reading(Instant cloudTime, long nanos) {}
 
-    private final RemoteLocation place;
+    private final RemoteLocation location;
     private final Supplier<Optional<Access>> finder;
     private final AtomicBoolean doubted = new AtomicBoolean();
     private volatile Route route;
     private volatile Reading reading = new Reading(Instant.EPOCH, System.nanoTime());
 
     /** @param finder gives what would work now, or nothing if it cannot tell */
-    public Connection(RemoteLocation place, Access access, Supplier<Optional<Access>> finder) {
-        this.place = place;
+    public Connection(RemoteLocation location, Access access, Supplier<Optional<Access>> finder) {
+        this.location = location;
         this.finder = finder;
         this.route = routeOf(access);
     }
@@ -63,13 +63,13 @@ public final class Connection implements AutoCloseable {
         return new Route(access, client, client, System.nanoTime());
     }
 
-    public RemoteLocation place() {
-        return place;
+    public RemoteLocation location() {
+        return location;
     }
 
     /** Of a name below the prefix. */
     String path(String name) {
-        return "/" + BlobPaths.encode(place.prefix() + name);
+        return "/" + BlobPaths.encode(location.prefix() + name);
     }
 
     /** Returns the last answer, whatever its status. */
@@ -122,7 +122,7 @@ public final class Connection implements AutoCloseable {
 
     StorageAnswer require(StorageAnswer answer) throws RemoteException {
         if (!answer.isOk()) {
-            throw Refusals.of(answer, place);
+            throw Refusals.of(answer, location);
         }
         return answer;
     }

@@ -47,7 +47,7 @@ record Copying(Connection cloud, Head source, String versionQuery, String name, 
                     .filter(head -> !expected.equals(Optional.of(head.etag())) && head.blob().attributes().equals(attributes)
                             && head.text("x-ms-copy-source").split("\\?", 2)[0].endsWith(from) && head.md5().equals(source.md5())
                             && head.text(PROGRESS).endsWith("/" + source.lengthBytes()))
-                    .orElseThrow(() -> Refusals.of(answer, cloud.place()));
+                    .orElseThrow(() -> Refusals.of(answer, cloud.location()));
         }
         return finish(awaitSuccess(begun).etag(), begun.etag(), attributes);
     }
@@ -57,7 +57,7 @@ record Copying(Connection cloud, Head source, String versionQuery, String name, 
         AtomicInteger tries = new AtomicInteger();
         StorageAnswer answer = sendMove(tries);
         if (!answer.isOk()) {
-            RemoteException refusal = Refusals.of(answer, cloud.place());
+            RemoteException refusal = Refusals.of(answer, cloud.location());
             if (refusal.reason() == Reason.UNREACHABLE) {
                 throw refusal;
             }
@@ -80,7 +80,7 @@ record Copying(Connection cloud, Head source, String versionQuery, String name, 
         return cloud.send(endpoint -> {
             tries.incrementAndGet();
             return StorageRequest.of("PUT", cloud.path(name) + "?comp=move&source="
-                    + PercentCoding.encode(cloud.place().prefix() + source.name())).with("x-ms-source-if-match", source.etag());
+                    + PercentCoding.encode(cloud.location().prefix() + source.name())).with("x-ms-source-if-match", source.etag());
         }, Duration.ZERO);
     }
 

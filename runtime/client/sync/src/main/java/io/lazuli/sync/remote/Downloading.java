@@ -54,22 +54,22 @@ record Downloading(Connection cloud, String name, String etag, FileChannel targe
 
     /** This is all of a small blob. An empty one has no range. */
     private Head beginning() throws RemoteException {
-        TransferBudget room = TransferBudget.take(Uploading.MAX_SMALL_BYTES);
+        TransferBudget budget = TransferBudget.take(Uploading.MAX_SMALL_BYTES);
         try {
             StorageAnswer answer =
                     cloud.send(BlobCalls.range(cloud.path(name), 0, Uploading.MAX_SMALL_BYTES).with("If-Match", etag));
             return answer.code().equals("InvalidRange") ? cloud.head(name, etag) : new Head(name, cloud.require(answer));
         } finally {
-            room.giveBack();
+            budget.release();
         }
     }
 
     private void byRanges(long from, long lengthBytes) throws RemoteException, IOException {
-        try (TransferPipeline lanes = new TransferPipeline()) {
+        try (TransferPipeline pipeline = new TransferPipeline()) {
             long notedAt = from;
             for (long next = from; next < lengthBytes; next += RANGE_BYTES) {
                 if (next - notedAt >= NOTED_BYTES) {
-                    lanes.await();
+                    pipeline.await();
                     target.force(false);
                     byte[] note = (etag + " " + next + "\n").getBytes(StandardCharsets.US_ASCII);
                     ContentChunker.write(target, lengthBytes, note, 0, note.length);
@@ -77,9 +77,9 @@ record Downloading(Connection cloud, String name, String etag, FileChannel targe
                 }
                 long offset = next;
                 int size = (int) Math.min(RANGE_BYTES, lengthBytes - offset);
-                lanes.add(size, () -> ContentChunker.write(target, offset, range(offset, size), 0, size));
+                pipeline.add(size, () -> ContentChunker.write(target, offset, range(offset, size), 0, size));
             }
-            lanes.await();
+            pipeline.await();
         }
     }
 
@@ -133,17 +133,17 @@ record Downloading(Connection cloud, String name, String etag, FileChannel targe
 
     /** The bytes that are written are those that were hashed, so the file may change meanwhile. */
     private void takeOver(FileChannel similar, Map<String, List<Placed>> missing) throws RemoteException, IOException {
-        ContentChunker cutter = new ContentChunker(similar, similar.size());
-        try (TransferPipeline lanes = new TransferPipeline()) {
-            for (byte[] next = cutter.next(); next.length > 0 && !missing.isEmpty(); next = cutter.next()) {
+        ContentChunker chunker = new ContentChunker(similar, similar.size());
+        try (TransferPipeline pipeline = new TransferPipeline()) {
+            for (byte[] next = chunker.next(); next.length > 0 && !missing.isEmpty(); next = chunker.next()) {
                 byte[] bytes = next;
-                lanes.add(bytes.length, () -> {
+                pipeline.add(bytes.length, () -> {
                     if (missing.remove(Blocks.hash(bytes)) instanceof List<Placed> places) {
                         write(places, bytes, 0, bytes.length);
                     }
                 });
             }
-            lanes.await();
+            pipeline.await();
         }
     }
 
@@ -152,7 +152,7 @@ record Downloading(Connection cloud, String name, String etag, FileChannel targe
         TreeMap<Long, Placed> wanted = new TreeMap<>();
         missing.values().forEach(places -> wanted.put(places.getFirst().offset(), places.getFirst()));
         AtomicBoolean truthful = new AtomicBoolean(true);
-        try (TransferPipeline lanes = new TransferPipeline()) {
+        try (TransferPipeline pipeline = new TransferPipeline()) {
             while (!wanted.isEmpty() && truthful.get()) {
                 List<Placed> run = new ArrayList<>(List.of(wanted.pollFirstEntry().getValue()));
                 long offset = run.getFirst().offset();
@@ -160,7 +160,7 @@ record Downloading(Connection cloud, String name, String etag, FileChannel targe
                     run.add(wanted.remove(run.getLast().end()));
                 }
                 int size = (int) (run.getLast().end() - offset);
-                lanes.add(size, () -> {
+                pipeline.add(size, () -> {
                     byte[] bytes = range(offset, size);
                     for (Placed placed : run) {
                         int at = (int) (placed.offset() - offset);
@@ -172,7 +172,7 @@ record Downloading(Connection cloud, String name, String etag, FileChannel targe
                     }
                 });
             }
-            lanes.await();
+            pipeline.await();
         }
         return truthful.get();
     }

@@ -29,7 +29,7 @@ public record HttpRemote(Connection cloud) implements Remote {
 
     @Override
     public String address() {
-        return cloud.place().toString();
+        return cloud.location().toString();
     }
 
     /**
@@ -47,7 +47,7 @@ public record HttpRemote(Connection cloud) implements Remote {
             answer = created.status() == HttpURLConnection.HTTP_FORBIDDEN ? answer : created;
         }
         if (Refusals.isOfCredential(answer)) {
-            throw new RemoteException(Reason.REFUSED, Refusals.of(answer, cloud.place()).getMessage());
+            throw new RemoteException(Reason.REFUSED, Refusals.of(answer, cloud.location()).getMessage());
         }
         if (answer.code().matches("(Invalid|Unsupported)QueryParameter.*")) {
             throw new RemoteException(Reason.REFUSED, "this cloud cannot tell what has changed in a container; upgrade it first");
@@ -100,7 +100,7 @@ public record HttpRemote(Connection cloud) implements Remote {
     static Optional<String> page(Connection cloud, String beginning, String query, Optional<String> marker,
             Consumer<XmlRecords.Entry> handler) throws RemoteException {
         StorageRequest list =
-                BlobCalls.list("", cloud.place().prefix() + beginning, "", marker.orElse(""), OptionalInt.of(PAGE_BLOBS));
+                BlobCalls.list("", cloud.location().prefix() + beginning, "", marker.orElse(""), OptionalInt.of(PAGE_BLOBS));
         String next = cloud.read(cloud.send(StorageRequest.of("GET", list.resource() + "&" + query)),
                 body -> XmlRecords.read(body, "EnumerationResults", (part, blob) -> handler.accept(blob))).text("NextMarker");
         return Optional.of(next).filter(text -> !text.isEmpty());
@@ -137,11 +137,11 @@ public record HttpRemote(Connection cloud) implements Remote {
         if (upload.length() > Uploading.MAX_SMALL_BYTES) {
             return uploading.large();
         }
-        TransferBudget room = TransferBudget.take((int) upload.length());
+        TransferBudget budget = TransferBudget.take((int) upload.length());
         try {
             return uploading.small();
         } finally {
-            room.giveBack();
+            budget.release();
         }
     }
 
@@ -201,6 +201,6 @@ public record HttpRemote(Connection cloud) implements Remote {
     }
 
     private String prefix() {
-        return cloud.place().prefix();
+        return cloud.location().prefix();
     }
 }

@@ -17,7 +17,7 @@ import java.util.stream.Stream;
  * @param origin scheme, host and port
  * @param containerPath what follows the origin up to the container's name
  */
-public record Link(String origin, String containerPath, RemoteLocation place, String query) {
+public record Link(String origin, String containerPath, RemoteLocation location, String query) {
 
     private static final Pattern FORM = Pattern.compile("(https?://([^/?#@\\s]+))/([^?#]+?)/*\\?([!-~&&[^#]]+)");
 
@@ -42,10 +42,10 @@ public record Link(String origin, String containerPath, RemoteLocation place, St
         String[] names = path.split("/");
         int depth = query.first("sdd") instanceof String number && number.matches("\\d{1,3}") ? Integer.parseInt(number) : 0;
         boolean accountIsHost = names.length - depth < 2 || url.group(2).contains(".blob.");
-        RemoteLocation place = accountIsHost ? RemoteLocation.of(url.group(2).split("[.:]", 2)[0], path)
+        RemoteLocation location = accountIsHost ? RemoteLocation.of(url.group(2).split("[.:]", 2)[0], path)
                 : RemoteLocation.of(names[0], path.substring(names[0].length() + 1));
         String account = accountIsHost ? "" : "/" + PercentCoding.encode(names[0]);
-        return new Link(url.group(1), account + "/" + place.container(), place, url.group(4));
+        return new Link(url.group(1), account + "/" + location.container(), location, url.group(4));
     }
 
     private static boolean isUrl(String text) {
@@ -64,6 +64,6 @@ public record Link(String origin, String containerPath, RemoteLocation place, St
 
     @Override
     public String toString() {
-        return origin + containerPath + "/" + place.prefix();
+        return origin + containerPath + "/" + location.prefix();
     }
 }

@@ -18,7 +18,7 @@ final class Refusals {
                 || answer.areKeysOff();
     }
 
-    static RemoteException of(StorageAnswer answer, RemoteLocation place) {
+    static RemoteException of(StorageAnswer answer, RemoteLocation location) {
         if (isOfCredential(answer)) {
             return of(Reason.UNREACHABLE, "the cloud does not accept the sign-in or link; it may have ended", answer);
         }
@@ -35,8 +35,8 @@ final class Refusals {
             case "CursorExpired" -> of(Reason.CURSOR_EXPIRED, "the cloud no longer has the changes since the last run", answer);
             case "CursorOfOtherHistory", "InvalidCursor" -> of(Reason.OTHER_HISTORY, "the container has another history", answer);
             case "ContainerNotFound" ->
-                    of(Reason.REFUSED, "the account " + place.account() + " has no container " + place.container(), answer);
-            case "AuthorizationPermissionMismatch" -> of(Reason.REFUSED, "your role or link does not allow this in " + place
+                    of(Reason.REFUSED, "the account " + location.account() + " has no container " + location.container(), answer);
+            case "AuthorizationPermissionMismatch" -> of(Reason.REFUSED, "your role or link does not allow this in " + location
                     + "; with the right to read and list, use --only down", answer);
             case "UpgradeNotFinished" -> of(Reason.REFUSED, "sync works once all nodes of the cloud are upgraded", answer);
             case "OutOfRangeInput", "InvalidResourceName" ->

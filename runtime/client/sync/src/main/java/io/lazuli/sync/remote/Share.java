@@ -21,10 +21,10 @@ import java.util.Optional;
  *
  * @param name below the place's prefix, without a slash at its end; empty for the synced folder itself
  */
-public record Share(RemoteLocation place, String name, boolean folder, boolean writable, Instant until) {
+public record Share(RemoteLocation location, String name, boolean folder, boolean writable, Instant until) {
 
     public String signedWithKey(Access access, String key) {
-        return url(access) + "?" + terms().token(place.account(), SigningKey.ofBase64(key));
+        return url(access) + "?" + terms().token(location.account(), SigningKey.ofBase64(key));
     }
 
     /** Signs with a user delegation key. So the link allows no more than its maker may, and ends with that user. */
@@ -32,18 +32,18 @@ public record Share(RemoteLocation place, String name, boolean folder, boolean w
         List<String> accountUrls = access.containerUrls().stream().map(url -> url.substring(0, url.lastIndexOf('/'))).toList();
         byte[] body = ("<KeyInfo><Expiry>" + expiry() + "</Expiry></KeyInfo>").getBytes(StandardCharsets.US_ASCII);
         try (Connection account =
-                new Connection(place, new Access(accountUrls, access.credential(), access.trust(), ""), Optional::empty)) {
+                new Connection(location, new Access(accountUrls, access.credential(), access.trust(), ""), Optional::empty)) {
             StorageAnswer answer = account.send(
                     StorageRequest.of("POST", "/?restype=service&comp=userdelegationkey").withBody(body, body.length));
             if (answer.status() == HttpURLConnection.HTTP_FORBIDDEN) {
                 throw new RemoteException(RemoteException.Reason.REFUSED, "to make links you need a role; an owner gives it with "
-                        + "'lazuli grant user/NAME blob-delegator --scope account/" + place.account() + "'");
+                        + "'lazuli grant user/NAME blob-delegator --scope account/" + location.account() + "'");
             }
             XmlRecords.Entry key = account.read(answer, xml -> XmlRecords.read(xml, "UserDelegationKey", (part, none) -> { }));
             DelegationKey delegation = new DelegationKey(key.text("SignedOid"), key.text("SignedTid"), key.text("SignedStart"),
                     key.text("SignedExpiry"), key.text("SignedService"), key.text("SignedVersion"));
             return url(access) + "?" + new DelegatedSas(terms(), delegation, "")
-                    .tokenByValue(place.account(), SigningKey.ofBase64(key.text("Value")));
+                    .tokenByValue(location.account(), SigningKey.ofBase64(key.text("Value")));
         }
     }
 
@@ -54,13 +54,13 @@ public record Share(RemoteLocation place, String name, boolean folder, boolean w
 
     /** Within the container; empty for all of it. */
     public String path() {
-        return (place.prefix() + name).replaceFirst("/\\z", "");
+        return (location.prefix() + name).replaceFirst("/\\z", "");
     }
 
     private BlobSas terms() {
         String kind = !folder ? "b" : path().isEmpty() ? "c" : "d";
         String depth = kind.equals("d") ? Integer.toString(path().split("/").length) : "";
-        return new BlobSas(kind, place.container(), path(), SharedAccessSignature.DEFAULT_VERSION, permissions(), "", expiry(),
+        return new BlobSas(kind, location.container(), path(), SharedAccessSignature.DEFAULT_VERSION, permissions(), "", expiry(),
                 "", "", "", "", "", depth, BlobSas.ResponseHeaders.NONE);
     }
 

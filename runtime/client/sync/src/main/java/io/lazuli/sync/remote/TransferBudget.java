@@ -20,7 +20,7 @@ record TransferBudget(int bytes) {
         }
     }
 
-    void giveBack() {
+    void release() {
         FREE.release(bytes);
     }
 }

@@ -33,13 +33,13 @@ final class TransferPipeline implements AutoCloseable {
             awaitOldest();
         }
         bytesUnderWay += bytes;
-        TransferBudget room = TransferBudget.take(bytes);
+        TransferBudget budget = TransferBudget.take(bytes);
         begun.add(new Begun(threads.submit(() -> {
             try {
                 step.run();
                 return null;
             } finally {
-                room.giveBack();
+                budget.release();
             }
         }), bytes));
     }

@@ -114,10 +114,10 @@ record Uploading(Connection cloud, String name, Optional<String> expected, Remot
 
     private List<Block> cut(OfBlock handler) throws RemoteException, IOException {
         List<AtomicReference<Block>> blocks = new ArrayList<>();
-        ContentChunker cutter = new ContentChunker(file.content(), file.length());
+        ContentChunker chunker = new ContentChunker(file.content(), file.length());
         long readBytes = 0;
-        try (TransferPipeline lanes = new TransferPipeline()) {
-            for (byte[] next = cutter.next(); next.length > 0; next = cutter.next()) {
+        try (TransferPipeline pipeline = new TransferPipeline()) {
+            for (byte[] next = chunker.next(); next.length > 0; next = chunker.next()) {
                 if (blocks.size() == Blocks.MAX_COUNT) {
                     throw tooLarge();
                 }
@@ -125,12 +125,12 @@ record Uploading(Connection cloud, String name, Optional<String> expected, Remot
                 AtomicReference<Block> block = new AtomicReference<>();
                 blocks.add(block);
                 readBytes += bytes.length;
-                lanes.add(bytes.length, () -> {
+                pipeline.add(bytes.length, () -> {
                     block.set(new Block(Blocks.hash(bytes), bytes.length));
                     handler.accept(block.get().hash(), bytes);
                 });
             }
-            lanes.await();
+            pipeline.await();
         }
         requireAll(readBytes);
         return blocks.stream().map(AtomicReference::get).toList();
@@ -206,7 +206,7 @@ record Uploading(Connection cloud, String name, Optional<String> expected, Remot
         if (answer.isOk()) {
             return new Remote.Blob(Remote.Kind.FILE, new Head(name, answer).etag(), file.length(), file.attributes(), md5);
         }
-        RemoteException refusal = Refusals.of(answer, cloud.place());
+        RemoteException refusal = Refusals.of(answer, cloud.location());
         if (refusal.reason() == Reason.CHANGED) {
             Optional<Head> stored = cloud.head(name).filter(this::looksLikeFile);
             if (stored.isPresent() && same.of(stored.get())) {

@@ -110,7 +110,7 @@ public record Versions(Connection cloud) {
 
     /** The versions that these files had before the cloud moved them. A move from beyond the prefix is not followed. */
     private List<Version> earlier(List<Listed> ofName) throws RemoteException {
-        String prefix = cloud.place().prefix();
+        String prefix = cloud.location().prefix();
         List<Version> found = new ArrayList<>();
         Set<String> followed = new HashSet<>();
         Deque<Listed> open = new ArrayDeque<>(ofName.reversed());
@@ -148,7 +148,7 @@ public record Versions(Connection cloud) {
     private Version version(XmlRecords.Entry blob) {
         String id = blob.text("VersionId");
         Instant written = id.isEmpty() ? HttpRemote.time(blob, "Last-Modified") : Instant.parse(id);
-        return new Version(blob.text("Name").substring(cloud.place().prefix().length()), id,
+        return new Version(blob.text("Name").substring(cloud.location().prefix().length()), id,
                 id.isEmpty() || blob.text("IsCurrentVersion").equals("true"), HttpRemote.etag(blob),
                 Long.parseLong(blob.text("Content-Length")), written, HttpRemote.time(blob, "Creation-Time"),
                 Optional.ofNullable(blob.fields().get("ReplacedTime")).map(Instant::parse),

@@ -52,8 +52,8 @@ class ContentChunkerTest {
         List<Block> blocks = new ArrayList<>();
         ByteArrayOutputStream joined = new ByteArrayOutputStream();
         try (FileChannel file = FileChannel.open(Files.write(directory.resolve("file"), bytes))) {
-            ContentChunker cutter = new ContentChunker(file, bytes.length + bytes.length % 2);
-            for (byte[] block = cutter.next(); block.length > 0; block = cutter.next()) {
+            ContentChunker chunker = new ContentChunker(file, bytes.length + bytes.length % 2);
+            for (byte[] block = chunker.next(); block.length > 0; block = chunker.next()) {
                 blocks.add(new Block(Blocks.hash(block), block.length));
                 joined.write(block);
             }

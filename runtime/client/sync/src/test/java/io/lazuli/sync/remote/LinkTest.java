@@ -46,9 +46,9 @@ class LinkTest {
         }
     }
 
-    private static void assertPlace(String place, String containerUrl, String text) {
+    private static void assertPlace(String location, String containerUrl, String text) {
         Link link = Link.parse(text);
-        assertEquals(place, link.place().toString());
+        assertEquals(location, link.location().toString());
         assertEquals(List.of(containerUrl), link.access(List.of(), Trust.PUBLIC_ROOTS).containerUrls());
     }
 }

@@ -108,7 +108,7 @@ public interface FabricService {
 
     CompletionStage<DeploymentInfo> deployment(String name);
 
-    /** Of the deployments with a setback, a queue or a scale rule. It needs the format level {@code APPLICATIONS}. */
+    /** Of the deployments with a problem, a queue or a scale rule. It needs the format level {@code APPLICATIONS}. */
     CompletionStage<List<Work>> work();
 
     /**

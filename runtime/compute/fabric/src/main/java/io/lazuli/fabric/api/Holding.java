@@ -10,7 +10,7 @@ import io.lazuli.host.Tenancy;
  */
 public record Holding(String name, Tenancy tenancy, ClaimState standing, int instances, long memoryMib, boolean runsInNode) {
 
-    /** How the project has the name. */
+    /** The state of the project's claim on the name. */
     public enum ClaimState {
         /** A deploy or a move to the project is under way. */
         ARRIVING,

@@ -34,10 +34,10 @@ final class Balance {
 
     private final Spread spread = new Spread();
     private final Map<NodeId, ComputeNode> nodes = new TreeMap<>();
-    private final CapacityLedger room;
+    private final CapacityLedger ledger;
 
-    private Balance(Map<InstanceKey, NodeId> placement, Collection<ComputeNode> all, CapacityLedger room) {
-        this.room = room;
+    private Balance(Map<InstanceKey, NodeId> placement, Collection<ComputeNode> all, CapacityLedger ledger) {
+        this.ledger = ledger;
         all.stream().filter(node -> node.presence() == Presence.AVAILABLE).forEach(node -> nodes.put(node.node(), node));
         placement.forEach((key, node) -> {
             if (nodes.containsKey(node)) {
@@ -52,8 +52,8 @@ final class Balance {
      * @param instances one copy of each instance that is to be looked at
      */
     static List<Move> moves(
-            Collection<InstanceSpec> instances, Map<InstanceKey, NodeId> placement, Collection<ComputeNode> nodes, CapacityLedger room) {
-        Balance balance = new Balance(placement, nodes, room);
+            Collection<InstanceSpec> instances, Map<InstanceKey, NodeId> placement, Collection<ComputeNode> nodes, CapacityLedger ledger) {
+        Balance balance = new Balance(placement, nodes, ledger);
         Map<String, Map<NodeId, List<InstanceSpec>>> byRole = new HashMap<>();
         instances.stream().filter(spec -> placement.containsKey(spec.key())).sorted(Comparator.comparing(InstanceSpec::key))
                 .forEach(spec -> byRole.computeIfAbsent(roleOf(spec.key()), role -> new HashMap<>())
@@ -103,13 +103,13 @@ final class Balance {
     }
 
     private Optional<Move> move(InstanceSpec spec, ComputeNode from, ComputeNode to) {
-        Colocation here = spread.crowd(spec.key(), from);
-        Colocation there = spread.crowd(spec.key(), to);
+        Colocation here = spread.colocation(spec.key(), from);
+        Colocation there = spread.colocation(spec.key(), to);
         Colocation itself = new Colocation(from.faultDomain().equals(to.faultDomain()) ? 0 : 1, 1, 1);
         Colocation gain = here.minus(there).minus(itself);
         if (gain.compareTo(Colocation.NONE) <= 0 || !spread.hasFreePlace(to)
                 || (spec.tenancy().sandbox() && !to.sandboxProblem().isEmpty())
-                || !room.fits(to.node(), List.of(Need.of(spec)))) {
+                || !ledger.fits(to.node(), List.of(Need.of(spec)))) {
             return Optional.empty();
         }
         String source = from.node().value();

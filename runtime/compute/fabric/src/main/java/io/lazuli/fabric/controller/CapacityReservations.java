@@ -75,17 +75,17 @@ final class CapacityReservations {
                     .forEach(status -> present.computeIfAbsent(node, any -> new HashSet<>()).add(status.copy()));
         });
         desired.forEach(spec -> specs.put(spec.copy(), spec));
-        CapacityLedger room = new CapacityLedger(capacities,
+        CapacityLedger ledger = new CapacityLedger(capacities,
                 deployments.values().stream().allMatch(state -> claims.containsKey(state.name()) || !hasSizedJob(state)));
         Set<CopyId> all = new HashSet<>();
         present.forEach((node, copies) -> copies.forEach(copy -> {
             all.add(copy);
-            room.found(node, spec(copy).map(Need::of).orElseGet(() -> guess(copy, deployments.get(copy.key().deployment()))));
+            ledger.found(node, spec(copy).map(Need::of).orElseGet(() -> guess(copy, deployments.get(copy.key().deployment()))));
         }));
         specs.keySet().retainAll(all);
         claims.values().stream().flatMap(List::stream).forEach(claim -> claim.node()
-                .or(() -> Optional.ofNullable(grants.get(claim.run()))).ifPresent(node -> room.take(node, needs(claim))));
-        return room;
+                .or(() -> Optional.ofNullable(grants.get(claim.run()))).ifPresent(node -> ledger.take(node, needs(claim))));
+        return ledger;
     }
 
     private static boolean hasSizedJob(DeploymentState state) {
@@ -100,8 +100,8 @@ final class CapacityReservations {
                 .orElse(new Need(copy, true, Amount.ZERO));
     }
 
-    /** Reserves capacity for the waiting runs, each on the node with the most free memory. @param room has all instances */
-    void grant(CapacityLedger room, List<ComputeNode> nodes, Map<String, DeploymentState> deployments) {
+    /** Reserves capacity for the waiting runs, each on the node with the most free memory. @param ledger has all instances */
+    void grant(CapacityLedger ledger, List<ComputeNode> nodes, Map<String, DeploymentState> deployments) {
         Map<InstanceKey, NodeId> before = Map.copyOf(grants);
         grants.clear();
         refusals.clear();
@@ -112,12 +112,12 @@ final class CapacityReservations {
             List<ComputeNode> able = open.stream().filter(node -> !sandboxed || node.sandboxProblem().isEmpty()).toList();
             List<NodeId> choice = (able.isEmpty() ? open : able).stream().map(ComputeNode::node).toList();
             Optional<NodeId> node = Optional.ofNullable(before.get(claim.run())).filter(choice::contains).or(() -> choice.stream()
-                    .filter(one -> room.fits(one, needs(claim))).max(Comparator.comparingLong(room::freeMemoryMib)));
+                    .filter(one -> ledger.fits(one, needs(claim))).max(Comparator.comparingLong(ledger::freeMemoryMib)));
             if (node.isPresent()) {
                 grants.put(claim.run(), node.get());
-                room.take(node.get(), needs(claim));
+                ledger.take(node.get(), needs(claim));
             } else if (!choice.isEmpty()) {
-                refusals.put(claim.run(), room.lack(choice, needs(claim)));
+                refusals.put(claim.run(), ledger.lack(choice, needs(claim)));
             }
         });
     }

@@ -40,11 +40,11 @@ final class Evacuation {
         return plan(desired, placement, nodes, reports, CapacityLedger.unlimited(), Map.of());
     }
 
-    /** @param room has what the instances with destinations need there; it is not changed */
+    /** @param ledger has what the instances with destinations need there; it is not changed */
     static Plan plan(
             List<InstanceSpec> desired, Map<InstanceKey, NodeId> placement, List<ComputeNode> nodes,
-            Map<NodeId, NodeReport> reports, CapacityLedger room, Map<InstanceKey, NodeId> destinations) {
-        Plan plan = move(desired, placement, nodes, reports, room, destinations);
+            Map<NodeId, NodeReport> reports, CapacityLedger ledger, Map<InstanceKey, NodeId> destinations) {
+        Plan plan = move(desired, placement, nodes, reports, ledger, destinations);
         if (plan.cramped().isEmpty()) {
             return plan;
         }
@@ -57,9 +57,9 @@ final class Evacuation {
                 .filter(key -> !bound.contains(key) && answering.contains(plan.placement().get(key))).collect(Collectors.toSet());
         Map<InstanceKey, NodeId> others = new HashMap<>(plan.placement());
         others.keySet().removeAll(outgrown);
-        Map<InstanceKey, NodeId> found = Reconciler.plan(desired, others, nodes, room).placement();
+        Map<InstanceKey, NodeId> found = Reconciler.plan(desired, others, nodes, ledger).placement();
         Map<InstanceKey, NodeId> more = new HashMap<>(destinations);
-        CapacityLedger reserved = room.copy();
+        CapacityLedger reserved = ledger.copy();
         for (InstanceSpec spec : desired) {
             if (outgrown.contains(spec.key()) && found.containsKey(spec.key())) {
                 more.put(spec.key(), found.get(spec.key()));
@@ -71,7 +71,7 @@ final class Evacuation {
 
     private static Plan move(
             List<InstanceSpec> desired, Map<InstanceKey, NodeId> placement, List<ComputeNode> nodes,
-            Map<NodeId, NodeReport> reports, CapacityLedger room, Map<InstanceKey, NodeId> destinations) {
+            Map<NodeId, NodeReport> reports, CapacityLedger ledger, Map<InstanceKey, NodeId> destinations) {
         // Only a report that knows of the drain surely lists all that the node was told to start before.
         Set<NodeId> emptying = nodes.stream().filter(node -> node.presence() == Presence.DRAINING).map(ComputeNode::node)
                 .filter(node -> reports.containsKey(node) && (reports.get(node).drained() || reports.get(node).leaving()))
@@ -87,7 +87,7 @@ final class Evacuation {
             if (from == null || to == null || from.equals(to)) {
                 continue;
             }
-            if (!spec.kind().overlaps() && room.mayRun(from, spec.key())) {
+            if (!spec.kind().overlaps() && ledger.mayRun(from, spec.key())) {
                 stopping.add(spec.copy());
             } else {
                 current.put(spec.key(), to);
@@ -95,7 +95,7 @@ final class Evacuation {
         }
         Map<InstanceKey, NodeId> kept = new HashMap<>(current);
         kept.values().removeAll(emptying);
-        Plan moved = Reconciler.plan(desired, kept, nodes, room);
+        Plan moved = Reconciler.plan(desired, kept, nodes, ledger);
 
         Set<CopyId> web = desired.stream().filter(spec -> spec.kind().overlaps()).map(InstanceSpec::copy)
                 .collect(Collectors.toSet());
@@ -115,7 +115,7 @@ final class Evacuation {
                 stopping.add(spec.copy());
             }
         }
-        Plan plan = emptying.isEmpty() ? moved : Reconciler.plan(desired, kept, nodes, room);
+        Plan plan = emptying.isEmpty() ? moved : Reconciler.plan(desired, kept, nodes, ledger);
 
         Map<CopyId, InstanceSpec> awaited = awaitedWebInstances(desired, plan.placement(), reports);
         SortedMap<NodeId, List<InstanceSpec>> assignments = new TreeMap<>();

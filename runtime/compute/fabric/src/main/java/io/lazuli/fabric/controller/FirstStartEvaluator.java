@@ -21,14 +21,14 @@ record FirstStartEvaluator(long defaultStartTimeoutMillis) {
     static final long MIN_READY_MILLIS = 30_000;
 
     /** @param nowMillis epoch milliseconds */
-    Optional<DeploymentRequest> judge(DeploymentState state, Function<InstanceSpec, CopyObservation> sightings, long nowMillis) {
+    Optional<DeploymentRequest> judge(DeploymentState state, Function<InstanceSpec, CopyObservation> observations, long nowMillis) {
         return state.versions().unjudgedFirst()
-                .flatMap(first -> first.error().isEmpty() ? failure(state, sightings, nowMillis)
-                        : Optional.of("").filter(none -> hasComeUp(state.desiredInstances(), sightings, nowMillis)))
+                .flatMap(first -> first.error().isEmpty() ? failure(state, observations, nowMillis)
+                        : Optional.of("").filter(none -> hasComeUp(state.desiredInstances(), observations, nowMillis)))
                 .map(error -> new DeploymentRequest.NoteFirstStart(state.revision(), error));
     }
 
-    private Optional<String> failure(DeploymentState state, Function<InstanceSpec, CopyObservation> sightings, long nowMillis) {
+    private Optional<String> failure(DeploymentState state, Function<InstanceSpec, CopyObservation> observations, long nowMillis) {
         // A later failure is not a failed start.
         long startMillis = UpdateEvaluator.MAX_UNSTARTED_MILLIS + state.roles().stream()
                 .mapToLong(role -> role.options().startTimeoutMillis()).reduce(defaultStartTimeoutMillis, Math::max);
@@ -37,7 +37,7 @@ record FirstStartEvaluator(long defaultStartTimeoutMillis) {
         }
         return state.desiredCopies().stream().filter(copy -> copy.use() == DesiredCopy.Use.PRIMARY)
                 .flatMap(copy -> (copy.isBarred() ? Optional.of(copy.endedNodes().getLast().deed())
-                        : sightings.apply(copy.spec()).status().filter(FirstStartEvaluator::hasNeverRun)
+                        : observations.apply(copy.spec()).status().filter(FirstStartEvaluator::hasNeverRun)
                                 .map(status -> "has failed: " + status.lastError()))
                         .map(what -> copy.spec().key().role() + "/" + copy.spec().key().index() + " " + what).stream())
                 .findFirst();
@@ -50,8 +50,8 @@ record FirstStartEvaluator(long defaultStartTimeoutMillis) {
         return givenUp && (status.failures() == 0 || status.failures() >= status.restartCount());
     }
 
-    private static boolean hasComeUp(List<InstanceSpec> instances, Function<InstanceSpec, CopyObservation> sightings, long nowMillis) {
-        return !instances.isEmpty() && instances.stream().allMatch(spec -> sightings.apply(spec).status()
+    private static boolean hasComeUp(List<InstanceSpec> instances, Function<InstanceSpec, CopyObservation> observations, long nowMillis) {
+        return !instances.isEmpty() && instances.stream().allMatch(spec -> observations.apply(spec).status()
                 .filter(status -> status.state() == InstanceState.READY)
                 .filter(status -> nowMillis - status.sinceMillis() >= MIN_READY_MILLIS).isPresent());
     }

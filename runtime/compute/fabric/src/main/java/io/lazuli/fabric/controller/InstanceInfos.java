@@ -32,9 +32,9 @@ final class InstanceInfos {
 
     /** Desired copies and those that still stop, in the order of keys. Of one key the desired ones come first. */
     static List<InstanceInfo> of(
-            List<DesiredCopy> copies, Function<InstanceSpec, CopyObservation> sightings, Collection<NodeReport> reports) {
+            List<DesiredCopy> copies, Function<InstanceSpec, CopyObservation> observations, Collection<NodeReport> reports) {
         Map<CopyId, CopyObservation> seen = new HashMap<>();
-        copies.forEach(copy -> seen.put(copy.spec().copy(), sightings.apply(copy.spec())));
+        copies.forEach(copy -> seen.put(copy.spec().copy(), observations.apply(copy.spec())));
         Map<InstanceKey, List<Reported>> surplus = reports.stream()
                 .flatMap(report -> report.instances().stream().map(status -> new Reported(report.node(), status)))
                 .filter(one -> one.status().state() != InstanceState.STOPPED)
@@ -64,20 +64,20 @@ final class InstanceInfos {
     }
 
     /** A copy that waits for its predecessor to stop is shown as that one, unless that has a line of its own. */
-    private static InstanceInfo info(DesiredCopy copy, CopyObservation sighting, List<Reported> others) {
+    private static InstanceInfo info(DesiredCopy copy, CopyObservation observation, List<Reported> others) {
         InstanceKey key = copy.spec().key();
         if (copy.isBarred()) {
             return new InstanceInfo(key, Optional.empty(), Optional.empty(), InstancePhase.FAILED, 0,
                     copy.endedNodes().getLast().atMillis(), EndedNode.reason(copy.endedNodes()));
         }
-        if (sighting.node().isEmpty()) {
-            return new InstanceInfo(key, Optional.empty(), Optional.empty(), InstancePhase.PENDING, 0, 0, sighting.whyUnplaced());
+        if (observation.node().isEmpty()) {
+            return new InstanceInfo(key, Optional.empty(), Optional.empty(), InstancePhase.PENDING, 0, 0, observation.whyUnplaced());
         }
-        NodeId node = sighting.node().get();
-        Optional<InstanceStatus> shown = sighting.status().or(() -> others.stream()
+        NodeId node = observation.node().get();
+        Optional<InstanceStatus> shown = observation.status().or(() -> others.stream()
                 .filter(other -> other.node().equals(node) && other.status().port() == 0).map(Reported::status).findFirst());
-        InstancePhase phase = !sighting.reachable() ? InstancePhase.UNREACHABLE
-                : sighting.status().map(status -> InstancePhase.valueOf(status.state().name()))
+        InstancePhase phase = !observation.reachable() ? InstancePhase.UNREACHABLE
+                : observation.status().map(status -> InstancePhase.valueOf(status.state().name()))
                         .orElse(shown.isPresent() ? InstancePhase.STOPPING : InstancePhase.STARTING);
         return shown.map(status -> info(status, node, phase))
                 .orElseGet(() -> new InstanceInfo(key, Optional.of(node.value()), Optional.empty(), phase, 0, 0, ""));

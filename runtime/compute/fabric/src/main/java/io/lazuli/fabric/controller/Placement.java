@@ -46,10 +46,10 @@ public final class Placement {
         return place(desired, sandboxed, kept, nodes, CapacityLedger.unlimited(), key -> List.of());
     }
 
-    /** @param room has what is kept, and is given what is placed */
+    /** @param ledger has what is kept, and is given what is placed */
     static Result place(
             SortedSet<InstanceKey> desired, Set<InstanceKey> sandboxed, Map<InstanceKey, NodeId> kept,
-            Collection<ComputeNode> nodes, CapacityLedger room, Function<InstanceKey, List<Need>> needs) {
+            Collection<ComputeNode> nodes, CapacityLedger ledger, Function<InstanceKey, List<Need>> needs) {
         BiPredicate<InstanceKey, ComputeNode> suits = (key, node) -> node.sandboxProblem().isEmpty() || !sandboxed.contains(key);
         Spread spread = new Spread();
         Map<InstanceKey, NodeId> placed = new TreeMap<>();
@@ -72,15 +72,15 @@ public final class Placement {
                 List<ComputeNode> suitable = candidates.stream().filter(node -> suits.test(key, node)).toList();
                 List<ComputeNode> open = suitable.stream().filter(spread::hasFreePlace).toList();
                 List<Need> copies = needs.apply(key);
-                Optional<ComputeNode> best = open.stream().filter(node -> room.fits(node.node(), copies))
-                        .min(Comparator.comparing((ComputeNode node) -> spread.crowd(key, node))
+                Optional<ComputeNode> best = open.stream().filter(node -> ledger.fits(node.node(), copies))
+                        .min(Comparator.comparing((ComputeNode node) -> spread.colocation(key, node))
                                 .thenComparing(ComputeNode::node));
                 if (best.isPresent()) {
                     placed.put(key, best.get().node());
                     spread.add(key, best.get());
-                    room.take(best.get().node(), copies);
+                    ledger.take(best.get().node(), copies);
                 } else if (!open.isEmpty()) {
-                    unplaced.put(key, room.lack(open.stream().map(ComputeNode::node).toList(), copies));
+                    unplaced.put(key, ledger.lack(open.stream().map(ComputeNode::node).toList(), copies));
                 } else {
                     unplaced.put(key, suitable.size() == candidates.size()
                             ? reason(candidates, nodes) : withoutSandbox(candidates, suitable.isEmpty()));
@@ -101,9 +101,9 @@ public final class Placement {
         if (candidates.isEmpty() && nodes.stream().anyMatch(node -> node.presence() == Presence.DRAINING)) {
             return "all compute nodes that are up are drained or stopping; 'lazuli node resume NAME' ends a drain";
         }
-        int room = candidates.stream().mapToInt(ComputeNode::maxInstances).sum();
+        int slots = candidates.stream().mapToInt(ComputeNode::maxInstances).sum();
         return candidates.isEmpty() ? "no node with the role 'compute' is up"
-                : InstanceInfo.NO_PLACE + "the compute nodes that are up (" + candidates.size() + ") run " + room
+                : InstanceInfo.NO_PLACE + "the compute nodes that are up (" + candidates.size() + ") run " + slots
                         + " instances, which is their limit; add a node or scale down";
     }
 

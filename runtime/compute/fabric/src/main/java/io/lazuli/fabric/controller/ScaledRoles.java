@@ -56,12 +56,12 @@ final class ScaledRoles {
         int failing = 0;
         long newestReadyMillis = 0;
         for (InstanceSpec spec : state.desiredInstances().stream().filter(one -> one.key().role().equals(role.name())).toList()) {
-            CopyObservation sighting = fleet.sighting(spec);
-            Optional<InstanceStatus> status = sighting.status().filter(known -> sighting.reachable());
+            CopyObservation observation = fleet.sighting(spec);
+            Optional<InstanceStatus> status = observation.status().filter(known -> observation.reachable());
             if (status.filter(known -> known.state() == InstanceState.READY && !fails(known)).isPresent()) {
                 ready.add(spec.copy());
                 newestReadyMillis = Math.max(newestReadyMillis, status.get().sinceMillis());
-            } else if (sighting.node().isEmpty() || status.filter(this::fails).isPresent()) {
+            } else if (observation.node().isEmpty() || status.filter(this::fails).isPresent()) {
                 failing++;
             }
         }

@@ -39,7 +39,7 @@ final class Spread {
         total.merge(node.node(), 1, Integer::sum);
     }
 
-    Colocation crowd(InstanceKey key, ComputeNode node) {
+    Colocation colocation(InstanceKey key, ComputeNode node) {
         return new Colocation(byFaultDomain.getOrDefault(new RoleAt(key.deployment(), key.role(), node.faultDomain()), 0),
                 byNode.getOrDefault(new RoleAt(key.deployment(), key.role(), node.node().value()), 0),
                 total.getOrDefault(node.node(), 0));

@@ -25,7 +25,7 @@ final class UpdateDriver {
     private final Clock clock;
     private final FormatLevel level;
     private final long startTimeoutMillis;
-    private final Map<String, UpdateEvaluator> judges = new HashMap<>();
+    private final Map<String, UpdateEvaluator> evaluators = new HashMap<>();
     private final Set<String> asked = new HashSet<>();
 
     UpdateDriver(Fleet fleet, DeploymentReader reader, Clock clock, Config config, FormatLevel level) {
@@ -39,9 +39,9 @@ final class UpdateDriver {
     /** @return whether it wants to be called again after {@link #TICK} */
     boolean drive() {
         List<DeploymentState> updating = fleet.deploymentsBeingUpdated();
-        judges.keySet().retainAll(updating.stream().map(DeploymentState::name).collect(Collectors.toSet()));
+        evaluators.keySet().retainAll(updating.stream().map(DeploymentState::name).collect(Collectors.toSet()));
         for (DeploymentState state : updating) {
-            Optional<DeploymentRequest> request = judges
+            Optional<DeploymentRequest> request = evaluators
                     .computeIfAbsent(state.name(), name -> new UpdateEvaluator(startTimeoutMillis))
                     .judge(state, fleet::sighting, TimeUnit.NANOSECONDS.toMillis(clock.nanos()));
             request.ifPresent(decided -> ask(state.name(), decided));
@@ -52,9 +52,9 @@ final class UpdateDriver {
     /** To be called when nodes have reported, and now and then. */
     void noteFirstStarts() {
         if (level.hasReached(FormatLevel.APPLICATIONS)) {
-            FirstStartEvaluator judge = new FirstStartEvaluator(startTimeoutMillis);
+            FirstStartEvaluator evaluator = new FirstStartEvaluator(startTimeoutMillis);
             fleet.deployments().forEach(state ->
-                    judge.judge(state, fleet::sighting, clock.epochMillis()).ifPresent(note -> ask(state.name(), note)));
+                    evaluator.judge(state, fleet::sighting, clock.epochMillis()).ifPresent(note -> ask(state.name(), note)));
         }
     }
 

@@ -87,7 +87,7 @@ final class UpdateEvaluator {
      * @param nowMillis of a monotonic clock
      * @return what to ask the deployment, if anything
      */
-    Optional<DeploymentRequest> judge(DeploymentState state, Function<InstanceSpec, CopyObservation> sightings, long nowMillis) {
+    Optional<DeploymentRequest> judge(DeploymentState state, Function<InstanceSpec, CopyObservation> observations, long nowMillis) {
         Update update = state.update().orElseThrow();
         if (revision != state.revision()) {
             revision = state.revision();
@@ -95,7 +95,7 @@ final class UpdateEvaluator {
             watches.keySet().retainAll(watched.stream().map(copy -> copy.spec().copy()).collect(Collectors.toSet()));
         }
         List<Verdict> verdicts =
-                watched.stream().map(copy -> verdict(copy, sightings.apply(copy.spec()), update, nowMillis)).toList();
+                watched.stream().map(copy -> verdict(copy, observations.apply(copy.spec()), update, nowMillis)).toList();
         long stepMillis = step.millis(List.of(update.target().number(), update.stage(), update.step()), nowMillis);
         Optional<Verdict> bad = verdicts.stream().filter(verdict -> verdict.health() == Health.BAD).findFirst();
         // During a rollback nothing better is left, so a bad old copy does not hold the others up.
@@ -110,16 +110,16 @@ final class UpdateEvaluator {
         return done ? Optional.of(new DeploymentRequest.AdvanceUpdate(state.revision())) : Optional.empty();
     }
 
-    private Verdict verdict(DesiredCopy copy, CopyObservation sighting, Update update, long nowMillis) {
+    private Verdict verdict(DesiredCopy copy, CopyObservation observation, Update update, long nowMillis) {
         if (copy.isBarred() || (!copy.endedNodes().isEmpty() && update.stage() != UpdateStage.REVERTING)) {
             return bad(copy, copy.endedNodes().getLast().deed(), "");
         }
         Watch watch = watches.computeIfAbsent(copy.spec().copy(), id -> new Watch());
-        Optional<InstanceStatus> run = sighting.status().filter(status -> sighting.reachable() && hasRun(status));
+        Optional<InstanceStatus> run = observation.status().filter(status -> observation.reachable() && hasRun(status));
         long stateMillis = watch.state.millis(run.map(
-                status -> List.of(sighting.node(), status.state(), status.restartCount(), status.sinceMillis())), nowMillis);
+                status -> List.of(observation.node(), status.state(), status.restartCount(), status.sinceMillis())), nowMillis);
         boolean healthy = run.filter(status -> isHealthy(status, stateMillis, update)).isPresent();
-        long healthMillis = watch.health.millis(run.map(status -> List.of(sighting.node(), healthy)), nowMillis);
+        long healthMillis = watch.health.millis(run.map(status -> List.of(observation.node(), healthy)), nowMillis);
         if (healthy) {
             provenRoles.add(roleOf(copy));
         }
@@ -129,17 +129,17 @@ final class UpdateEvaluator {
             long provingMillis = watch.wasReady ? provingMillis(run.get(), update) : 0;
             return healthy ? Verdict.HEALTHY : ofUnproven(copy, run.get(), healthMillis - provingMillis, update.policy());
         }
-        if (sighting.node().isEmpty() && healthMillis >= MAX_UNPLACED_MILLIS
+        if (observation.node().isEmpty() && healthMillis >= MAX_UNPLACED_MILLIS
                 && (update.stage() == UpdateStage.REVERTING || provenRoles.contains(roleOf(copy)))) {
             return Verdict.UNPLACED;
         }
-        if (sighting.whyUnplaced().startsWith(InstanceInfo.NO_ROOM)
+        if (observation.whyUnplaced().startsWith(InstanceInfo.NO_ROOM)
                 && healthMillis >= MAX_WITHOUT_ROOM_MILLIS + copy.spec().stopTimeoutMillis()) {
-            return bad(copy, "could not be started", sighting.whyUnplaced());
+            return bad(copy, "could not be started", observation.whyUnplaced());
         }
         return healthMillis < MAX_UNSTARTED_MILLIS ? Verdict.UNDECIDED
                 : bad(copy, "could not be started within " + MAX_UNSTARTED_MILLIS / 1_000 + " s",
-                        sighting.status().map(InstanceStatus::lastError).orElse(sighting.whyUnplaced()));
+                        observation.status().map(InstanceStatus::lastError).orElse(observation.whyUnplaced()));
     }
 
     private static String roleOf(DesiredCopy copy) {

@@ -35,19 +35,19 @@ public final class ProjectAssignment {
 
     /** As {@link DeploymentState#decide}, if the preconditions hold. */
     public static Outcome decide(
-            DeploymentState state, DeploymentRequest request, DeploymentPreconditions terms, int maxInstancesPerRole, long nowMillis) {
+            DeploymentState state, DeploymentRequest request, DeploymentPreconditions preconditions, int maxInstancesPerRole, long nowMillis) {
         Optional<String> owner = state.tenure().project();
-        if (isForeign(state, terms.project())) {
+        if (isForeign(state, preconditions.project())) {
             return Outcome.refuse(FabricErrorCode.OTHER_PROJECT, textOfForeign(state.name()));
         }
         List<DeploymentEvent> events = new ArrayList<>();
         DeploymentState owned = state;
         if (creates(state, request)) {
-            if (owner.isPresent() && !owner.get().equals(terms.tenancy().project())) {
+            if (owner.isPresent() && !owner.get().equals(preconditions.tenancy().project())) {
                 return Outcome.refuse(FabricErrorCode.OTHER_PROJECT, textOfKept(state.name(), owner.get()));
             }
-            if (!terms.tenancy().equals(state.tenancy())) {
-                events.add(new TenancyChanged(terms.tenancy(), nowMillis));
+            if (!preconditions.tenancy().equals(state.tenancy())) {
+                events.add(new TenancyChanged(preconditions.tenancy(), nowMillis));
                 owned = state.apply(events.getFirst());
             }
         }
@@ -55,7 +55,7 @@ public final class ProjectAssignment {
         if (decision.event().isEmpty()) {
             return new Outcome(List.of(), decision.refusal());
         }
-        if (terms.revision().filter(admitted -> admitted != state.revision()).isPresent()) {
+        if (preconditions.revision().filter(admitted -> admitted != state.revision()).isPresent()) {
             return Outcome.refuse(FabricErrorCode.UNAVAILABLE, "'" + state.name() + "' has changed in this moment; try again");
         }
         events.add(decision.event().get());

@@ -31,7 +31,7 @@ public final class ClusterJobService implements JobService {
     private final IntSupplier formatLevel;
     private final BiFunction<String, JobRequest, CompletionStage<JobReply>> books;
 
-    /** The function asks the book of a deployment once. */
+    /** The function asks the coordinator of a deployment once. */
     public ClusterJobService(
             FabricAsking asking, Duration askTimeout, IntSupplier formatLevel,
             BiFunction<String, JobRequest, CompletionStage<JobReply>> books) {

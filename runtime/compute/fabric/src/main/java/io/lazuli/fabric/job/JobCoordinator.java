@@ -55,20 +55,20 @@ final class JobCoordinator extends EventSourcedBehavior<JobCoordinator.Command, 
     private final TimerScheduler<Command> timers;
     private final Supplier<JobView> views;
     private final Consumer<JobCoordinatorState> stored;
-    private final JobCoordinators.Dependencies surroundings;
+    private final JobCoordinators.Dependencies dependencies;
     private final Map<NodeId, Integer> missingTicks = new HashMap<>();
     /** Nodes that were asked whether they take a run, and have not answered. */
     private final Set<NodeId> candidates = new HashSet<>();
 
     private JobCoordinator(
             ActorContext<Command> context, TimerScheduler<Command> timers, Supplier<JobView> views,
-            Consumer<JobCoordinatorState> stored, JobCoordinators.Dependencies surroundings) {
+            Consumer<JobCoordinatorState> stored, JobCoordinators.Dependencies dependencies) {
         super(PersistenceId.of("jobs", views.get().name()), RESTART);
         this.context = context;
         this.timers = timers;
         this.views = views;
         this.stored = stored;
-        this.surroundings = surroundings;
+        this.dependencies = dependencies;
     }
 
     /**
@@ -76,10 +76,10 @@ final class JobCoordinator extends EventSourcedBehavior<JobCoordinator.Command, 
      *
      * @param stored is given the state after each decision, once it is durable
      */
-    static Behavior<Command> create(Supplier<JobView> views, Consumer<JobCoordinatorState> stored, JobCoordinators.Dependencies surroundings) {
-        Behavior<Command> book = Behaviors.setup(
-                context -> Behaviors.withTimers(timers -> new JobCoordinator(context, timers, views, stored, surroundings)));
-        return Behaviors.supervise(book).onFailure(RESTART);
+    static Behavior<Command> create(Supplier<JobView> views, Consumer<JobCoordinatorState> stored, JobCoordinators.Dependencies dependencies) {
+        Behavior<Command> coordinator = Behaviors.setup(
+                context -> Behaviors.withTimers(timers -> new JobCoordinator(context, timers, views, stored, dependencies)));
+        return Behaviors.supervise(coordinator).onFailure(RESTART);
     }
 
     @Override
@@ -116,7 +116,7 @@ final class JobCoordinator extends EventSourcedBehavior<JobCoordinator.Command, 
         if (before.epoch() > view.cloud().epoch()) {
             return Effect().none();
         }
-        long nowMillis = surroundings.clock().epochMillis();
+        long nowMillis = dependencies.clock().epochMillis();
         JobPlanner planner = new JobPlanner(before, view, nowMillis);
         if (command instanceof Reported reported) {
             planner.hear(reported.report());
@@ -137,7 +137,7 @@ final class JobCoordinator extends EventSourcedBehavior<JobCoordinator.Command, 
             boolean busy = view.deployment().migrating().isPresent()
                     || !after.cursors().isEmpty() || after.active().findAny().isPresent();
             if (busy && !timers.isTimerActive(Wake.TICK)) {
-                timers.startSingleTimer(Wake.TICK, surroundings.tick());
+                timers.startSingleTimer(Wake.TICK, dependencies.tick());
             }
         });
     }
@@ -164,14 +164,14 @@ final class JobCoordinator extends EventSourcedBehavior<JobCoordinator.Command, 
     private void tellNodes(JobCoordinatorState before, JobCoordinatorState after, JobView view) {
         Set<NodeId> nodes = new HashSet<>(before.busyNodes());
         nodes.addAll(after.busyNodes());
-        List<NodeId> open = after.active().filter(run -> run.isStartable(surroundings.clock().epochMillis()))
+        List<NodeId> open = after.active().filter(run -> run.isStartable(dependencies.clock().epochMillis()))
                 .flatMap(run -> view.openNodes(run).stream()).distinct().toList();
         if (open.isEmpty()) {
             candidates.clear();
         } else {
             List<NodeId> unasked = open.stream().filter(node -> !candidates.contains(node)).toList();
             List<NodeId> choice = unasked.isEmpty() ? open : unasked;
-            NodeId candidate = choice.get(surroundings.random().nextInt(choice.size()));
+            NodeId candidate = choice.get(dependencies.random().nextInt(choice.size()));
             candidates.add(candidate);
             nodes.add(candidate);
         }
@@ -186,10 +186,10 @@ final class JobCoordinator extends EventSourcedBehavior<JobCoordinator.Command, 
 
     private void tellController(JobCoordinatorState state, JobView view, Optional<DeploymentRequest> verdict) {
         List<JobCoordinators.Claim> claims = state.active().filter(run -> run.resources().isSet())
-                .filter(run -> run.start().isPresent() || run.isStartable(surroundings.clock().epochMillis()))
+                .filter(run -> run.start().isPresent() || run.isStartable(dependencies.clock().epochMillis()))
                 .map(run -> new JobCoordinators.Claim(run.key(view.name()), run.resources(), run.start().map(JobRun.Start::node)))
                 .toList();
-        surroundings.controller().tell(new JobCoordinators.Notice(
+        dependencies.controller().tell(new JobCoordinators.Notice(
                 view.name(), view.deployment().revision(), state.active().map(JobRun::packageDigest).collect(Collectors.toSet()),
                 verdict, claims));
     }

@@ -87,8 +87,8 @@ public final class JobCoordinators {
     private record Child(ActorRef<JobCoordinator.Command> actor, AtomicReference<JobView> view, AtomicReference<JobCoordinatorState> stored) {}
 
     private final ActorContext<?> context;
-    private final Dependencies surroundings;
-    private final Map<String, Child> books = new HashMap<>();
+    private final Dependencies dependencies;
+    private final Map<String, Child> children = new HashMap<>();
     private final Map<String, Notice> notices = new HashMap<>();
     /** Null until the controller has settled, and when it has been replaced. */
     private Cloud cloud;
@@ -97,27 +97,27 @@ public final class JobCoordinators {
     public JobCoordinators(ActorContext<?> context, FabricSettings settings, Clock clock, ActorRef<Notice> controller) {
         this.context = context;
         Duration tick = Collections.min(List.of(MAX_TICK, settings.resyncInterval()));
-        this.surroundings = new Dependencies(clock, tick, new Random(), controller);
+        this.dependencies = new Dependencies(clock, tick, new Random(), controller);
     }
 
     /** Brings the coordinators up to date with all that the controller knows. */
     public void update(Cloud now, Collection<DeploymentState> deployments) {
         cloud = now.equals(cloud) ? cloud : now;
-        Set<String> gone = new HashSet<>(books.keySet());
+        Set<String> gone = new HashSet<>(children.keySet());
         for (DeploymentState deployment : deployments) {
             if (deployment.phase() != DeploymentState.Phase.ABSENT) {
                 gone.remove(deployment.name());
                 updated(deployment);
             }
         }
-        gone.forEach(name -> context.stop(books.remove(name).actor()));
-        notices.keySet().retainAll(books.keySet());
+        gone.forEach(name -> context.stop(children.remove(name).actor()));
+        notices.keySet().retainAll(children.keySet());
     }
 
     /** For a controller that has been replaced: stops all coordinators, and refuses requests. */
     public void close() {
-        books.values().forEach(book -> context.stop(book.actor()));
-        books.clear();
+        children.values().forEach(child -> context.stop(child.actor()));
+        children.clear();
         cloud = null;
     }
 
@@ -149,7 +149,7 @@ public final class JobCoordinators {
     public Optional<Set<String>> withPackagesOfRuns(Set<String> digests) {
         Set<String> all = new HashSet<>(digests);
         notices.values().forEach(notice -> all.addAll(notice.packages()));
-        return cloud != null && notices.keySet().containsAll(books.keySet()) ? Optional.of(all) : Optional.empty();
+        return cloud != null && notices.keySet().containsAll(children.keySet()) ? Optional.of(all) : Optional.empty();
     }
 
     /**
@@ -157,10 +157,10 @@ public final class JobCoordinators {
      * with a schedule has recovered its state.
      */
     public Optional<List<Work>> work(Collection<DeploymentState> deployments) {
-        long nowMillis = surroundings.clock().epochMillis();
+        long nowMillis = dependencies.clock().epochMillis();
         List<Work> found = new ArrayList<>();
         for (DeploymentState deployment : deployments) {
-            Optional<JobCoordinatorState> stored = Optional.ofNullable(books.get(deployment.name())).map(book -> book.stored().get());
+            Optional<JobCoordinatorState> stored = Optional.ofNullable(children.get(deployment.name())).map(child -> child.stored().get());
             if (stored.isEmpty() && deployment.roles().stream().anyMatch(role -> !role.options().job().schedule().isEmpty())) {
                 return Optional.empty();
             }
@@ -171,14 +171,14 @@ public final class JobCoordinators {
 
     private ActorRef<JobCoordinator.Command> updated(DeploymentState deployment) {
         JobView view = new JobView(deployment, cloud);
-        Child book = books.computeIfAbsent(deployment.name(), name -> {
+        Child child = children.computeIfAbsent(deployment.name(), name -> {
             AtomicReference<JobView> shared = new AtomicReference<>(view);
             AtomicReference<JobCoordinatorState> stored = new AtomicReference<>();
-            return new Child(context.spawnAnonymous(JobCoordinator.create(shared::get, stored::set, surroundings)), shared, stored);
+            return new Child(context.spawnAnonymous(JobCoordinator.create(shared::get, stored::set, dependencies)), shared, stored);
         });
-        if (!view.equals(book.view().getAndSet(view))) {
-            book.actor().tell(JobCoordinator.Wake.VIEW_CHANGED);
+        if (!view.equals(child.view().getAndSet(view))) {
+            child.actor().tell(JobCoordinator.Wake.VIEW_CHANGED);
         }
-        return book.actor();
+        return child.actor();
     }
 }

@@ -26,27 +26,27 @@ final class WorkReview {
     private WorkReview() {}
 
     /** Empty if nothing has gone wrong and no role has a queue. */
-    static Optional<Work> of(DeploymentState deployment, JobCoordinatorState book, long nowMillis) {
+    static Optional<Work> of(DeploymentState deployment, JobCoordinatorState jobState, long nowMillis) {
         if (deployment.phase() != DeploymentState.Phase.ACTIVE) {
             return Optional.empty();
         }
-        List<Problem> setbacks = new ArrayList<>();
+        List<Problem> problems = new ArrayList<>();
         List<Work.Receiver> receivers = new ArrayList<>();
         if (!deployment.stopped()) {
-            failedUpdate(deployment, nowMillis).ifPresent(setbacks::add);
+            failedUpdate(deployment, nowMillis).ifPresent(problems::add);
         }
         for (RoleSpec role : deployment.roles()) {
             if (!deployment.stopped() && !role.options().job().schedule().isEmpty()) {
-                failedRuns(role.name(), book).ifPresent(setbacks::add);
-                lateRun(role.name(), book, nowMillis).ifPresent(setbacks::add);
+                failedRuns(role.name(), jobState).ifPresent(problems::add);
+                lateRun(role.name(), jobState, nowMillis).ifPresent(problems::add);
             }
             String queue = role.options().queue().of(deployment.name(), role.name()).name();
             if (!queue.isEmpty()) {
                 receivers.add(new Work.Receiver(role.name(), queue, !deployment.stopped() && role.instances() > 0));
             }
         }
-        return setbacks.isEmpty() && receivers.isEmpty() ? Optional.empty()
-                : Optional.of(new Work(deployment.name(), deployment.tenancy().account(), setbacks, receivers));
+        return problems.isEmpty() && receivers.isEmpty() ? Optional.empty()
+                : Optional.of(new Work(deployment.name(), deployment.tenancy().account(), problems, receivers));
     }
 
     private static Optional<Problem> failedUpdate(DeploymentState deployment, long nowMillis) {
@@ -72,8 +72,8 @@ final class WorkReview {
     }
 
     /** A run by hand that succeeds shows that the job is mended, unless its arguments have made it do something else. */
-    private static Optional<Problem> failedRuns(String role, JobCoordinatorState book) {
-        List<JobRun> failed = book.runs().reversed().stream().filter(run -> run.isOf(role))
+    private static Optional<Problem> failedRuns(String role, JobCoordinatorState jobState) {
+        List<JobRun> failed = jobState.runs().reversed().stream().filter(run -> run.isOf(role))
                 .takeWhile(run -> !(run.is(State.SUCCEEDED) && run.cause().arguments().isEmpty()))
                 .filter(run -> run.cause().trigger() == Trigger.SCHEDULE && (run.is(State.FAILED) || run.is(State.LOST)))
                 .filter(run -> run.attempt() > run.role().options().job().retries()).toList();
@@ -82,11 +82,11 @@ final class WorkReview {
                 cut(last.result().error())));
     }
 
-    private static Optional<Problem> lateRun(String role, JobCoordinatorState book, long nowMillis) {
-        Optional<JobRun> active = book.active().filter(run -> run.isOf(role)).findFirst();
+    private static Optional<Problem> lateRun(String role, JobCoordinatorState jobState, long nowMillis) {
+        Optional<JobRun> active = jobState.active().filter(run -> run.isOf(role)).findFirst();
         Optional<JobRun> unplaced = active.filter(run -> run.is(State.PENDING));
         return unplaced.map(JobRun::changedAtMillis)
-                .or(() -> Optional.ofNullable(book.cursors().get(role)).map(ScheduleCursor::nextMillis))
+                .or(() -> Optional.ofNullable(jobState.cursors().get(role)).map(ScheduleCursor::nextMillis))
                 .filter(dueMillis -> dueMillis <= nowMillis - LATE_MILLIS)
                 .map(dueMillis -> new Problem(Kind.JOB_LATE, role, active.map(JobRun::number).orElse(0), 1, dueMillis,
                         unplaced.isPresent() ? "no node takes its run"

@@ -148,10 +148,10 @@ public final class NodeFabric implements Service {
 
     private static void followDatabases(ServiceContext node, DatabaseDeployments deployments) {
         node.provide(DatabaseUsers.class, deployments);
-        PasswordRollout upkeep = new PasswordRollout(deployments);
+        PasswordRollout rollout = new PasswordRollout(deployments);
         node.repeat(new Periodic.OnLeader(
-                "follow-passwords", PasswordRollout.INTERVAL, FormatLevel.DATABASES, upkeep, upkeep::resign));
-        node.metrics("passwords", upkeep::sample);
+                "follow-passwords", PasswordRollout.INTERVAL, FormatLevel.DATABASES, rollout, rollout::resign));
+        node.metrics("passwords", rollout::sample);
     }
 
     private static CompletionStage<List<String>> workflowRoles(FabricService fabric, String deployment) {

@@ -74,7 +74,7 @@ final class SimulatedFleet {
     private final Set<Integer> silent = new HashSet<>();
     private DeploymentState state = DeploymentState.absent(NAME);
     private Fleet fleet;
-    private UpdateEvaluator judge;
+    private UpdateEvaluator evaluator;
     private long nowMillis;
     private int requests;
     private Runnable invariant = () -> {};
@@ -166,14 +166,14 @@ final class SimulatedFleet {
             List<InstanceKey> workers = runs().filter(run -> !run.spec.kind().overlaps()).map(run -> run.spec.key()).toList();
             assertEquals(Set.copyOf(workers).size(), workers.size(), () -> "an id is not unique: " + workers);
             invariant.run();
-            state.update().flatMap(update -> judge.judge(state, fleet::sighting, nowMillis)).ifPresent(this::ask);
+            state.update().flatMap(update -> evaluator.judge(state, fleet::sighting, nowMillis)).ifPresent(this::ask);
         }
     }
 
     private Reconciler.Plan plan() {
         if (fleet == null) {
             fleet = new Fleet();
-            judge = new UpdateEvaluator(300_000);
+            evaluator = new UpdateEvaluator(300_000);
         }
         fleet.update(state);
         fleet.nodes(nodes.keySet().stream().map(node -> new ComputeNode(Samples.node(node), "domain-" + node,

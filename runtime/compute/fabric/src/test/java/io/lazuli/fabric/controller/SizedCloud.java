@@ -100,7 +100,7 @@ final class SizedCloud {
     Runnable invariant = () -> {};
 
     private final boolean automatic;
-    private final Map<String, UpdateEvaluator> judges = new HashMap<>();
+    private final Map<String, UpdateEvaluator> evaluators = new HashMap<>();
     private Rebalancer rebalancer;
     private long nowMillis;
 
@@ -124,7 +124,7 @@ final class SizedCloud {
 
     void replaceController() {
         fleet = new Fleet();
-        judges.clear();
+        evaluators.clear();
         rebalancer = new Rebalancer(
                 new RebalanceSettings(automatic, DELAY_TICKS * TICK_MILLIS, START_TIMEOUT_TICKS * TICK_MILLIS));
     }
@@ -188,7 +188,7 @@ final class SizedCloud {
                 }
             });
             check();
-            fleet.deploymentsBeingUpdated().forEach(state -> judges.computeIfAbsent(state.name(), any -> new UpdateEvaluator(300_000))
+            fleet.deploymentsBeingUpdated().forEach(state -> evaluators.computeIfAbsent(state.name(), any -> new UpdateEvaluator(300_000))
                     .judge(state, fleet::sighting, nowMillis).ifPresent(request -> ask(state.name(), request)));
         }
     }

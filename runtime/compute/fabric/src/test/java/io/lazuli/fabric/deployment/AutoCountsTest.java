@@ -55,7 +55,7 @@ class AutoCountsTest {
         }
     }
 
-    private void assertStanding(int instances, Mode mode) {
+    private void assertClaimState(int instances, Mode mode) {
         assertEquals(instances, state.desiredInstances().size());
         assertEquals(mode, scaling().mode());
         assertEquals(mode == Mode.FOLLOWING, WebRoles.served(state).getFirst().onDemand());
@@ -70,18 +70,18 @@ class AutoCountsTest {
         assertTrue(scaleTo(4));
         assertFalse(ask(new AutoScale("web", 1, 2, "late")));
         assertFalse(scaleTo(11));
-        assertStanding(4, Mode.FOLLOWING);
+        assertClaimState(4, Mode.FOLLOWING);
     }
 
     @Test
     void aCountOfAPersonPausesTheRuleUntilAnUpdateDropsItAndNoInstanceRestarts() {
         ask(new DeploymentRequest.Scale(Map.of("web", 12)));
         assertFalse(scaleTo(2));
-        assertStanding(12, Mode.PAUSED);
+        assertClaimState(12, Mode.PAUSED);
         List<?> before = state.desiredInstances().subList(0, 10);
         ask(update(Cause.SET, Samples.DIGEST, WEB));
         finishUpdate();
-        assertStanding(10, Mode.FOLLOWING);
+        assertClaimState(10, Mode.FOLLOWING);
         assertEquals(before, state.desiredInstances());
     }
 
@@ -94,10 +94,10 @@ class AutoCountsTest {
         finishUpdate();
         ask(new DeploymentRequest.SetStopped(true));
         ask(new DeploymentRequest.SetStopped(false));
-        assertStanding(0, Mode.HELD);
+        assertClaimState(0, Mode.HELD);
         ask(new DeploymentRequest.SetHeld(false));
         assertTrue(scaleTo(1));
-        assertStanding(1, Mode.FOLLOWING);
+        assertClaimState(1, Mode.FOLLOWING);
     }
 
     @Test
@@ -107,7 +107,7 @@ class AutoCountsTest {
         assertTrue(ask(new DeploymentRequest.FollowRule("web")));
         assertFalse(ask(new DeploymentRequest.FollowRule("web")));
         finishUpdate();
-        assertStanding(10, Mode.FOLLOWING);
+        assertClaimState(10, Mode.FOLLOWING);
         assertEquals(2, state.versions().number());
     }
 
@@ -123,9 +123,9 @@ class AutoCountsTest {
         scaleTo(4);
         ask(new DeploymentRequest.SetStopped(true));
         assertFalse(scaleTo(5));
-        assertStanding(0, Mode.STOPPED);
+        assertClaimState(0, Mode.STOPPED);
         ask(new DeploymentRequest.SetStopped(false));
-        assertStanding(1, Mode.FOLLOWING);
+        assertClaimState(1, Mode.FOLLOWING);
     }
 
     @Test
@@ -137,7 +137,7 @@ class AutoCountsTest {
         assertTrue(scaleTo(3));
         assertFalse(scaleTo(2));
         finishUpdate();
-        assertStanding(3, Mode.FOLLOWING);
+        assertClaimState(3, Mode.FOLLOWING);
     }
 
     @Test
@@ -151,7 +151,7 @@ class AutoCountsTest {
         assertFalse(ask(overtaken));
         assertTrue(ask(prepared));
         finishUpdate();
-        assertStanding(7, Mode.FOLLOWING);
+        assertClaimState(7, Mode.FOLLOWING);
     }
 
     @Test

@@ -138,7 +138,7 @@ abstract class JobCloud {
         kit.stop(controller, PATIENCE);
     }
 
-    /** Decides about each write of the job book while the book waits for it. */
+    /** Decides about each write of the job coordinator while the coordinator waits for it. */
     void onEachWrite(Supplier<ProcessingResult> outcome) {
         ProcessingPolicy<JournalOperation> policy = (id, operation) ->
                 id.startsWith("jobs") && operation instanceof WriteEvents ? outcome.get() : ProcessingSuccess.getInstance();

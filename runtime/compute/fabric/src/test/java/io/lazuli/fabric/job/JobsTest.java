@@ -218,7 +218,7 @@ class JobsTest extends JobCloud {
         assertEquals(Optional.of(other.value()), awaitRun(1, State.SUCCEEDED).node());
     }
 
-    /** A book looks at the clock before each answer, so a list shows at once what is due. */
+    /** A coordinator looks at the clock before each answer, so a list shows at once what is due. */
     private void night(String time, State expected) {
         int before = runs().size();
         clock.jumpTo(millis(time) - 1);

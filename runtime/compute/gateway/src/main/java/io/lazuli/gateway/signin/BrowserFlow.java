@@ -37,100 +37,100 @@ final class BrowserFlow {
     }
 
     /** @param path what follows {@code /.auth} */
-    CompletableFuture<Page> answer(GuardedRequest visit, Rules rules, String path) {
+    CompletableFuture<Page> answer(GuardedRequest guarded, Rules rules, String path) {
         Matcher login = LOGIN.matcher(path);
         boolean logout = path.equals(SignInPages.LOGOUT);
         if (!login.matches() && !logout && !path.equals(SIGNED_OUT_PATH)) {
             return completedFuture(Page.error(HttpResponseStatus.NOT_FOUND, "Below /.auth there are login, logout and me."));
         }
-        if (!visit.reads() && !(logout && visit.request().method().equals(HttpMethod.POST))) {
+        if (!guarded.reads() && !(logout && guarded.request().method().equals(HttpMethod.POST))) {
             return completedFuture(Page.error(HttpResponseStatus.METHOD_NOT_ALLOWED, "This address does not take this method.")
                     .with("Allow", logout ? "GET, HEAD, POST" : "GET, HEAD"));
         }
-        if (!visit.origin().takesBrowsers()) {
-            return completedFuture(SignInPages.wrongAddress(visit));
+        if (!guarded.origin().takesBrowsers()) {
+            return completedFuture(SignInPages.wrongAddress(guarded));
         }
         if (logout) {
-            return returning(visit, "post_logout_redirect_uri", visit.own(SIGNED_OUT_PATH), next -> signOut(visit, rules, next));
+            return returning(guarded, "post_logout_redirect_uri", guarded.own(SIGNED_OUT_PATH), next -> signOut(guarded, rules, next));
         }
         if (path.equals(SIGNED_OUT_PATH)) {
-            return completedFuture(SignInPages.signedOut(visit, Optional.of(issuerLogout()).filter(url -> asksAgain(visit))));
+            return completedFuture(SignInPages.signedOut(guarded, Optional.of(issuerLogout()).filter(url -> asksAgain(guarded))));
         }
         if (login.group(2) != null) {
-            return finish(visit, rules);
+            return finish(guarded, rules);
         }
         String provider = Optional.ofNullable(login.group(1))
                 .filter(name -> !name.equals(ANY_PROVIDER) && !name.equals(Principal.LOCAL)).orElse("");
-        return returning(visit, SignInPages.AFTER_LOGIN, visit.base() + "/",
-                next -> begin(visit, rules, next, provider, visit.parameter("prompt").isPresent()));
+        return returning(guarded, SignInPages.AFTER_LOGIN, guarded.base() + "/",
+                next -> begin(guarded, rules, next, provider, guarded.parameter("prompt").isPresent()));
     }
 
     private static CompletableFuture<Page> returning(
-            GuardedRequest visit, String parameter, String fallback, Function<String, CompletableFuture<Page>> step) {
-        return visit.origin().pathOf(visit.parameter(parameter).orElse(fallback)).map(step)
+            GuardedRequest guarded, String parameter, String fallback, Function<String, CompletableFuture<Page>> step) {
+        return guarded.origin().pathOf(guarded.parameter(parameter).orElse(fallback)).map(step)
                 .orElseGet(() -> completedFuture(Page.error(HttpResponseStatus.BAD_REQUEST, parameter
                         + " must be a path or an address of this host, of " + BrowserSignIn.MAX_RETURN_LENGTH
                         + " characters at most.")));
     }
 
     /** A browser keeps its binding, so that several of its tabs can sign in at once. */
-    CompletableFuture<Page> begin(GuardedRequest visit, Rules rules, String returnTo, String provider, boolean askAgain) {
-        String binding = binding(visit)
+    CompletableFuture<Page> begin(GuardedRequest guarded, Rules rules, String returnTo, String provider, boolean askAgain) {
+        String binding = binding(guarded)
                 .orElseGet(() -> HexFormat.of().toHexDigits(random.nextLong()) + HexFormat.of().toHexDigits(random.nextLong()));
-        String callback = visit.own("/login/" + (provider.isEmpty() ? ANY_PROVIDER : provider) + "/callback");
+        String callback = guarded.own("/login/" + (provider.isEmpty() ? ANY_PROVIDER : provider) + "/callback");
         BrowserSignIn.Request request =
-                new BrowserSignIn.Request(visit.site(rules), callback, binding, returnTo, provider, askAgain || asksAgain(visit));
-        return failedIfRefused(visit, identities.browsers().begin(request).thenApply(
-                url -> redirect(HttpResponseStatus.FOUND, url).with("Set-Cookie", visit.setCookie(Cookie.FLOW, binding))));
+                new BrowserSignIn.Request(guarded.site(rules), callback, binding, returnTo, provider, askAgain || asksAgain(guarded));
+        return failedIfRefused(guarded, identities.browsers().begin(request).thenApply(
+                url -> redirect(HttpResponseStatus.FOUND, url).with("Set-Cookie", guarded.setCookie(Cookie.FLOW, binding))));
     }
 
-    private static Optional<String> binding(GuardedRequest visit) {
-        return visit.cookie(Cookie.FLOW).filter(BINDING.asMatchPredicate());
+    private static Optional<String> binding(GuardedRequest guarded) {
+        return guarded.cookie(Cookie.FLOW).filter(BINDING.asMatchPredicate());
     }
 
-    private static boolean asksAgain(GuardedRequest visit) {
-        return visit.cookie(Cookie.SITE).filter(ASK_AGAIN::equals).isPresent();
+    private static boolean asksAgain(GuardedRequest guarded) {
+        return guarded.cookie(Cookie.SITE).filter(ASK_AGAIN::equals).isPresent();
     }
 
-    private CompletableFuture<Page> finish(GuardedRequest visit, Rules rules) {
-        Optional<String> binding = binding(visit);
-        Optional<String> code = visit.parameter("code");
+    private CompletableFuture<Page> finish(GuardedRequest guarded, Rules rules) {
+        Optional<String> binding = binding(guarded);
+        Optional<String> code = guarded.parameter("code");
         if (binding.isEmpty() || code.isEmpty()) {
-            return completedFuture(SignInPages.failed(visit, "It was begun in another browser, or this one keeps no cookies."));
+            return completedFuture(SignInPages.failed(guarded, "It was begun in another browser, or this one keeps no cookies."));
         }
-        return failedIfRefused(visit, identities.browsers().finish(visit.site(rules), code.get(), binding.get()).thenCompose(
-                arrival -> arrival.login().newest().thenApply(principal -> arrived(visit, rules, principal, arrival.returnTo())
-                        .with("Set-Cookie", visit.setCookie(Cookie.SITE, arrival.cookie())))));
+        return failedIfRefused(guarded, identities.browsers().finish(guarded.site(rules), code.get(), binding.get()).thenCompose(
+                arrival -> arrival.login().newest().thenApply(principal -> arrived(guarded, rules, principal, arrival.returnTo())
+                        .with("Set-Cookie", guarded.setCookie(Cookie.SITE, arrival.cookie())))));
     }
 
     /** An optional sign-in would take a refused person for a stranger, and never say why. A required one says it on each page. */
-    private static Page arrived(GuardedRequest visit, Rules rules, Principal principal, String returnTo) {
-        return rules.required() || rules.admit(principal, visit.deployment()) ? toPath(visit, returnTo)
-                : SignInPages.notAllowed(visit, principal, returnTo);
+    private static Page arrived(GuardedRequest guarded, Rules rules, Principal principal, String returnTo) {
+        return rules.required() || rules.admit(principal, guarded.deployment()) ? toPath(guarded, returnTo)
+                : SignInPages.notAllowed(guarded, principal, returnTo);
     }
 
-    private CompletableFuture<Page> signOut(GuardedRequest visit, Rules rules, String next) {
-        if (visit.reads() ? visit.request().isHead() || !visit.isDeliberate() : visit.mayBeForged()) {
-            return completedFuture(SignInPages.confirmSignOut(visit, next));
+    private CompletableFuture<Page> signOut(GuardedRequest guarded, Rules rules, String next) {
+        if (guarded.reads() ? guarded.request().isHead() || !guarded.isDeliberate() : guarded.mayBeForged()) {
+            return completedFuture(SignInPages.confirmSignOut(guarded, next));
         }
-        return new CallerResolver(identities).ofCookie(visit, rules)
+        return new CallerResolver(identities).ofCookie(guarded, rules)
                 .thenCompose(sender -> sender instanceof Authenticated known
                         ? identities.browsers().signOut(known.login()).thenApply(ended -> "") : completedFuture(ASK_AGAIN))
-                .thenApply(cookie -> toPath(visit, next).with("Set-Cookie", visit.setCookie(Cookie.SITE, cookie)));
+                .thenApply(cookie -> toPath(guarded, next).with("Set-Cookie", guarded.setCookie(Cookie.SITE, cookie)));
     }
 
     private String issuerLogout() {
         return identities.tokens().url() + "/" + identities.tokens().tenantId() + "/oauth2/v2.0/logout";
     }
 
-    private static CompletableFuture<Page> failedIfRefused(GuardedRequest visit, CompletableFuture<Page> step) {
+    private static CompletableFuture<Page> failedIfRefused(GuardedRequest guarded, CompletableFuture<Page> step) {
         return step.exceptionallyCompose(failure -> CallerResolver.refusal(failure)
-                .map(reason -> completedFuture(SignInPages.failed(visit, reason)))
+                .map(reason -> completedFuture(SignInPages.failed(guarded, reason)))
                 .orElseGet(() -> CompletableFuture.failedFuture(failure)));
     }
 
-    private static Page toPath(GuardedRequest visit, String path) {
-        return redirect(HttpResponseStatus.SEE_OTHER, visit.origin().text() + path);
+    private static Page toPath(GuardedRequest guarded, String path) {
+        return redirect(HttpResponseStatus.SEE_OTHER, guarded.origin().text() + path);
     }
 
     private static Page redirect(HttpResponseStatus status, String url) {

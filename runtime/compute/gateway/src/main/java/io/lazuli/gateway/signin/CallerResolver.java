@@ -21,27 +21,27 @@ record CallerResolver(Identities identities) {
     record Authenticated(Login login, Principal principal, boolean byCookie) implements Resolution {}
 
     /** Tries the bearer token first. A rejected token may be the application's own, so then the cookie is tried. */
-    CompletableFuture<Resolution> of(GuardedRequest visit, Rules rules) {
-        Optional<String> token = visit.bearerToken();
+    CompletableFuture<Resolution> of(GuardedRequest guarded, Rules rules) {
+        Optional<String> token = guarded.bearerToken();
         if (token.isEmpty()) {
-            return ofCookie(visit, rules);
+            return ofCookie(guarded, rules);
         }
-        CompletableFuture<Login> login = identities.tokens().verify(token.get(), Set.of(visit.audience()))
+        CompletableFuture<Login> login = identities.tokens().verify(token.get(), Set.of(guarded.audience()))
                 .thenApply(genuine -> notOlderThanDeployment(genuine, rules));
         return known(login, false).thenCompose(sender -> sender instanceof Authenticated ? completedFuture(sender)
-                : ofCookie(visit, rules).thenApply(other -> other instanceof Authenticated ? other : sender));
+                : ofCookie(guarded, rules).thenApply(other -> other instanceof Authenticated ? other : sender));
     }
 
-    CompletableFuture<Resolution> ofCookie(GuardedRequest visit, Rules rules) {
-        Optional<String> cookie = visit.cookie(GuardedRequest.Cookie.SITE);
+    CompletableFuture<Resolution> ofCookie(GuardedRequest guarded, Rules rules) {
+        Optional<String> cookie = guarded.cookie(GuardedRequest.Cookie.SITE);
         return cookie.isEmpty() ? completedFuture(new Unauthenticated(""))
-                : known(identities.browsers().resume(visit.site(rules), cookie.get()), true);
+                : known(identities.browsers().resume(guarded.site(rules), cookie.get()), true);
     }
 
     /** Resolves the caller again, with every acknowledged change of the directory. */
     static CompletableFuture<Resolution> newest(Authenticated known) {
         return known.login().newest().<Resolution>thenApply(principal -> new Authenticated(known.login(), principal, known.byCookie()))
-                .exceptionallyCompose(CallerResolver::strangerIfRefused);
+                .exceptionallyCompose(CallerResolver::unauthenticatedIfRefused);
     }
 
     private static Login notOlderThanDeployment(Login login, Rules rules) {
@@ -53,10 +53,10 @@ record CallerResolver(Identities identities) {
 
     private static CompletableFuture<Resolution> known(CompletableFuture<Login> genuine, boolean byCookie) {
         return genuine.thenCompose(login -> login.current().<Resolution>thenApply(principal -> new Authenticated(login, principal, byCookie)))
-                .exceptionallyCompose(CallerResolver::strangerIfRefused);
+                .exceptionallyCompose(CallerResolver::unauthenticatedIfRefused);
     }
 
-    private static CompletableFuture<Resolution> strangerIfRefused(Throwable failure) {
+    private static CompletableFuture<Resolution> unauthenticatedIfRefused(Throwable failure) {
         return refusal(failure).map(reason -> CompletableFuture.<Resolution>completedFuture(new Unauthenticated(reason)))
                 .orElseGet(() -> CompletableFuture.failedFuture(failure));
     }

@@ -20,16 +20,16 @@ public final class CrossOrigin {
 
     private CrossOrigin() {}
 
-    static boolean isPreflight(GuardedRequest visit) {
-        HttpHeaders headers = visit.request().headers();
-        return visit.request().method().equals(HttpMethod.OPTIONS) && headers.contains(HttpHeaderNames.ORIGIN)
+    static boolean isPreflight(GuardedRequest guarded) {
+        HttpHeaders headers = guarded.request().headers();
+        return guarded.request().method().equals(HttpMethod.OPTIONS) && headers.contains(HttpHeaderNames.ORIGIN)
                 && headers.contains(HttpHeaderNames.ACCESS_CONTROL_REQUEST_METHOD);
     }
 
     /** The answer to the preflight of a named origin; empty for any other request. */
-    static Optional<Page> preflight(GuardedRequest visit, List<SignInRule> rules) {
-        HttpHeaders asked = visit.request().headers();
-        return !isPreflight(visit) ? Optional.empty() : named(visit, rules).map(origin -> new Page(HttpResponseStatus.OK, "")
+    static Optional<Page> preflight(GuardedRequest guarded, List<SignInRule> rules) {
+        HttpHeaders asked = guarded.request().headers();
+        return !isPreflight(guarded) ? Optional.empty() : named(guarded, rules).map(origin -> new Page(HttpResponseStatus.OK, "")
                 .with("Access-Control-Allow-Methods", asked.get(HttpHeaderNames.ACCESS_CONTROL_REQUEST_METHOD))
                 .with("Access-Control-Allow-Headers", asked.get(HttpHeaderNames.ACCESS_CONTROL_REQUEST_HEADERS, "authorization"))
                 .with("Access-Control-Max-Age", PREFLIGHT_SECONDS));
@@ -41,21 +41,21 @@ public final class CrossOrigin {
     }
 
     /** Lets the page of a named origin read an answer of the gateway. */
-    public static Page allow(GuardedRequest visit, List<SignInRule> rules, Page page) {
-        return named(visit, rules).map(origin -> page.with(ALLOW_ORIGIN, origin)
+    public static Page allow(GuardedRequest guarded, List<SignInRule> rules, Page page) {
+        return named(guarded, rules).map(origin -> page.with(ALLOW_ORIGIN, origin)
                 .with("Access-Control-Expose-Headers", "WWW-Authenticate")).orElse(page);
     }
 
     /** The same for an answer of the role, unless that speaks CORS itself. */
-    public static void allow(GuardedRequest visit, List<SignInRule> rules, HttpHeaders answer) {
+    public static void allow(GuardedRequest guarded, List<SignInRule> rules, HttpHeaders answer) {
         if (!rules.getFirst().origins().isEmpty() && !answer.contains(ALLOW_ORIGIN)) {
             answer.add(HttpHeaderNames.VARY, "Origin");
-            named(visit, rules).ifPresent(origin -> answer.set(ALLOW_ORIGIN, origin));
+            named(guarded, rules).ifPresent(origin -> answer.set(ALLOW_ORIGIN, origin));
         }
     }
 
-    private static Optional<String> named(GuardedRequest visit, List<SignInRule> rules) {
-        return Optional.ofNullable(visit.request().headers().get(HttpHeaderNames.ORIGIN))
+    private static Optional<String> named(GuardedRequest guarded, List<SignInRule> rules) {
+        return Optional.ofNullable(guarded.request().headers().get(HttpHeaderNames.ORIGIN))
                 .filter(origin -> rules.stream().allMatch(rule -> rule.origins().contains(origin)));
     }
 }

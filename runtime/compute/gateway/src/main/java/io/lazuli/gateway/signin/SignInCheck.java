@@ -24,98 +24,98 @@ public final class SignInCheck {
     private static final Verdict ANONYMOUS = new Verdict.Anonymous();
 
     private final Identities identities;
-    private final CallerResolver senders;
+    private final CallerResolver callers;
     private final BrowserFlow flow;
 
     /** @param random a secure one for any thread */
     public SignInCheck(Identities identities, RandomGenerator random) {
         this.identities = identities;
-        senders = new CallerResolver(identities);
+        callers = new CallerResolver(identities);
         flow = new BrowserFlow(identities, random);
     }
 
     /** @param roleRules at least one, and none that is off */
-    public CompletableFuture<Verdict> decide(GuardedRequest visit, List<SignInRule> roleRules) {
-        Optional<Page> preflight = CrossOrigin.preflight(visit, roleRules);
+    public CompletableFuture<Verdict> decide(GuardedRequest guarded, List<SignInRule> roleRules) {
+        Optional<Page> preflight = CrossOrigin.preflight(guarded, roleRules);
         if (preflight.isPresent()) {
             return completedFuture(new Verdict.Answered(preflight.get()));
         }
-        Optional<String> own = visit.ownPath();
+        Optional<String> own = guarded.ownPath();
         CompletableFuture<Verdict> verdict = own.isPresent()
-                ? ofOwnPath(visit, new Rules(roleRules), own.get()).thenApply(Verdict.Answered::new)
-                : ofApplication(visit, Rules.at(visit.path(), roleRules));
-        return verdict.exceptionally(failure -> new Verdict.Answered(unavailable(visit, failure)));
+                ? ofOwnPath(guarded, new Rules(roleRules), own.get()).thenApply(Verdict.Answered::new)
+                : ofApplication(guarded, Rules.at(guarded.path(), roleRules));
+        return verdict.exceptionally(failure -> new Verdict.Answered(unavailable(guarded, failure)));
     }
 
     /** For a request that has passed as this login, and lasts. Tells what ends it, if anything does. */
-    public CompletableFuture<Optional<Page>> recheck(GuardedRequest visit, List<SignInRule> roleRules, Login login) {
-        Rules rules = Rules.at(visit.path(), roleRules);
-        return login.current().thenApply(principal -> rules.admit(principal, visit.deployment()) ? Optional.<Page>empty()
-                : Optional.of(SignInPages.notAllowed(visit, principal, visit.here())))
+    public CompletableFuture<Optional<Page>> recheck(GuardedRequest guarded, List<SignInRule> roleRules, Login login) {
+        Rules rules = Rules.at(guarded.path(), roleRules);
+        return login.current().thenApply(principal -> rules.admit(principal, guarded.deployment()) ? Optional.<Page>empty()
+                : Optional.of(SignInPages.notAllowed(guarded, principal, guarded.here())))
                 .exceptionally(failure -> Optional.of(CallerResolver.refusal(failure)
-                        .map(reason -> SignInPages.unauthorized(visit, reason)).orElseGet(() -> unavailable(visit, failure))));
+                        .map(reason -> SignInPages.unauthorized(guarded, reason)).orElseGet(() -> unavailable(guarded, failure))));
     }
 
-    private CompletableFuture<Page> ofOwnPath(GuardedRequest visit, Rules rules, String path) {
+    private CompletableFuture<Page> ofOwnPath(GuardedRequest guarded, Rules rules, String path) {
         if (!path.equals("/me")) {
-            return flow.answer(visit, rules, path);
+            return flow.answer(guarded, rules, path);
         }
-        return judged(visit, rules).thenApply(sender -> switch (sender) {
-            case Unauthenticated stranger -> SignInPages.unauthorized(visit, stranger.reason());
-            case Authenticated known -> rules.admit(known.principal(), visit.deployment()) ? Claims.page(known.principal())
-                    : SignInPages.notAllowed(visit, known.principal(), visit.here());
+        return judged(guarded, rules).thenApply(sender -> switch (sender) {
+            case Unauthenticated unauthenticated -> SignInPages.unauthorized(guarded, unauthenticated.reason());
+            case Authenticated known -> rules.admit(known.principal(), guarded.deployment()) ? Claims.page(known.principal())
+                    : SignInPages.notAllowed(guarded, known.principal(), guarded.here());
         });
     }
 
-    private CompletableFuture<Verdict> ofApplication(GuardedRequest visit, Rules rules) {
+    private CompletableFuture<Verdict> ofApplication(GuardedRequest guarded, Rules rules) {
         if (rules.isEmpty()) {
             return completedFuture(ANONYMOUS);
         }
-        String secret = visit.request().target().roleSecret();
+        String secret = guarded.request().target().roleSecret();
         if (secret.isEmpty()) {
-            return ofSender(visit, rules);
+            return ofSender(guarded, rules);
         }
-        return identities.deployments().isRoleSecret(visit.deployment(), rules.deploymentCreatedAtMillis(), secret)
+        return identities.deployments().isRoleSecret(guarded.deployment(), rules.deploymentCreatedAtMillis(), secret)
                 .exceptionallyCompose(failure -> CallerResolver.refusal(failure).isPresent() ? completedFuture(false)
                         : CompletableFuture.failedFuture(failure))
-                .thenCompose(genuine -> genuine ? completedFuture(ANONYMOUS) : ofSender(visit, rules));
+                .thenCompose(genuine -> genuine ? completedFuture(ANONYMOUS) : ofSender(guarded, rules));
     }
 
-    private CompletableFuture<Verdict> ofSender(GuardedRequest visit, Rules rules) {
-        return judged(visit, rules).thenCompose(sender -> {
-            if (sender instanceof Authenticated known && rules.admit(known.principal(), visit.deployment())
-                    && !(known.byCookie() && visit.mayBeForged())) {
-                return identities.browsers().assertion(known.login(), known.principal(), visit.audience())
+    private CompletableFuture<Verdict> ofSender(GuardedRequest guarded, Rules rules) {
+        return judged(guarded, rules).thenCompose(sender -> {
+            if (sender instanceof Authenticated known && rules.admit(known.principal(), guarded.deployment())
+                    && !(known.byCookie() && guarded.mayBeForged())) {
+                return identities.browsers().assertion(known.login(), known.principal(), guarded.audience())
                         .thenApply(assertion -> new Verdict.SignedIn(known.login(), known.principal(), assertion));
             }
-            return rules.required() ? refusal(visit, rules, sender).thenApply(Verdict.Answered::new) : completedFuture(ANONYMOUS);
+            return rules.required() ? refusal(guarded, rules, sender).thenApply(Verdict.Answered::new) : completedFuture(ANONYMOUS);
         });
     }
 
     /** Somebody who was put into a group a moment ago is not refused. */
-    private CompletableFuture<Resolution> judged(GuardedRequest visit, Rules rules) {
-        return senders.of(visit, rules).thenCompose(sender ->
-                sender instanceof Authenticated known && rules.required() && !rules.admit(known.principal(), visit.deployment())
+    private CompletableFuture<Resolution> judged(GuardedRequest guarded, Rules rules) {
+        return callers.of(guarded, rules).thenCompose(sender ->
+                sender instanceof Authenticated known && rules.required() && !rules.admit(known.principal(), guarded.deployment())
                         ? CallerResolver.newest(known) : completedFuture(sender));
     }
 
-    private CompletableFuture<Page> refusal(GuardedRequest visit, Rules rules, Resolution sender) {
+    private CompletableFuture<Page> refusal(GuardedRequest guarded, Rules rules, Resolution sender) {
         return switch (sender) {
-            case Unauthenticated stranger when CrossOrigin.isPreflight(visit) -> completedFuture(CrossOrigin.unknownOrigin());
-            case Unauthenticated stranger ->
-                    visit.reads() && visit.showsPage() && visit.origin().takesBrowsers() && visit.bearerToken().isEmpty()
-                            ? flow.begin(visit, rules, visit.here(), "", false)
-                            : completedFuture(SignInPages.unauthorized(visit, stranger.reason()));
-            case Authenticated known -> completedFuture(rules.admit(known.principal(), visit.deployment()) ? SignInPages.forged(visit)
-                    : SignInPages.notAllowed(visit, known.principal(), visit.here()));
+            case Unauthenticated unauthenticated when CrossOrigin.isPreflight(guarded) -> completedFuture(CrossOrigin.unknownOrigin());
+            case Unauthenticated unauthenticated ->
+                    guarded.reads() && guarded.showsPage() && guarded.origin().takesBrowsers() && guarded.bearerToken().isEmpty()
+                            ? flow.begin(guarded, rules, guarded.here(), "", false)
+                            : completedFuture(SignInPages.unauthorized(guarded, unauthenticated.reason()));
+            case Authenticated known -> completedFuture(rules.admit(known.principal(), guarded.deployment()) ? SignInPages.forged(guarded)
+                    : SignInPages.notAllowed(guarded, known.principal(), guarded.here()));
         };
     }
 
-    private static Page unavailable(GuardedRequest visit, Throwable failure) {
+    private static Page unavailable(GuardedRequest guarded, Throwable failure) {
         if (Failures.cause(failure) instanceof IdentityException known) {
-            return SignInPages.unavailable(visit, CallerResolver.sentence(known));
+            return SignInPages.unavailable(guarded, CallerResolver.sentence(known));
         }
-        LOG.warn("Could not check the sign-in for {}", visit.deployment(), failure);
-        return SignInPages.unavailable(visit, "The node's log names the cause.");
+        LOG.warn("Could not check the sign-in for {}", guarded.deployment(), failure);
+        return SignInPages.unavailable(guarded, "The node's log names the cause.");
     }
 }

@@ -35,76 +35,76 @@ final class SignInPages {
     private SignInPages() {}
 
     /** @param reason why a credential does not count; empty if there is none */
-    static Page unauthorized(GuardedRequest visit, String reason) {
-        boolean browsers = visit.origin().takesBrowsers();
-        String advice = !visit.showsPage() ? "Send a bearer token for " + visit.audience() + "."
-                : browsers ? "Only people who are signed in can use this application." : visit.origin().refusal();
-        return page(visit, HttpResponseStatus.UNAUTHORIZED, "Please sign in", (reason + " " + advice).strip(),
-                browsers ? signIn(visit, "Sign in") : "")
-                .with("WWW-Authenticate", "Bearer realm=\"" + visit.deployment() + "\", scope=\"" + visit.audience()
-                        + "/.default\"" + (visit.bearerToken().isPresent() ? ", error=\"invalid_token\"" : ""));
+    static Page unauthorized(GuardedRequest guarded, String reason) {
+        boolean browsers = guarded.origin().takesBrowsers();
+        String advice = !guarded.showsPage() ? "Send a bearer token for " + guarded.audience() + "."
+                : browsers ? "Only people who are signed in can use this application." : guarded.origin().refusal();
+        return page(guarded, HttpResponseStatus.UNAUTHORIZED, "Please sign in", (reason + " " + advice).strip(),
+                browsers ? signIn(guarded, "Sign in") : "")
+                .with("WWW-Authenticate", "Bearer realm=\"" + guarded.deployment() + "\", scope=\"" + guarded.audience()
+                        + "/.default\"" + (guarded.bearerToken().isPresent() ? ", error=\"invalid_token\"" : ""));
     }
 
-    static Page notAllowed(GuardedRequest visit, Principal principal, String returnTo) {
-        return page(visit, HttpResponseStatus.FORBIDDEN, "You have no access",
+    static Page notAllowed(GuardedRequest guarded, Principal principal, String returnTo) {
+        return page(guarded, HttpResponseStatus.FORBIDDEN, "You have no access",
                 "You are signed in as " + principal.userName() + ", who may not use this application. "
                         + "Ask its owner to put you into one of its groups.",
-                link(visit.own("/login?prompt=login&" + AFTER_LOGIN + "=" + asParameter(returnTo)), "Sign in as somebody else")
-                        + link(visit.own(LOGOUT), "Sign out"));
+                link(guarded.own("/login?prompt=login&" + AFTER_LOGIN + "=" + asParameter(returnTo)), "Sign in as somebody else")
+                        + link(guarded.own(LOGOUT), "Sign out"));
     }
 
-    static Page forged(GuardedRequest visit) {
-        return page(visit, HttpResponseStatus.FORBIDDEN, "This request was stopped",
-                "A page of another address has sent it in your name. Nothing was changed.", home(visit));
+    static Page forged(GuardedRequest guarded) {
+        return page(guarded, HttpResponseStatus.FORBIDDEN, "This request was stopped",
+                "A page of another address has sent it in your name. Nothing was changed.", home(guarded));
     }
 
-    static Page wrongAddress(GuardedRequest visit) {
-        return page(visit, HttpResponseStatus.BAD_REQUEST, "You cannot sign in here", visit.origin().refusal(), "");
+    static Page wrongAddress(GuardedRequest guarded) {
+        return page(guarded, HttpResponseStatus.BAD_REQUEST, "You cannot sign in here", guarded.origin().refusal(), "");
     }
 
-    static Page failed(GuardedRequest visit, String reason) {
-        return page(visit, HttpResponseStatus.BAD_REQUEST, "The sign-in did not work", reason, signIn(visit, "Try again"));
+    static Page failed(GuardedRequest guarded, String reason) {
+        return page(guarded, HttpResponseStatus.BAD_REQUEST, "The sign-in did not work", reason, signIn(guarded, "Try again"));
     }
 
-    static Page unavailable(GuardedRequest visit, String reason) {
-        return page(visit, HttpResponseStatus.SERVICE_UNAVAILABLE, "Please try again in a moment",
-                "The sign-in cannot be checked now. " + reason, visit.reads() ? link(visit.here(), "Try again") : "");
+    static Page unavailable(GuardedRequest guarded, String reason) {
+        return page(guarded, HttpResponseStatus.SERVICE_UNAVAILABLE, "Please try again in a moment",
+                "The sign-in cannot be checked now. " + reason, guarded.reads() ? link(guarded.here(), "Try again") : "");
     }
 
     /** Always a page, since a browser that hides where it comes from may also hide that it is one. */
-    static Page confirmSignOut(GuardedRequest visit, String next) {
-        String action = visit.own(LOGOUT + "?post_logout_redirect_uri=" + asParameter(next));
-        return html(visit, HttpResponseStatus.OK, "Sign out?", "This signs this browser out of all applications of this cloud.",
+    static Page confirmSignOut(GuardedRequest guarded, String next) {
+        String action = guarded.own(LOGOUT + "?post_logout_redirect_uri=" + asParameter(next));
+        return html(guarded, HttpResponseStatus.OK, "Sign out?", "This signs this browser out of all applications of this cloud.",
                 "<form method=\"post\" action=\"" + asHtml(action) + "\"><button type=\"submit\">Sign out</button></form>"
-                        + home(visit));
+                        + home(guarded));
     }
 
     /** @param issuerLogout present if the browser had no session here, so that one at the issuer could not be ended */
-    static Page signedOut(GuardedRequest visit, Optional<String> issuerLogout) {
-        return page(visit, HttpResponseStatus.OK, "You are signed out",
+    static Page signedOut(GuardedRequest guarded, Optional<String> issuerLogout) {
+        return page(guarded, HttpResponseStatus.OK, "You are signed out",
                 issuerLogout.isPresent() ? "You may still be signed in to other applications of this cloud."
                         : "This holds for all applications of this cloud in this browser.",
-                signIn(visit, "Sign in again") + issuerLogout.map(url -> link(url, "Sign out of all applications")).orElse(""));
+                signIn(guarded, "Sign in again") + issuerLogout.map(url -> link(url, "Sign out of all applications")).orElse(""));
     }
 
-    private static String signIn(GuardedRequest visit, String label) {
-        return link(visit.own("/login"), label);
+    private static String signIn(GuardedRequest guarded, String label) {
+        return link(guarded.own("/login"), label);
     }
 
-    private static String home(GuardedRequest visit) {
-        return link(visit.base() + "/", "Go to the application");
+    private static String home(GuardedRequest guarded) {
+        return link(guarded.base() + "/", "Go to the application");
     }
 
     private static String link(String address, String label) {
         return "<a href=\"" + asHtml(address) + "\">" + label + "</a>";
     }
 
-    private static Page page(GuardedRequest visit, HttpResponseStatus status, String title, String text, String actions) {
-        return visit.showsPage() ? html(visit, status, title, text, actions) : Page.error(status, title + ". " + text);
+    private static Page page(GuardedRequest guarded, HttpResponseStatus status, String title, String text, String actions) {
+        return guarded.showsPage() ? html(guarded, status, title, text, actions) : Page.error(status, title + ". " + text);
     }
 
-    private static Page html(GuardedRequest visit, HttpResponseStatus status, String title, String text, String actions) {
-        return new Page(status, HEAD + "<title>" + title + "</title>\n<main><small>" + asHtml(visit.deployment()) + "</small><h1>"
+    private static Page html(GuardedRequest guarded, HttpResponseStatus status, String title, String text, String actions) {
+        return new Page(status, HEAD + "<title>" + title + "</title>\n<main><small>" + asHtml(guarded.deployment()) + "</small><h1>"
                 + title + "</h1>\n<p>" + asHtml(text) + "</p>\n" + actions + "</main>\n")
                 .with("Content-Type", "text/html; charset=utf-8").with("Referrer-Policy", "same-origin")
                 .with("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'");

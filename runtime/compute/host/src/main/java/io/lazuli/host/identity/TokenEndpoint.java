@@ -54,15 +54,15 @@ public final class TokenEndpoint implements AutoCloseable {
         }
     }
 
-    private final ProjectResources supplies;
+    private final ProjectResources projectResources;
     private final Map<String, Admitted> bySecret = new ConcurrentHashMap<>();
     /** Null until the first admission, as the next. Guarded by this object. */
     private HttpServer server;
     private ExecutorService threads;
     private boolean closed;
 
-    public TokenEndpoint(ProjectResources supplies) {
-        this.supplies = supplies;
+    public TokenEndpoint(ProjectResources projectResources) {
+        this.projectResources = projectResources;
     }
 
     /** Returns the URL at which the secret holds until it is revoked. Blocks. */
@@ -136,7 +136,7 @@ public final class TokenEndpoint implements AutoCloseable {
             return Answer.error(BUSY, "too many requests of this process wait for a token");
         }
         try {
-            return granted(query, supplies.identities().token(caller.instance(), resource).toCompletableFuture()
+            return granted(query, projectResources.identities().token(caller.instance(), resource).toCompletableFuture()
                     .get(TIMEOUT_SECONDS, TimeUnit.SECONDS));
         } catch (ExecutionException e) {
             return failed(caller, Failures.cause(e.getCause()));

@@ -17,25 +17,25 @@ final class ProgramCodeHost implements CodeHost {
     private final StorageAccess storage;
     private final RoleEnvironment environment;
     private final ProgramFiles files;
-    private final NodeResources room;
+    private final NodeResources nodeResources;
     private final Consumer<CodeEvent> events;
     private ProgramRun running;
 
     /** @param events is called from other threads */
     ProgramCodeHost(
-            InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files, NodeResources room,
+            InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files, NodeResources nodeResources,
             Consumer<CodeEvent> events) {
         this.logs = logs;
         this.storage = storage;
         this.environment = environment;
         this.files = files;
-        this.room = room;
+        this.nodeResources = nodeResources;
         this.events = events;
     }
 
     @Override
     public void start(CodeSpec code) {
-        running = ProgramRun.start(code, logs, storage, environment, files, room, events);
+        running = ProgramRun.start(code, logs, storage, environment, files, nodeResources, events);
     }
 
     @Override

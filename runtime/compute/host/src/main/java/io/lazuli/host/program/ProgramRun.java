@@ -46,7 +46,7 @@ public final class ProgramRun {
 
     private final CodeSpec code;
     private final ProgramFiles programFiles;
-    private final NodeResources room;
+    private final NodeResources nodeResources;
     private final Machine machine;
     private final InstanceLog log;
     private final Consumer<CodeEvent> events;
@@ -57,10 +57,10 @@ public final class ProgramRun {
     private int exitCode = Exits.NO_CODE;
 
     private ProgramRun(
-            CodeSpec code, ProgramFiles files, NodeResources room, Machine machine, InstanceLog log, Consumer<CodeEvent> events) {
+            CodeSpec code, ProgramFiles files, NodeResources nodeResources, Machine machine, InstanceLog log, Consumer<CodeEvent> events) {
         this.code = code;
         this.programFiles = files;
-        this.room = room;
+        this.nodeResources = nodeResources;
         this.machine = machine;
         this.log = log;
         this.events = events;
@@ -70,14 +70,14 @@ public final class ProgramRun {
     /** Returns at once, as all methods do. */
     public static ProgramRun start(
             CodeSpec code, InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files,
-            NodeResources room, Consumer<CodeEvent> events) {
-        return start(code, logs, storage, environment, files, room, events, Machine.THIS);
+            NodeResources nodeResources, Consumer<CodeEvent> events) {
+        return start(code, logs, storage, environment, files, nodeResources, events, Machine.THIS);
     }
 
     static ProgramRun start(
             CodeSpec code, InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files,
-            NodeResources room, Consumer<CodeEvent> events, Machine machine) {
-        ProgramRun run = new ProgramRun(code, files, room, machine, logs.of(code.key()).masking(code.mask()), events);
+            NodeResources nodeResources, Consumer<CodeEvent> events, Machine machine) {
+        ProgramRun run = new ProgramRun(code, files, nodeResources, machine, logs.of(code.key()).masking(code.mask()), events);
         // Not virtual: a thread that waits for a pipe keeps its carrier.
         Thread.ofPlatform().daemon().name("program " + code.key())
                 .start(() -> run.live(code.grant().storage().orElse(storage), environment));
@@ -159,10 +159,10 @@ public final class ProgramRun {
 
     /** @return why it has ended, unless it was asked to */
     private String execute(String script, RunFiles files, Optional<Sandbox> sandbox) throws IOException, InterruptedException {
-        try (ResourceConsumer occupant = room.admit(code.key(), code.options().sizing().resources());
+        try (ResourceConsumer consumer = nodeResources.admit(code.key(), code.options().sizing().resources());
                 ProcessGroup group = new ProcessGroup(machine, files.directory(), sandbox, files.overlay())) {
             try {
-                group.run(script, occupant::enter);
+                group.run(script, consumer::enter);
             } catch (IOException e) {
                 files.overlay().ifPresent(any -> programFiles.doubtOverlays());
                 throw e;
@@ -189,7 +189,7 @@ public final class ProgramRun {
             if (asked) {
                 return "";
             }
-            Optional<String> overrun = occupant.overrun();
+            Optional<String> overrun = consumer.overrun();
             exitCode = overrun.isPresent() ? ResourceConsumer.KILLED_CODE : leader.exitValue();
             return overrun.orElseGet(
                     () -> ProgramExit.describe(exitCode, code.errorMask().apply(output.tail()), code.memoryMib()));

@@ -37,7 +37,7 @@ public final class NodeResources {
     /** Only for the thread that samples. */
     private final ProcessTrees trees;
     /** Bounded by the instances and runs of the node. */
-    private final Set<ResourceConsumer> occupants = ConcurrentHashMap.newKeySet();
+    private final Set<ResourceConsumer> consumers = ConcurrentHashMap.newKeySet();
     private final Map<Controller, String> logged = new ConcurrentHashMap<>();
     private final AtomicLong admitted = new AtomicLong();
 
@@ -71,10 +71,10 @@ public final class NodeResources {
     public List<NodeUse.InstanceUse> useOf(List<InstanceStatus> instances) {
         Map<Long, List<InstanceStatus>> byPid = instances.stream().collect(Collectors.groupingBy(InstanceStatus::pid));
         List<NodeUse.InstanceUse> uses = new ArrayList<>();
-        for (ResourceConsumer occupant : occupants) {
-            List<InstanceStatus> sharing = byPid.getOrDefault(occupant.codePid(), List.of());
+        for (ResourceConsumer consumer : consumers) {
+            List<InstanceStatus> sharing = byPid.getOrDefault(consumer.codePid(), List.of());
             int count = sharing.size();
-            occupant.use().ifPresent(use -> sharing.forEach(instance -> uses.add(new NodeUse.InstanceUse(
+            consumer.use().ifPresent(use -> sharing.forEach(instance -> uses.add(new NodeUse.InstanceUse(
                     instance.key(), instance.generation(), use.cpuMillicores() / count, use.residentBytes() / count, count,
                     instance.pid()))));
         }
@@ -84,7 +84,7 @@ public final class NodeResources {
     /** Which limits of what runs now the kernel does not enforce, and why; empty if it enforces all. Returns at once. */
     public String limitProblem() {
         Map<Controller, String> problems = new EnumMap<>(Controller.class);
-        occupants.forEach(occupant -> problems.putAll(occupant.problems()));
+        consumers.forEach(consumer -> problems.putAll(consumer.problems()));
         return problems.isEmpty() ? "" : problems.keySet().stream().map(this::consequence).collect(Collectors.joining(" and "))
                 + ": " + problems.values().iterator().next();
     }
@@ -99,10 +99,10 @@ public final class NodeResources {
     /** Samples all consumers, and kills those that exceed their memory limit. Blocks. */
     Duration sample(long nowNanos) throws IOException {
         Duration interval = interval();
-        List<ResourceConsumer> present = List.copyOf(occupants);
+        List<ResourceConsumer> present = List.copyOf(consumers);
         if (hasProc && !present.isEmpty()) {
             Map<Long, List<ProcessStat>> living = trees.look(present.stream().map(ResourceConsumer::rootPid).collect(Collectors.toSet()));
-            present.forEach(occupant -> occupant.sample(living.getOrDefault(occupant.rootPid(), List.of()), nowNanos, interval));
+            present.forEach(consumer -> consumer.sample(living.getOrDefault(consumer.rootPid(), List.of()), nowNanos, interval));
         }
         return present.stream().anyMatch(ResourceConsumer::isWatched) ? interval.dividedBy(WATCHES_PER_SAMPLE) : interval;
     }
@@ -128,12 +128,12 @@ public final class NodeResources {
         return why;
     }
 
-    void add(ResourceConsumer occupant) {
-        occupants.add(occupant);
+    void add(ResourceConsumer consumer) {
+        consumers.add(consumer);
     }
 
-    void remove(ResourceConsumer occupant) {
-        occupants.remove(occupant);
+    void remove(ResourceConsumer consumer) {
+        consumers.remove(consumer);
     }
 
     /** Kills all processes in the node's cgroups, and removes the cgroups. Blocks. */

@@ -28,7 +28,7 @@ public final class ResourceConsumer implements AutoCloseable {
 
     private record CpuMark(long cpuMillis, long atNanos) {}
 
-    private final NodeResources room;
+    private final NodeResources nodeResources;
     private final Kernel kernel;
     private final Cgroups cgroups;
     private final String name;
@@ -45,8 +45,8 @@ public final class ResourceConsumer implements AutoCloseable {
     private Optional<String> overrun = Optional.empty();
     private boolean closed;
 
-    ResourceConsumer(NodeResources room, Kernel kernel, Cgroups cgroups, String name, Resources limits) {
-        this.room = room;
+    ResourceConsumer(NodeResources nodeResources, Kernel kernel, Cgroups cgroups, String name, Resources limits) {
+        this.nodeResources = nodeResources;
         this.kernel = kernel;
         this.cgroups = cgroups;
         this.name = name;
@@ -72,15 +72,15 @@ public final class ResourceConsumer implements AutoCloseable {
             for (Controller controller : Controller.values()) {
                 try {
                     if (controller.limitIn(limits) > 0) {
-                        groups.put(controller, room.confine(controller, name, controller.limitIn(limits), pids));
+                        groups.put(controller, nodeResources.confine(controller, name, controller.limitIn(limits), pids));
                     }
                 } catch (IOException e) {
-                    refused.put(controller, room.noteRefusal(controller, e));
+                    refused.put(controller, nodeResources.noteRefusal(controller, e));
                 }
             }
             problems = refused;
         }
-        room.add(this);
+        nodeResources.add(this);
     }
 
     /** Raises the limits that it has. They are never lowered, because a JVM does not give memory back when an instance leaves. */
@@ -191,7 +191,7 @@ public final class ResourceConsumer implements AutoCloseable {
             closed = true;
             groups.clear();
         }
-        room.remove(this);
+        nodeResources.remove(this);
         if (isLimited()) {
             cgroups.remove(name);
         }

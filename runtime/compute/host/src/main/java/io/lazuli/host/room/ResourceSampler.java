@@ -14,14 +14,14 @@ public final class ResourceSampler {
 
     private ResourceSampler() {}
 
-    public static Behavior<Tick> create(NodeResources room) {
+    public static Behavior<Tick> create(NodeResources nodeResources) {
         return Behaviors.supervise(Behaviors.<Tick>withTimers(timers -> {
-            timers.startSingleTimer(Tick.SAMPLE, room.interval());
+            timers.startSingleTimer(Tick.SAMPLE, nodeResources.interval());
             return Behaviors.receive(Tick.class).onAnyMessage(tick -> {
-                timers.startSingleTimer(Tick.SAMPLE, room.sample(Clock.system().nanos()));
+                timers.startSingleTimer(Tick.SAMPLE, nodeResources.sample(Clock.system().nanos()));
                 return Behaviors.same();
             }).onSignal(PostStop.class, signal -> {
-                room.vacate();
+                nodeResources.vacate();
                 return Behaviors.same();
             }).build();
         })).onFailure(SupervisorStrategy.restart());

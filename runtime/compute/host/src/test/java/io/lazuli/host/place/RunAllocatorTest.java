@@ -62,13 +62,13 @@ class RunAllocatorTest {
     @Test
     void aDirectoryGoesWithItsRunOrAfterACrashButNotWhatItLinksTo() throws IOException {
         Path outside = Files.createFile(Files.createDirectory(directory.resolve("outside")).resolve("kept"));
-        RunAllocator places = startNode();
-        CompletionStage<CodePlace> ending = places.take(WORKER);
+        RunAllocator allocator = startNode();
+        CompletionStage<CodePlace> ending = allocator.take(WORKER);
         Path first = ending.toCompletableFuture().join().makeWorkDirectory();
-        Path second = places.take(WORKER).toCompletableFuture().join().makeWorkDirectory();
+        Path second = allocator.take(WORKER).toCompletableFuture().join().makeWorkDirectory();
         Files.createSymbolicLink(first.resolve("link"), outside.getParent());
         assertTrue(first.toFile().setWritable(false));
-        places.release(ending);
+        allocator.release(ending);
         assertEquals(List.of(false, true, true), Stream.of(first, second, outside).map(Files::exists).toList());
         Path leftByCrash = Files.createDirectory(second.resolveSibling("d.r.0-left"));
         startNode();
@@ -77,8 +77,8 @@ class RunAllocatorTest {
 
     @Test
     void aTreeThatIsDeeperThanAnyPathIsRemoved() throws IOException {
-        RunAllocator places = startNode();
-        CompletionStage<CodePlace> ending = places.take(WORKER);
+        RunAllocator allocator = startNode();
+        CompletionStage<CodePlace> ending = allocator.take(WORKER);
         Path work = ending.toCompletableFuture().join().makeWorkDirectory();
         Path tree = Files.createDirectory(work.resolve("tree"));
         for (int depth = 0; depth < 40; depth++) {
@@ -86,7 +86,7 @@ class RunAllocatorTest {
             Files.move(tree, above.resolve("x".repeat(250)));
             tree = above;
         }
-        places.release(ending);
+        allocator.release(ending);
         assertFalse(Files.exists(work));
     }
 

@@ -18,9 +18,9 @@ public final class DiskWarnings {
     private DiskWarnings() {}
 
     /** From now on, as long as the node lives. */
-    public static void follow(DiskCapacity room, String node, NodeWarnings warnings) {
-        room.onChange(() -> tell(room, node, warnings));
-        tell(room, node, warnings);
+    public static void follow(DiskCapacity capacity, String node, NodeWarnings warnings) {
+        capacity.onChange(() -> tell(capacity, node, warnings));
+        tell(capacity, node, warnings);
     }
 
     /** From now on, as long as the node lives. */
@@ -57,11 +57,11 @@ public final class DiskWarnings {
                 + " or replace the node";
     }
 
-    private static void tell(DiskCapacity room, String node, NodeWarnings warnings) {
-        if (room.level() == DiskCapacity.Level.AMPLE) {
+    private static void tell(DiskCapacity capacity, String node, NodeWarnings warnings) {
+        if (capacity.level() == DiskCapacity.Level.AMPLE) {
             warnings.clear(CAUSE);
         } else {
-            warnings.raise(CAUSE, text(room.level(), room.reserveBytes() >> 20, node));
+            warnings.raise(CAUSE, text(capacity.level(), capacity.reserveBytes() >> 20, node));
         }
     }
 

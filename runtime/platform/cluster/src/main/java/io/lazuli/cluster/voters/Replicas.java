@@ -47,17 +47,17 @@ public record Replicas(StoreNode store, RaftHost raft, VoterWatch voters) {
         try {
             RaftSettings raftSettings = RaftSettings.of(needs.config(), place.cloudName(), place.host(), place.bindHost(), port);
             StoreSettings settings = StoreSettings.of(needs.config());
-            DiskCapacity room = DiskCapacity.of(directory.store(), settings);
-            Starts starts = new StoreDirectory(directory.store()).countStart(room, needs.level(), needs.alone());
-            RaftHost raft = RaftHost.start(raftSettings, room::hasRoomFor, starts, needs.tls());
+            DiskCapacity capacity = DiskCapacity.of(directory.store(), settings);
+            Starts starts = new StoreDirectory(directory.store()).countStart(capacity, needs.level(), needs.alone());
+            RaftHost raft = RaftHost.start(raftSettings, capacity::hasRoomFor, starts, needs.tls());
             owner.accept(raft);
             raft.routeBy(needs.routes());
             StoreNode store = StoreNode.start(
-                    settings, directory.id(), needs.voter().name(), directory.store(), needs.founds(), raft::open, room,
+                    settings, directory.id(), needs.voter().name(), directory.store(), needs.founds(), raft::open, capacity,
                     needs.alone());
             owner.accept(store);
             String node = directory.id().value();
-            DiskWarnings.follow(room, node, needs.warnings());
+            DiskWarnings.follow(capacity, node, needs.warnings());
             DiskWarnings.follow(store.diskHealth(), node, needs.warnings());
             DiskWarnings.follow(store.setAside(), node, needs.warnings());
             DamageWarnings.follow(store.damage(), node, directory.root(), needs.warnings());

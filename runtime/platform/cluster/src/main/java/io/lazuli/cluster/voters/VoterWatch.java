@@ -27,7 +27,7 @@ public final class VoterWatch {
     /** After a write that failed. */
     private static final int LOOKS_BETWEEN_WRITES = 60;
 
-    /** Time to look. */
+    /** The timer of the next poll. */
     enum Tick { NOW }
 
     private final NodeDirectory directory;
@@ -54,7 +54,7 @@ public final class VoterWatch {
     }
 
     /** Blocks. */
-    public VoterStatus standing() {
+    public VoterStatus voterStatus() {
         return new VoterStatus(
                 directory.id().value(), own, kept, moved, GroupVoters.of(replicas),
                 voter -> raft.reaches(new RaftPeer(voter)), starts::hasMet);
@@ -70,18 +70,18 @@ public final class VoterWatch {
         return Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(Tick.NOW, Duration.ZERO, LOOK_INTERVAL);
             return Behaviors.receiveMessage(look -> {
-                VoterStatus standing = standing();
-                keepName(standing);
-                warn(standing.warning(), warnings);
+                VoterStatus voterStatus = voterStatus();
+                keepName(voterStatus);
+                warn(voterStatus.warning(), warnings);
                 return Behaviors.same();
             });
         });
     }
 
-    private void keepName(VoterStatus standing) {
+    private void keepName(VoterStatus voterStatus) {
         if (looksUntilWrite > 0) {
             looksUntilWrite--;
-        } else if (standing.isConfirmed() && !kept.equals(Optional.of(own))) {
+        } else if (voterStatus.isConfirmed() && !kept.equals(Optional.of(own))) {
             if (directory.remember(own)) {
                 kept = Optional.of(own);
             } else {

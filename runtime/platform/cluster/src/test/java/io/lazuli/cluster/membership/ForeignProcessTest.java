@@ -109,9 +109,9 @@ class ForeignProcessTest {
             try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getByName(LOOPBACK))) {
                 GatewaySettings settings = GatewaySettings.of(ConfigFactory.parseString("lazuli.gateway.event-loops = 1")
                         .withFallback(ConfigFactory.defaultReference()));
-                GatewayLocation place = new GatewayLocation("node-1", "cloud", LOOPBACK, taken.getLocalPort(), 0, "", true);
+                GatewayLocation location = new GatewayLocation("node-1", "cloud", LOOPBACK, taken.getLocalPort(), 0, "", true);
                 try (Gateway gateway =
-                        Gateway.start(settings, place, new ManualClock(0), () -> true).toCompletableFuture().get()) {
+                        Gateway.start(settings, location, new ManualClock(0), () -> true).toCompletableFuture().get()) {
                     String said =
                             assertThrows(ExecutionException.class, gateway.listen().toCompletableFuture()::get).getMessage();
                     assertTrue(said.endsWith("the port is taken by another process"), said);

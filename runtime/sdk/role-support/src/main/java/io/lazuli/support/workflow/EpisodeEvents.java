@@ -28,7 +28,7 @@ final class EpisodeEvents {
      * @param eventsBefore counted as {@link #events} is, with the actions
      */
     static Deque<EpisodeEvents> of(Episode episode, int eventsBefore) {
-        Deque<EpisodeEvents> scenes = new ArrayDeque<>();
+        Deque<EpisodeEvents> episodes = new ArrayDeque<>();
         Map<Integer, EpisodeEvents> ofSentSignals = new HashMap<>();
         EpisodeEvents next = new EpisodeEvents();
         int events = eventsBefore;
@@ -40,27 +40,27 @@ final class EpisodeEvents {
                     case HistoryEvent.EpisodeStarted started -> {
                         next.timeMillis = started.timeMillis();
                         next.events = ++events;
-                        scenes.add(next);
+                        episodes.add(next);
                         next = new EpisodeEvents();
                     }
                     case HistoryEvent.Taken taken -> {
                         // Earlier versions let new code leave out a sent signal, and give its id to a later action.
                         Optional.ofNullable(ofSentSignals.remove(taken.step()))
                                 .ifPresent(earlier -> earlier.recorded.remove(taken.step()));
-                        scenes.getLast().recorded.put(taken.step(), taken);
+                        episodes.getLast().recorded.put(taken.step(), taken);
                         if (taken instanceof HistoryEvent.SignalSent) {
-                            ofSentSignals.put(taken.step(), scenes.getLast());
+                            ofSentSignals.put(taken.step(), episodes.getLast());
                         } else {
                             events++;
                         }
                     }
                     default -> {
-                        scenes.getLast().incoming.add(event);
-                        scenes.getLast().events = ++events;
+                        episodes.getLast().incoming.add(event);
+                        episodes.getLast().events = ++events;
                     }
                 }
             }
         }
-        return scenes;
+        return episodes;
     }
 }

@@ -40,7 +40,7 @@ final class Script {
         this.steps = steps;
         this.showsSentSignals = episode.showsSentSignals();
         this.ahead = EpisodeEvents.of(episode, 0);
-        ahead.forEach(scene -> recordedSteps.addAll(scene.recorded.keySet()));
+        ahead.forEach(episodeEvents -> recordedSteps.addAll(episodeEvents.recorded.keySet()));
     }
 
     boolean isFresh() {
@@ -101,21 +101,21 @@ final class Script {
     /** Gives the action its id, and returns that. */
     int take(IntFunction<Action> maker) throws Mismatch {
         Action action = maker.apply(nextStep);
-        EpisodeEvents scene = present;
-        for (Iterator<EpisodeEvents> later = ahead.iterator(); !scene.recorded.containsKey(nextStep) && later.hasNext();) {
+        EpisodeEvents episodeEvents = present;
+        for (Iterator<EpisodeEvents> later = ahead.iterator(); !episodeEvents.recorded.containsKey(nextStep) && later.hasNext();) {
             EpisodeEvents following = later.next();
             if (!following.followsRewind) {
                 break;
             }
-            scene = following;
+            episodeEvents = following;
         }
-        HistoryEvent.Taken expected = scene.recorded.get(nextStep);
-        if (isFresh() || scene == ahead.getLast()) {
+        HistoryEvent.Taken expected = episodeEvents.recorded.get(nextStep);
+        if (isFresh() || episodeEvents == ahead.getLast()) {
             actions.add(action);
         } else if (expected == null ? !isUnrecordedSignal(action) : !eventOf(action).equals(Optional.of(expected))) {
-            throw mismatch(scene, describe(action));
+            throw mismatch(episodeEvents, describe(action));
         }
-        scene.recorded.remove(nextStep);
+        episodeEvents.recorded.remove(nextStep);
         sentSignals += action instanceof Action.SendSignal ? 1 : 0;
         return nextStep++;
     }
@@ -137,8 +137,8 @@ final class Script {
         });
     }
 
-    private Mismatch mismatch(EpisodeEvents scene, String deed) {
-        HistoryEvent.Taken event = scene.recorded.values().stream().findFirst().orElse(null);
+    private Mismatch mismatch(EpisodeEvents episodeEvents, String deed) {
+        HistoryEvent.Taken event = episodeEvents.recorded.values().stream().findFirst().orElse(null);
         String had = event == null ? "a wait" : event.step() == nextStep ? describe(event)
                 : "a sent signal and then " + describe(event);
         return new Mismatch("as action " + nextStep + " the history has " + had + ", but the code " + deed);

@@ -50,7 +50,7 @@ public final class LiveStreams {
     private record Audience(Caller caller, Optional<String> project) {}
 
     private final RouteTable routes;
-    private final TenantLimiter places;
+    private final TenantLimiter limiter;
     private final long lifetimeMillis;
     private final List<Topic> topics;
     private final Map<HttpServerResponse, Listener> streams = new HashMap<>();
@@ -60,7 +60,7 @@ public final class LiveStreams {
 
     public LiveStreams(AdminSettings settings, RouteTable routes) {
         this.routes = routes;
-        this.places = new TenantLimiter(settings.maxLiveStreams(),
+        this.limiter = new TenantLimiter(settings.maxLiveStreams(),
                 count -> "this node already serves " + count + " live streams (lazuli.admin.max-live-streams)");
         this.lifetimeMillis = settings.liveStreamLifetimeMillis();
         this.topics = routes.sources().stream().map(Topic::new).toList();
@@ -72,7 +72,7 @@ public final class LiveStreams {
         if (stopped) {
             throw ApiException.busy("this node is stopping");
         }
-        places.hold(request);
+        limiter.hold(request);
         HttpServerResponse stream = request.response().setChunked(true)
                 .putHeader(HttpHeaders.CONTENT_TYPE, "text/event-stream").putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
         Listener listener = new Listener(AdminRequestContext.of(request), loop.owner().setTimer(lifetimeMillis, timer -> end(stream)));

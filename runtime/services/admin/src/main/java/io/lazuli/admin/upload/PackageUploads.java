@@ -23,19 +23,19 @@ public final class PackageUploads {
 
     private final Vertx vertx;
     private final AdminSettings settings;
-    private final TenantLimiter places;
+    private final TenantLimiter limiter;
 
     public PackageUploads(Vertx vertx, AdminSettings settings) {
         this.vertx = vertx;
         this.settings = settings;
-        this.places = new TenantLimiter(settings.maxUploads(), count -> count + " packages are being uploaded to this node");
+        this.limiter = new TenantLimiter(settings.maxUploads(), count -> count + " packages are being uploaded to this node");
     }
 
     /** @param use gets the body as a file, which is removed when its stage completes */
     public <T> CompletionStage<T> receive(
             HttpServerRequest request, Optional<String> tenant, Function<Path, CompletionStage<T>> use) {
         checkHeaders(request);
-        Runnable release = places.take(tenant);
+        Runnable release = limiter.take(tenant);
         if ("100-continue".equalsIgnoreCase(request.getHeader(HttpHeaders.EXPECT))) {
             request.response().writeContinue();
         }

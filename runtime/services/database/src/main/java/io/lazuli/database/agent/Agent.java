@@ -60,7 +60,7 @@ public final class Agent {
     private final Copies copies;
     private final ActorRef<AgentRequest> requests;
     private final BroadcastPace pace = new BroadcastPace();
-    private Set<ActorRef<AgentReport>> boards = Set.of();
+    private Set<ActorRef<AgentReport>> subscribers = Set.of();
     private Optional<EngineOffer> offer = Optional.empty();
     private Optional<AgentReport> told = Optional.empty();
     private CompletableFuture<EngineOffer> search = CompletableFuture.completedFuture(null);
@@ -97,7 +97,7 @@ public final class Agent {
                 Optional.ofNullable(copies.workers().get(changed.id())).ifPresent(worker -> report(changed.id(), worker));
             }
             case Subscribers listed -> {
-                boards = listed.all();
+                subscribers = listed.all();
                 announce(true);
             }
             case Searched searched -> {
@@ -118,7 +118,7 @@ public final class Agent {
 
     private void onRequest(AgentRequest request) {
         switch (request) {
-            case AgentRequest.ApplyOrder obey -> copies.obey(obey.order());
+            case AgentRequest.ApplyOrder apply -> copies.obey(apply.order());
             case AgentRequest.FindEngine find -> {
                 if (search.isDone()) {
                     search = CompletableFuture.supplyAsync(dependencies.engines()::offer, MAY_BLOCK);
@@ -171,14 +171,14 @@ public final class Agent {
         }
         List<AgentReport.Listing> listings = workers.stream().flatMap(worker -> worker.published().stream())
                 .map(last -> AgentReport.Listing.of(last.definition(), last.report())).toList();
-        AgentReport bulletin = new AgentReport(new StorageNodes.Site(copies.host(), dependencies.faultDomain(),
+        AgentReport agentReport = new AgentReport(new StorageNodes.Site(copies.host(), dependencies.faultDomain(),
                 offer.map(EngineOffer::majorVersions).orElse(List.of()), workers.size(),
                 (int) listings.stream().filter(AgentReport.Listing::writes).count(),
                 offer.map(EngineOffer::extensions).orElse(Map.of())), requests, listings);
-        if ((mayRepeat || !told.equals(Optional.of(bulletin))) && ownsItsName()
-                && pace.isDue(bulletin, boards, dependencies.clock().nanos())) {
-            boards.forEach(board -> board.tell(bulletin));
+        if ((mayRepeat || !told.equals(Optional.of(agentReport))) && ownsItsName()
+                && pace.isDue(agentReport, subscribers, dependencies.clock().nanos())) {
+            subscribers.forEach(reportCache -> reportCache.tell(agentReport));
         }
-        told = Optional.of(bulletin);
+        told = Optional.of(agentReport);
     }
 }

@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The thread of one copy. It takes its keeper's steps, which block, and ends when the copy is erased or the node stops. */
+/** The thread of one copy. It takes its reconciler's steps, which block, and ends when the copy is erased or the node stops. */
 final class CopyWorker implements CopyEnvironment {
 
     private static final Logger LOG = LoggerFactory.getLogger(CopyWorker.class);
@@ -74,8 +74,8 @@ final class CopyWorker implements CopyEnvironment {
     private volatile long changedAtMillis;
     /** The order of the step under way, guarded by this. The thread is interrupted only during a step. */
     private Optional<Order> stepping = Optional.empty();
-    private Optional<CopyReconciler> keeper = Optional.empty();
-    /** The keeper's, for the calls that any thread may make. */
+    private Optional<CopyReconciler> reconciler = Optional.empty();
+    /** The reconciler's, for the calls that any thread may make. */
     private volatile Optional<Server> server = Optional.empty();
 
     CopyWorker(Path directory, Dependencies dependencies) {
@@ -180,8 +180,8 @@ final class CopyWorker implements CopyEnvironment {
                 wakeUps.tryAcquire(pauseMillis(failures), TimeUnit.MILLISECONDS);
                 wakeUps.drainPermits();
             }
-            if (keeper.isPresent()) {
-                keeper.get().close(end == End.CLEAN);
+            if (reconciler.isPresent()) {
+                reconciler.get().close(end == End.CLEAN);
             }
         } catch (IOException | InterruptedException | RuntimeException e) {
             LOG.warn("the server in {} was not stopped in order", directory, e);
@@ -195,7 +195,7 @@ final class CopyWorker implements CopyEnvironment {
         if (failures > 0) {
             return hasRole(Role.PRIMARY) ? STEP_MILLIS : AFTER_FAILURE.delayMillis(failures);
         }
-        boolean changing = keeper.filter(CopyReconciler::isSettled).isEmpty() && nowMillis() - changedAtMillis < QUICK_PERIOD_MILLIS;
+        boolean changing = reconciler.filter(CopyReconciler::isSettled).isEmpty() && nowMillis() - changedAtMillis < QUICK_PERIOD_MILLIS;
         if (changing || !waits.isEmpty()) {
             return QUICK_STEP_MILLIS;
         }
@@ -206,13 +206,13 @@ final class CopyWorker implements CopyEnvironment {
     private boolean turn(boolean logsFailure) {
         try {
             Optional<Order> newest = order;
-            if (keeper.isEmpty()) {
-                keeper = CopyReconciler.open(this, newest, this::openServer);
+            if (reconciler.isEmpty()) {
+                reconciler = CopyReconciler.open(this, newest, this::openServer);
             }
-            if (keeper.isPresent() && newest.filter(keeper.get()::isDismissedBy).isPresent()) {
-                erase(keeper.get());
+            if (reconciler.isPresent() && newest.filter(reconciler.get()::isDismissedBy).isPresent()) {
+                erase(reconciler.get());
             }
-            return keeper.isEmpty() || step(keeper.get(), newest);
+            return reconciler.isEmpty() || step(reconciler.get(), newest);
         } catch (InterruptedException e) {
             LOG.debug("a step in {} was given up", directory);
             return true;
@@ -260,7 +260,7 @@ final class CopyWorker implements CopyEnvironment {
         }
         DurableFiles.deleteTree(trash);
         note("is erased");
-        keeper = Optional.empty();
+        reconciler = Optional.empty();
         stop(false);
     }
 

@@ -72,12 +72,12 @@ final class ReplicationWaits {
         }
     }
 
-    void afterStep(CopyReconciler keeper, long nowMillis) {
+    void afterStep(CopyReconciler reconciler, long nowMillis) {
         waits.replaceAll(
-                wait -> wait.lsn().isPresent() ? wait : new Wait(wait.request(), keeper.flushedLsn(), wait.deadlineMillis()));
+                wait -> wait.lsn().isPresent() ? wait : new Wait(wait.request(), reconciler.flushedLsn(), wait.deadlineMillis()));
         waits.removeIf(wait -> {
-            boolean leads = keeper.leads(wait.request().message().epoch());
-            boolean replicated = leads && wait.lsn().stream().anyMatch(keeper::hasReplicated);
+            boolean leads = reconciler.leads(wait.request().message().epoch());
+            boolean replicated = leads && wait.lsn().stream().anyMatch(reconciler::hasReplicated);
             boolean over = replicated || !leads || nowMillis >= wait.deadlineMillis();
             if (replicated) {
                 wait.request().whenReplicated().run();

@@ -24,7 +24,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Lists the archives of the whole cloud, on any node. The methods block. */
-record ArchiveCatalog(ServiceContext node, ArchiveSettings settings, ArchiveStore store, RestoreClient desks, long startedNanos)
+record ArchiveCatalog(ServiceContext node, ArchiveSettings settings, ArchiveStore store, RestoreClient restoreClient, long startedNanos)
         implements Archives {
 
     private static final Logger LOG = LoggerFactory.getLogger(ArchiveCatalog.class);
@@ -60,7 +60,7 @@ record ArchiveCatalog(ServiceContext node, ArchiveSettings settings, ArchiveStor
                 .collect(Collectors.toMap(entry -> entry.definition().id(), entry -> entry));
         ids.addAll(live.keySet());
         return ids.stream().map(id -> CompletableFuture.supplyAsync(
-                        () -> shelved(id, Optional.ofNullable(live.get(id)), lenient), Thread::startVirtualThread)).toList()
+                        () -> readEntry(id, Optional.ofNullable(live.get(id)), lenient), Thread::startVirtualThread)).toList()
                 .stream().flatMap(asked -> Blocking.await(asked).stream())
                 .sorted(Comparator.comparing((Entry each) -> each.head().name()).thenComparing(each -> each.live().isEmpty())
                         .thenComparing(each -> -each.head().untilMillis())).toList();
@@ -71,16 +71,16 @@ record ArchiveCatalog(ServiceContext node, ArchiveSettings settings, ArchiveStor
      *
      * @param timeMillis counts only for {@link RestoreEndpoint.RecoveryTarget#TIME}
      */
-    ArchiveManifest await(String id, RestoreEndpoint.RecoveryTarget aim, long timeMillis, Duration limit) throws InterruptedException {
-        boolean exact = aim == RestoreEndpoint.RecoveryTarget.TIME;
-        long wantedMillis = switch (aim) {
+    ArchiveManifest await(String id, RestoreEndpoint.RecoveryTarget recoveryTarget, long timeMillis, Duration limit) throws InterruptedException {
+        boolean exact = recoveryTarget == RestoreEndpoint.RecoveryTarget.TIME;
+        long wantedMillis = switch (recoveryTarget) {
             case TIME -> timeMillis;
             case NOW -> Long.MAX_VALUE;
             case LAST -> 0;
         };
         for (long deadlineNanos = System.nanoTime() + limit.toNanos(); ; Thread.sleep(POLL_INTERVAL)) {
             // The clocks of nodes differ, so the archiver's clock defines the current time.
-            long archiverMillis = desks.hurry(id).orElse(Long.MAX_VALUE);
+            long archiverMillis = restoreClient.requestFlush(id).orElse(Long.MAX_VALUE);
             long millis = wantedMillis == Long.MAX_VALUE ? archiverMillis : wantedMillis;
             wantedMillis = millis;
             Optional<ArchiveManifest> head = store.head(id);
@@ -99,7 +99,7 @@ record ArchiveCatalog(ServiceContext node, ArchiveSettings settings, ArchiveStor
         }
     }
 
-    private Optional<Entry> shelved(String id, Optional<Databases.Entry> live, boolean lenient) {
+    private Optional<Entry> readEntry(String id, Optional<Databases.Entry> live, boolean lenient) {
         Optional<ArchiveManifest> empty = live.map(entry -> ArchiveManifest.of(entry.definition(), entry.createdMillis()));
         return read(() -> store.head(id).or(() -> empty), lenient,
                 failure -> empty.map(head -> head.failing("it cannot be read: " + failure, 0)))

@@ -62,12 +62,12 @@ public record ArchiveManifest(String name, String innerName, String project, int
     }
 
     List<ArchiveApi.Span> ranges() {
-        return stretches.stream().flatMap(stretch -> stretch.range().stream()).toList();
+        return stretches.stream().flatMap(walRange -> walRange.range().stream()).toList();
     }
 
     /** The newest WAL range from which that time can be restored. */
     Optional<WalRange> covering(long millis) {
-        return stretches.reversed().stream().filter(stretch -> stretch.range()
+        return stretches.reversed().stream().filter(walRange -> walRange.range()
                 .filter(range -> range.fromMillis() <= millis && millis <= range.toMillis()).isPresent()).findFirst();
     }
 

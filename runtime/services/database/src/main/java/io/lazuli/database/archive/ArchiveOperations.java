@@ -14,7 +14,7 @@ public interface ArchiveOperations extends Archives {
      *
      * @param toMillis empty for the newest state
      */
-    ArchiveApi.Progress restore(SeededDatabases.SeedRequest wish, String from, OptionalLong toMillis);
+    ArchiveApi.Progress restore(SeededDatabases.SeedRequest seedRequest, String from, OptionalLong toMillis);
 
     /** Erases the archives of the project's deleted databases of this name. */
     void purge(String name, String project);

@@ -9,23 +9,23 @@ final class ArchiveReport {
 
     /** @param settled false while the node has run too shortly to blame an archive for its age */
     static ArchiveApi.Archive of(ArchiveCatalog.Entry archive, ArchiveSettings settings, long nowMillis, boolean settled) {
-        ArchiveManifest head = archive.head();
-        long goneMillis = archive.live().isPresent() ? 0 : head.gone(nowMillis).goneMillis();
-        return new ArchiveApi.Archive(head.name(), head.project(), archive.id(), head.majorVersion(), goneMillis,
+        ArchiveManifest manifest = archive.head();
+        long goneMillis = archive.live().isPresent() ? 0 : manifest.gone(nowMillis).goneMillis();
+        return new ArchiveApi.Archive(manifest.name(), manifest.project(), archive.id(), manifest.majorVersion(), goneMillis,
                 goneMillis == 0 ? 0
-                : goneMillis + settings.retentionMillis(), head.ranges(), head.sizeBytes(), head.test().atMillis(),
-                archive.live().isPresent() && settled ? failure(head, settings, nowMillis) : "",
-                archive.live().isPresent() ? head.test().problem() : "");
+                : goneMillis + settings.retentionMillis(), manifest.ranges(), manifest.sizeBytes(), manifest.test().atMillis(),
+                archive.live().isPresent() && settled ? failure(manifest, settings, nowMillis) : "",
+                archive.live().isPresent() ? manifest.test().problem() : "");
     }
 
-    private static String failure(ArchiveManifest head, ArchiveSettings settings, long nowMillis) {
-        long sinceMillis = Math.max(head.beganMillis(), head.untilMillis());
+    private static String failure(ArchiveManifest manifest, ArchiveSettings settings, long nowMillis) {
+        long sinceMillis = Math.max(manifest.beganMillis(), manifest.untilMillis());
         boolean behind = nowMillis - sinceMillis > settings.intervalMillis() + settings.warnAfterMillis();
-        String problem = head.failure().problem();
+        String problem = manifest.failure().problem();
         if (problem.isEmpty()) {
             return behind ? "No WAL has arrived since " + ArchiveChoice.second(sinceMillis) + "." : "";
         }
-        return behind || nowMillis - head.failure().atMillis() >= settings.warnAfterMillis()
+        return behind || nowMillis - manifest.failure().atMillis() >= settings.warnAfterMillis()
                 ? Character.toUpperCase(problem.charAt(0)) + problem.substring(1).replaceFirst("\\.?$", ".") : "";
     }
 }

@@ -25,14 +25,14 @@ final class ArchiveRetention implements Runnable {
     private static final Duration GRACE = Duration.ofDays(1);
     private static final Duration FAILED_TEST_INTERVAL = Duration.ofHours(6);
 
-    private final ArchiveCatalog shelf;
+    private final ArchiveCatalog catalog;
     private final ArchiveStore store;
     /** The blobs that each manifest referenced at the last sweep. Blobs are listed again only after that has changed. */
     private final Map<String, NeededBlobs> swept = new HashMap<>();
 
-    ArchiveRetention(ArchiveCatalog shelf) {
-        this.shelf = shelf;
-        this.store = shelf.store();
+    ArchiveRetention(ArchiveCatalog catalog) {
+        this.catalog = catalog;
+        this.store = catalog.store();
     }
 
     /** A failure in one archive does not stop the work on the others. */
@@ -43,31 +43,31 @@ final class ArchiveRetention implements Runnable {
         if (createdMillis.isEmpty()) {
             return;
         }
-        Set<String> live = shelf.node().require(Databases.class).list().stream().map(entry -> entry.definition().id())
+        Set<String> live = catalog.node().require(Databases.class).list().stream().map(entry -> entry.definition().id())
                 .collect(Collectors.toSet());
         Map<String, ArchiveManifest> kept = new HashMap<>();
         createdMillis.forEach((id, millis) -> {
             try {
-                tend(id, millis, live.contains(id)).filter(any -> live.contains(id)).ifPresent(head -> kept.put(id, head));
+                tend(id, millis, live.contains(id)).filter(any -> live.contains(id)).ifPresent(manifest -> kept.put(id, manifest));
             } catch (RuntimeException e) {
                 LOG.warn("the archive {} cannot be tended now: {}", id, ArchiveContext.words(e));
             }
         });
         kept.entrySet().stream().filter(each -> !each.getValue().ranges().isEmpty())
                 .min(Comparator.comparingLong(each -> testDueMillis(each.getValue())))
-                .filter(first -> testDueMillis(first.getValue()) <= shelf.node().clock().epochMillis())
+                .filter(first -> testDueMillis(first.getValue()) <= catalog.node().clock().epochMillis())
                 .ifPresent(first -> test(first.getKey(), first.getValue()));
     }
 
     /** Expiry uses the settled time, so that a wrong clock deletes no data. */
     private Optional<ArchiveManifest> tend(String id, long createdMillis, boolean live) {
-        Clock clock = shelf.node().clock();
-        boolean isOn = shelf.settings().isOn();
-        long cutoffMillis = clock.settledMillis() - (isOn ? shelf.settings().retentionMillis() : GRACE.toMillis());
+        Clock clock = catalog.node().clock();
+        boolean isOn = catalog.settings().isOn();
+        long cutoffMillis = clock.settledMillis() - (isOn ? catalog.settings().retentionMillis() : GRACE.toMillis());
         long nowMillis = clock.epochMillis();
         Optional<ArchiveManifest> found = store.head(id);
-        boolean expired = found.map(head -> isOn ? head.goneMillis() != 0 && head.goneMillis() < cutoffMillis
-                        : Math.max(head.untilMillis(), head.goneMillis()) < cutoffMillis)
+        boolean expired = found.map(manifest -> isOn ? manifest.goneMillis() != 0 && manifest.goneMillis() < cutoffMillis
+                        : Math.max(manifest.untilMillis(), manifest.goneMillis()) < cutoffMillis)
                 .orElse(!live && clock.settledMillis() - createdMillis > GRACE.toMillis());
         if (expired) {
             store.erase(id);
@@ -76,9 +76,9 @@ final class ArchiveRetention implements Runnable {
         if (expired || !isOn) {
             return Optional.empty();
         }
-        UnaryOperator<ArchiveManifest> aging = head -> live ? head.pruned(cutoffMillis) : head.gone(nowMillis);
-        found = found.map(head -> aging.apply(head).equals(head) ? head : store.change(id, aging));
-        found.filter(head -> !NeededBlobs.of(head).equals(swept.get(id))).ifPresent(head -> sweep(id));
+        UnaryOperator<ArchiveManifest> aging = manifest -> live ? manifest.pruned(cutoffMillis) : manifest.gone(nowMillis);
+        found = found.map(manifest -> aging.apply(manifest).equals(manifest) ? manifest : store.change(id, aging));
+        found.filter(manifest -> !NeededBlobs.of(manifest).equals(swept.get(id))).ifPresent(manifest -> sweep(id));
         return found;
     }
 
@@ -94,25 +94,25 @@ final class ArchiveRetention implements Runnable {
         });
     }
 
-    private long testDueMillis(ArchiveManifest head) {
-        long intervalMillis = shelf.settings().testIntervalMillis();
-        return Math.max(head.test().atMillis(), head.beganMillis())
-                + (head.test().problem().isEmpty() ? intervalMillis : Math.min(intervalMillis, FAILED_TEST_INTERVAL.toMillis()));
+    private long testDueMillis(ArchiveManifest manifest) {
+        long intervalMillis = catalog.settings().testIntervalMillis();
+        return Math.max(manifest.test().atMillis(), manifest.beganMillis())
+                + (manifest.test().problem().isEmpty() ? intervalMillis : Math.min(intervalMillis, FAILED_TEST_INTERVAL.toMillis()));
     }
 
     /** An archive is the most overdue until its test has ended, so the cloud runs one test at a time. */
-    private void test(String id, ArchiveManifest head) {
-        String key = id + "/" + head.test().atMillis();
-        List<RestoreEndpoint.PollReply> desks = shelf.desks().look(key);
-        if (desks.stream().allMatch(desk -> desk.state().isEmpty())) {
-            List<String> nodes = Blocking.await(shelf.node().require(Supervisors.class).engines()).stream()
-                    .filter(offer -> offer.majorVersions().contains(head.majorVersion())).map(EngineOffer::node).toList();
+    private void test(String id, ArchiveManifest manifest) {
+        String key = id + "/" + manifest.test().atMillis();
+        List<RestoreEndpoint.PollReply> replies = catalog.restoreClient().poll(key);
+        if (replies.stream().allMatch(reply -> reply.state().isEmpty())) {
+            List<String> nodes = Blocking.await(catalog.node().require(Supervisors.class).engines()).stream()
+                    .filter(offer -> offer.majorVersions().contains(manifest.majorVersion())).map(EngineOffer::node).toList();
             if (nodes.isEmpty()) {
                 ArchiveManifest.Outcome failed = new ArchiveManifest.Outcome(
-                        shelf.node().clock().epochMillis(), "no storage node has PostgreSQL " + head.majorVersion());
+                        catalog.node().clock().epochMillis(), "no storage node has PostgreSQL " + manifest.majorVersion());
                 store.change(id, stored -> stored.tested(failed));
             } else {
-                shelf.desks().begin(key, new RestoreEndpoint.Task(id, RestoreEndpoint.RecoveryTarget.LAST, 0, Optional.empty()), desks, nodes);
+                catalog.restoreClient().begin(key, new RestoreEndpoint.Task(id, RestoreEndpoint.RecoveryTarget.LAST, 0, Optional.empty()), replies, nodes);
             }
         }
     }

@@ -70,13 +70,13 @@ public record ArchiveStore(SystemBlobs<RuntimeException> blobs) {
         return read(id, HEAD).map(found -> ArchiveManifest.of(found.bytes()));
     }
 
-    /** It does nothing if the archive has a head. */
+    /** It does nothing if the archive has a manifest. */
     void create(String id, ArchiveManifest first) {
         blobs.createContainerIfAbsent(CONTAINER_PREFIX + id);
         write(id, HEAD, first.bytes(), SystemBlobs.IF_ABSENT, BLOB_ALREADY_EXISTS, CONDITION_NOT_MET);
     }
 
-    /** Changes the head atomically, and returns the new one. The change is made again after a conflict. */
+    /** Changes the manifest atomically, and returns the new one. The change is made again after a conflict. */
     ArchiveManifest change(String id, UnaryOperator<ArchiveManifest> change) {
         for (int conflicts = 0; conflicts < MAX_CONFLICTS; conflicts++) {
             Read stored = read(id, HEAD)

@@ -12,25 +12,25 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class ArchiveThrottle {
 
-    private static final Duration LOOK_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration POLL_INTERVAL = Duration.ofSeconds(5);
 
-    private final ArchiveContext site;
-    private final AtomicLong nextLookNanos = new AtomicLong(System.nanoTime());
+    private final ArchiveContext archiveContext;
+    private final AtomicLong nextPollNanos = new AtomicLong(System.nanoTime());
     private volatile Optional<RestoreEndpoint.PollReply> secondFullest = Optional.empty();
 
-    ArchiveThrottle(ArchiveContext site) {
-        this.site = site;
+    ArchiveThrottle(ArchiveContext archiveContext) {
+        this.archiveContext = archiveContext;
     }
 
     void require(long bytes) throws IOException {
-        long dueNanos = nextLookNanos.get();
+        long dueNanos = nextPollNanos.get();
         if (System.nanoTime() - dueNanos >= 0
-                && nextLookNanos.compareAndSet(dueNanos, System.nanoTime() + LOOK_INTERVAL.toNanos())) {
-            secondFullest = new RestoreClient(site.node().system()).look("").stream()
+                && nextPollNanos.compareAndSet(dueNanos, System.nanoTime() + POLL_INTERVAL.toNanos())) {
+            secondFullest = new RestoreClient(archiveContext.node().system()).poll("").stream()
                     .sorted(Comparator.comparingLong(RestoreEndpoint.PollReply::spareBytes)).skip(1).findFirst();
         }
-        Optional<String> full = site.spareBytes() < bytes ? Optional.of(site.name())
-                : secondFullest.filter(desk -> desk.spareBytes() < bytes).map(RestoreEndpoint.PollReply::node);
+        Optional<String> full = archiveContext.spareBytes() < bytes ? Optional.of(archiveContext.name())
+                : secondFullest.filter(reply -> reply.spareBytes() < bytes).map(RestoreEndpoint.PollReply::node);
         if (full.isPresent()) {
             throw new IOException("the disk of " + full.get() + " has too little room");
         }

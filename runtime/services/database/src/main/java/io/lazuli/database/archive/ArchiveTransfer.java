@@ -29,8 +29,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One item for each archive that has a time to restore. Its head is a property, and its other blobs are the entries of a
- * container, so a backup sends each of them once. A restore fills a container under a new id, and writes the head last.
+ * One item for each archive that has a time to restore. Its manifest is a property, and its other blobs are the entries of a
+ * container, so a backup sends each of them once. A restore fills a container under a new id, and writes the manifest last.
  *
  * @param keepsArchives false if they are switched off
  */

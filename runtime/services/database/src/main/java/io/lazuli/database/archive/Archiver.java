@@ -25,23 +25,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the archive of one database up to date while this node has its primary. Each step begins with the stored head, so any
+ * Brings the archive of one database up to date while this node has its primary. Each step begins with the stored manifest, so any
  * step may fail, and a successor needs nothing of its predecessor. One thread at a time takes a step; any calls the rest.
  */
 final class Archiver {
 
     private static final Logger LOG = LoggerFactory.getLogger(Archiver.class);
-    /** The head moves on after so much WAL, so that a long backlog is not sent again after a failure. */
+    /** The manifest moves on after so much WAL, so that a long backlog is not sent again after a failure. */
     private static final long BATCH_BYTES = 64L << 20;
     private static final long RETRY_MILLIS = 2_000;
-    /** The clocks of two nodes differ by less. A greater jump begins a new stretch, so a wrong date spoils no other time. */
+    /** The clocks of two nodes differ by less. A greater jump begins a new WAL range, so a wrong date spoils no other time. */
     private static final long MAX_CLOCK_ERROR_MILLIS = 2 * CloudClock.NEAR_MILLIS;
     private static final Backoff BASE_BACKOFF = Backoff.exponential(2_000, Duration.ofMinutes(30).toMillis());
     /** A base backup begins only if this part of the database's size is free. */
     private static final int EXPECTED_COMPRESSION = 2;
 
-    private final ArchiveContext site;
-    private final ArchiveThrottle room;
+    private final ArchiveContext archiveContext;
+    private final ArchiveThrottle throttle;
     private final String id;
     private final Semaphore baseSlots;
     private volatile Optional<BaseBackup> base = Optional.empty();
@@ -56,9 +56,9 @@ final class Archiver {
     private long baseRetryNanos;
 
     /** @param baseSlots limit the base backups of the node */
-    Archiver(ArchiveContext site, ArchiveThrottle room, String id, Semaphore baseSlots) {
-        this.site = site;
-        this.room = room;
+    Archiver(ArchiveContext archiveContext, ArchiveThrottle throttle, String id, Semaphore baseSlots) {
+        this.archiveContext = archiveContext;
+        this.throttle = throttle;
         this.id = id;
         this.baseSlots = baseSlots;
     }
@@ -68,16 +68,16 @@ final class Archiver {
         return archivedLsn;
     }
 
-    void hurry() {
+    void requestFlush() {
         urgent = true;
     }
 
     boolean isDue(LocalLogs.Log log) {
-        long passedMillis = Math.abs(site.nowMillis() - steppedMillis);
+        long passedMillis = Math.abs(archiveContext.nowMillis() - steppedMillis);
         if (!problem.isEmpty()) {
             return passedMillis >= RETRY_MILLIS;
         }
-        return urgent || passedMillis >= site.settings().intervalMillis() || base.filter(BaseBackup::hasEnded).isPresent()
+        return urgent || passedMillis >= archiveContext.settings().intervalMillis() || base.filter(BaseBackup::hasEnded).isPresent()
                 || log.lsn() / WalLog.SEGMENT_BYTES > archivedLsn / WalLog.SEGMENT_BYTES;
     }
 
@@ -86,17 +86,17 @@ final class Archiver {
         base.ifPresent(BaseBackup::cancel);
     }
 
-    /** It blocks, and notes a failure in the log and in the head. */
+    /** It blocks, and notes a failure in the log and in the manifest. */
     void step(LocalLogs.Log log) {
         urgent = false;
         OptionalInt timeline = OptionalInt.empty();
         try {
-            Upstream primary = Blocking.await(site.node().require(Supervisors.class).primary(id));
-            if (!primary.address().node().equals(site.name())) {
+            Upstream primary = Blocking.await(archiveContext.node().require(Supervisors.class).primary(id));
+            if (!primary.address().node().equals(archiveContext.name())) {
                 throw new DatabaseException(Reason.BUSY, "the database has another primary");
             }
             timeline = OptionalInt.of(primary.timeline());
-            archive(log, new WalSource(primary, site.node().require(ServerLinks.class)));
+            archive(log, new WalSource(primary, archiveContext.node().require(ServerLinks.class)));
             problem = "";
         } catch (InterruptedException e) {
             LOG.debug("the archiver of {} stops with its node", log.definition());
@@ -108,7 +108,7 @@ final class Archiver {
             problem = words;
             timeline.ifPresent(this::storeProblem);
         } finally {
-            steppedMillis = site.nowMillis();
+            steppedMillis = archiveContext.nowMillis();
         }
     }
 
@@ -116,124 +116,124 @@ final class Archiver {
         int timeline = source.primary().timeline();
         base.ifPresent(BaseBackup::failIfStalled);
         Optional<BaseBackup> ended = base.filter(BaseBackup::hasEnded);
-        WalWatermark taken = WalWatermark.take(site.node(), log.definition(), source);
-        long dateOffsetMillis = site.nowMillis() - TimeUnit.NANOSECONDS.toMillis(site.node().clock().nanos());
-        ArchiveManifest head = claim(log.definition(), timeline);
-        room.require(0);
-        boolean dateHasJumped = head.untilMillis() - taken.beforeMillis() > MAX_CLOCK_ERROR_MILLIS
+        WalWatermark taken = WalWatermark.take(archiveContext.node(), log.definition(), source);
+        long dateOffsetMillis = archiveContext.nowMillis() - TimeUnit.NANOSECONDS.toMillis(archiveContext.node().clock().nanos());
+        ArchiveManifest manifest = claim(log.definition(), timeline);
+        throttle.require(0);
+        boolean dateHasJumped = manifest.untilMillis() - taken.beforeMillis() > MAX_CLOCK_ERROR_MILLIS
                 || Math.abs(dateOffsetMillis - lastDateOffsetMillis.orElse(dateOffsetMillis)) > MAX_CLOCK_ERROR_MILLIS;
-        WalWatermark mark = dateHasJumped ? taken : taken.notBefore(head.untilMillis());
-        boolean mayBeginBase = base.isEmpty() && (baseFailures == 0 || site.node().clock().nanos() - baseRetryNanos >= 0);
+        WalWatermark watermark = dateHasJumped ? taken : taken.notBefore(manifest.untilMillis());
+        boolean mayBeginBase = base.isEmpty() && (baseFailures == 0 || archiveContext.node().clock().nanos() - baseRetryNanos >= 0);
         WalLog wal = WalLog.ofPrimary(log.directory(), timeline);
-        // No restore needs the WAL before a stretch's first base.
-        Optional<WalRange> last = head.last().filter(stretch -> !stretch.bases().isEmpty() || !mayBeginBase);
+        // No restore needs the WAL before a WAL range's first base.
+        Optional<WalRange> last = manifest.last().filter(walRange -> !walRange.bases().isEmpty() || !mayBeginBase);
         try {
-            if (last.isEmpty() || dateHasJumped || !last.get().leadsTo(wal.history(), mark.lsn())) {
-                head = begin(head, wal, mark, dateHasJumped ? "the date has jumped" : "its last commits were given up");
+            if (last.isEmpty() || dateHasJumped || !last.get().leadsTo(wal.history(), watermark.lsn())) {
+                manifest = begin(manifest, wal, watermark, dateHasJumped ? "the date has jumped" : "its last commits were given up");
             } else {
-                head = extend(last.get(), wal, mark);
+                manifest = extend(last.get(), wal, watermark);
             }
         } catch (WalLog.LostException e) {
-            head = begin(head, wal, mark, e.getMessage());
+            manifest = begin(manifest, wal, watermark, e.getMessage());
         }
-        archivedLsn = mark.lsn();
+        archivedLsn = watermark.lsn();
         lastDateOffsetMillis = OptionalLong.of(dateOffsetMillis);
-        head = settleBase(head, ended, mark);
-        if (mayBeginBase && head.stretches().getLast().needsBase(site.settings().baseIntervalMillis())) {
+        manifest = settleBase(manifest, ended, watermark);
+        if (mayBeginBase && manifest.stretches().getLast().needsBase(archiveContext.settings().baseIntervalMillis())) {
             beginBase(log, source);
         }
     }
 
     private ArchiveManifest claim(Definition database, int timeline) {
-        Optional<ArchiveManifest> found = site.store().head(id);
-        if (found.filter(head -> head.timeline() == timeline).isPresent()) {
+        Optional<ArchiveManifest> found = archiveContext.store().head(id);
+        if (found.filter(manifest -> manifest.timeline() == timeline).isPresent()) {
             return found.get();
-        } else if (found.isEmpty() && site.node().require(Databases.class).find(database.name())
+        } else if (found.isEmpty() && archiveContext.node().require(Databases.class).find(database.name())
                 .filter(live -> live.definition().id().equals(id)).isPresent()) {
-            site.store().create(id, ArchiveManifest.of(database, site.nowMillis()));
+            archiveContext.store().create(id, ArchiveManifest.of(database, archiveContext.nowMillis()));
         }
-        return change(timeline, head -> head);
+        return change(timeline, manifest -> manifest);
     }
 
-    private ArchiveManifest begin(ArchiveManifest head, WalLog wal, WalWatermark mark, String reason) {
-        WalRange next = WalRange.at(ArchiveContext.newId(), wal.history(), mark.lsn(), mark.beforeMillis());
+    private ArchiveManifest begin(ArchiveManifest manifest, WalLog wal, WalWatermark watermark, String reason) {
+        WalRange next = WalRange.at(ArchiveContext.newId(), wal.history(), watermark.lsn(), watermark.beforeMillis());
         ArchiveManifest begun = change(wal.history().timeline(), stored -> stored.begun(next));
-        if (head.last().flatMap(WalRange::range).isPresent()) {
-            LOG.warn("the archive of database '{}' has a gap until its next base backup, because {}", head.name(), reason);
+        if (manifest.last().flatMap(WalRange::range).isPresent()) {
+            LOG.warn("the archive of database '{}' has a gap until its next base backup, because {}", manifest.name(), reason);
         }
         return begun;
     }
 
-    private ArchiveManifest extend(WalRange first, WalLog wal, WalWatermark mark) throws IOException, InterruptedException {
+    private ArchiveManifest extend(WalRange first, WalLog wal, WalWatermark watermark) throws IOException, InterruptedException {
         for (WalRange next = first; ; ) {
-            WalRange stretch = next;
-            WalLog.Records records = wal.verify(stretch.endLsn(), mark.lsn(), BATCH_BYTES);
-            long addedBytes = send(stretch.id(), wal, stretch.endLsn(), records, mark);
-            ArchiveManifest head = change(wal.history().timeline(), stored -> stored
-                    .withLast(last -> last.extended(stretch, wal.history(), records, addedBytes, mark.beforeMillis()))
-                    .failing(records.complete() ? baseProblem : stored.failure().problem(), mark.beforeMillis()));
-            next = head.stretches().getLast();
+            WalRange walRange = next;
+            WalLog.Records records = wal.verify(walRange.endLsn(), watermark.lsn(), BATCH_BYTES);
+            long addedBytes = send(walRange.id(), wal, walRange.endLsn(), records, watermark);
+            ArchiveManifest manifest = change(wal.history().timeline(), stored -> stored
+                    .withLast(last -> last.extended(walRange, wal.history(), records, addedBytes, watermark.beforeMillis()))
+                    .failing(records.complete() ? baseProblem : stored.failure().problem(), watermark.beforeMillis()));
+            next = manifest.stretches().getLast();
             archivedLsn = next.endLsn();
             if (records.complete()) {
-                return head;
+                return manifest;
             }
-            room.require(0);
+            throttle.require(0);
         }
     }
 
     /** Returns the compressed bytes. */
-    private long send(String stretch, WalLog wal, long fromLsn, WalLog.Records records, WalWatermark mark)
+    private long send(String rangeId, WalLog wal, long fromLsn, WalLog.Records records, WalWatermark watermark)
             throws IOException, InterruptedException {
         long bytes = 0;
         for (long start = fromLsn; start < records.endLsn(); ) {
             long end = Math.min(records.endLsn(), (start / ArchiveStore.MAX_PART_BYTES + 1) * ArchiveStore.MAX_PART_BYTES);
             boolean dated = records.complete() && end == records.endLsn();
             WalPiece piece = new WalPiece(
-                    stretch, start, wal.history().timeline(), end, dated ? mark.beforeMillis() : 0, mark.skewMillis());
-            bytes += site.store().put(id, piece.name(), wal.read(start, (int) (end - start)));
+                    rangeId, start, wal.history().timeline(), end, dated ? watermark.beforeMillis() : 0, watermark.skewMillis());
+            bytes += archiveContext.store().put(id, piece.name(), wal.read(start, (int) (end - start)));
             start = end;
         }
         return bytes;
     }
 
-    /** @param ended before the mark was taken */
-    private ArchiveManifest settleBase(ArchiveManifest head, Optional<BaseBackup> ended, WalWatermark mark) {
-        if (base.filter(running -> !running.id().equals(head.pendingBase())).isPresent()) {
+    /** @param ended before the watermark was taken */
+    private ArchiveManifest settleBase(ArchiveManifest manifest, Optional<BaseBackup> ended, WalWatermark watermark) {
+        if (base.filter(running -> !running.id().equals(manifest.pendingBase())).isPresent()) {
             base.get().cancel();
             base = Optional.empty();
             urgent = true;
-            return head;
+            return manifest;
         } else if (ended.isEmpty()) {
-            return head;
+            return manifest;
         }
         Optional<String> failure = ended.get().failure();
-        failure.ifPresentOrElse(cause -> noteBaseFailure(head.name(), cause), () -> {
+        failure.ifPresentOrElse(cause -> noteBaseFailure(manifest.name(), cause), () -> {
             baseFailures = 0;
             baseProblem = "";
         });
-        ArchiveManifest next = change(head.timeline(), stored -> (failure.isPresent() ? stored.expecting("")
-                : stored.withBase(ended.get().endingAt(mark))).failing(baseProblem, mark.beforeMillis()));
+        ArchiveManifest next = change(manifest.timeline(), stored -> (failure.isPresent() ? stored.expecting("")
+                : stored.withBase(ended.get().endingAt(watermark))).failing(baseProblem, watermark.beforeMillis()));
         base = Optional.empty();
-        // The range of a first base begins with the next mark.
+        // The range of a first base begins with the next watermark.
         urgent = true;
         return next;
     }
 
     private void beginBase(LocalLogs.Log log, WalSource source) {
         try {
-            room.require(log.sizeBytes() / EXPECTED_COMPRESSION);
+            throttle.require(log.sizeBytes() / EXPECTED_COMPRESSION);
         } catch (IOException e) {
             noteBaseFailure(log.definition().name(), e.getMessage());
             return;
         }
         String baseId = ArchiveContext.newId();
-        ArchiveManifest head = change(source.primary().timeline(), stored -> stored.expecting(baseId));
-        BaseBackup next = new BaseBackup(site, room, log.definition(), baseId, head.stretches().getLast());
+        ArchiveManifest manifest = change(source.primary().timeline(), stored -> stored.expecting(baseId));
+        BaseBackup next = new BaseBackup(archiveContext, throttle, log.definition(), baseId, manifest.stretches().getLast());
         base = Optional.of(next);
         if (closed) {
             next.cancel();
         }
-        site.threads().submit(() -> {
+        archiveContext.threads().submit(() -> {
             baseSlots.acquire();
             try {
                 if (!next.hasEnded()) {
@@ -249,19 +249,19 @@ final class Archiver {
     private void noteBaseFailure(String name, String cause) {
         LOG.warn("a base backup of database '{}' has failed, and is tried again: {}", name, cause);
         baseProblem = "its base backup fails: " + cause;
-        baseRetryNanos = site.node().clock().nanos() + BASE_BACKOFF.delay(++baseFailures).toNanos();
+        baseRetryNanos = archiveContext.node().clock().nanos() + BASE_BACKOFF.delay(++baseFailures).toNanos();
     }
 
     private void storeProblem(int timeline) {
         try {
-            long nowMillis = site.nowMillis();
-            site.store().change(id, head -> head.timeline() > timeline ? head : head.failing(problem, nowMillis));
+            long nowMillis = archiveContext.nowMillis();
+            archiveContext.store().change(id, manifest -> manifest.timeline() > timeline ? manifest : manifest.failing(problem, nowMillis));
         } catch (RuntimeException e) {
             LOG.debug("the archive {} cannot take its failure", id, e);
         }
     }
 
     private ArchiveManifest change(int timeline, UnaryOperator<ArchiveManifest> change) {
-        return site.store().change(id, head -> change.apply(head.claimedBy(timeline)));
+        return archiveContext.store().change(id, manifest -> change.apply(manifest.claimedBy(timeline)));
     }
 }

@@ -27,7 +27,7 @@ final class Archivers implements Runnable, AutoCloseable {
     /** Each takes a core while it compresses. */
     private static final int MAX_BASE_BACKUPS = 2;
     private static final int MAX_STEPS = 8;
-    /** A standby reads the head when its WAL is so far beyond what it has read there. An idle one never does. */
+    /** A standby reads the manifest when its WAL is so far beyond what it has read there. An idle one never does. */
     private static final long STALE_BYTES = 2L * WalLog.SEGMENT_BYTES;
     private static final long MIN_READ_INTERVAL_MILLIS = 2_000;
 
@@ -50,35 +50,35 @@ final class Archivers implements Runnable, AutoCloseable {
         }
     }
 
-    private final ArchiveContext site;
-    private final ArchiveThrottle room;
+    private final ArchiveContext archiveContext;
+    private final ArchiveThrottle throttle;
     private final Map<String, Watch> watches = new ConcurrentHashMap<>();
     private final Semaphore baseSlots = new Semaphore(MAX_BASE_BACKUPS, true);
     private final Semaphore stepSlots = new Semaphore(MAX_STEPS, true);
 
-    Archivers(ArchiveContext site) {
-        this.site = site;
-        this.room = new ArchiveThrottle(site);
+    Archivers(ArchiveContext archiveContext) {
+        this.archiveContext = archiveContext;
+        this.throttle = new ArchiveThrottle(archiveContext);
     }
 
     /** Has the archive brought up to date soon, and tells whether this node has the primary. It does not block. */
-    boolean hurry(String id) {
+    boolean requestFlush(String id) {
         Optional<Archiver> archiver = Optional.ofNullable(watches.get(id)).flatMap(watch -> watch.archiver);
-        archiver.ifPresent(Archiver::hurry);
+        archiver.ifPresent(Archiver::requestFlush);
         return archiver.isPresent();
     }
 
     @Override
     public void run() {
-        List<LocalLogs.Log> logs = site.logs().logs();
+        List<LocalLogs.Log> logs = archiveContext.logs().logs();
         for (String id : List.copyOf(watches.keySet())) {
             if (logs.stream().noneMatch(log -> log.definition().id().equals(id))) {
                 Watch gone = watches.remove(id);
                 gone.resign();
-                site.engines().holds().forget(gone.directory);
+                archiveContext.engines().holds().forget(gone.directory);
             }
         }
-        boolean hasRoom = logs.isEmpty() || site.spareBytes() >= 0;
+        boolean hasRoom = logs.isEmpty() || archiveContext.spareBytes() >= 0;
         logs.forEach(log -> look(log, hasRoom));
     }
 
@@ -89,12 +89,12 @@ final class Archivers implements Runnable, AutoCloseable {
 
     private void look(LocalLogs.Log log, boolean hasRoom) {
         String id = log.definition().id();
-        long nowNanos = site.node().clock().nanos();
+        long nowNanos = archiveContext.node().clock().nanos();
         Watch watch = watches.computeIfAbsent(id, any -> new Watch(log.directory(), nowNanos));
         boolean archived = log.definition().life() == Definition.Life.LIVE
-                && site.node().formatLevel().hasReached(FormatLevel.REPORTS);
+                && archiveContext.node().formatLevel().hasReached(FormatLevel.REPORTS);
         if (archived && log.serves()) {
-            Archiver archiver = watch.archiver.orElseGet(() -> new Archiver(site, room, id, baseSlots));
+            Archiver archiver = watch.archiver.orElseGet(() -> new Archiver(archiveContext, throttle, id, baseSlots));
             watch.archiver = Optional.of(archiver);
             if (archiver.archivedLsn() != 0) {
                 watch.archivedLsn = archiver.archivedLsn();
@@ -107,7 +107,7 @@ final class Archivers implements Runnable, AutoCloseable {
                     && TimeUnit.NANOSECONDS.toMillis(nowNanos - watch.beganNanos) >= MIN_READ_INTERVAL_MILLIS,
                     () -> readPosition(watch, log));
         }
-        site.engines().holds().set(log.directory(), archived && hasRoom ? watch.archivedLsn : WalHolds.NONE);
+        archiveContext.engines().holds().set(log.directory(), archived && hasRoom ? watch.archivedLsn : WalHolds.NONE);
     }
 
     /** A copy has one task at a time. */
@@ -116,8 +116,8 @@ final class Archivers implements Runnable, AutoCloseable {
             return;
         }
         watch.busy.set(true);
-        watch.beganNanos = site.node().clock().nanos();
-        site.threads().submit(() -> {
+        watch.beganNanos = archiveContext.node().clock().nanos();
+        archiveContext.threads().submit(() -> {
             stepSlots.acquire();
             try {
                 task.run();
@@ -132,7 +132,7 @@ final class Archivers implements Runnable, AutoCloseable {
     /** An archive that has not begun will begin after this copy's present end. */
     private void readPosition(Watch watch, LocalLogs.Log log) {
         try {
-            watch.archivedLsn = site.store().head(log.definition().id()).flatMap(ArchiveManifest::last).map(WalRange::endLsn)
+            watch.archivedLsn = archiveContext.store().head(log.definition().id()).flatMap(ArchiveManifest::last).map(WalRange::endLsn)
                     .orElse(log.lsn());
         } catch (RuntimeException e) {
             LOG.debug("the archive of {} cannot be read now", log.definition(), e);

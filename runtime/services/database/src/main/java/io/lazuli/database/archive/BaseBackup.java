@@ -19,8 +19,8 @@ final class BaseBackup {
     /** It sends nothing during its checkpoint. */
     private static final Duration MAX_STANDSTILL = Duration.ofMinutes(30);
 
-    private final ArchiveContext site;
-    private final ArchiveThrottle room;
+    private final ArchiveContext archiveContext;
+    private final ArchiveThrottle throttle;
     private final Definition database;
     private final String id;
     private final WalRange before;
@@ -30,10 +30,10 @@ final class BaseBackup {
     private long bytes;
     private long rawBytes;
 
-    /** @param before its stretch, with all WAL up to a moment before this call */
-    BaseBackup(ArchiveContext site, ArchiveThrottle room, Definition database, String id, WalRange before) {
-        this.site = site;
-        this.room = room;
+    /** @param before its WAL range, with all WAL up to a moment before this call */
+    BaseBackup(ArchiveContext archiveContext, ArchiveThrottle throttle, Definition database, String id, WalRange before) {
+        this.archiveContext = archiveContext;
+        this.throttle = throttle;
         this.database = database;
         this.id = id;
         this.before = before;
@@ -51,7 +51,7 @@ final class BaseBackup {
     void run(WalSource source) {
         movedNanos = OptionalLong.of(System.nanoTime());
         try {
-            Path program = site.engines().program(database.majorVersion(), "pg_basebackup")
+            Path program = archiveContext.engines().program(database.majorVersion(), "pg_basebackup")
                     .orElseThrow(() -> new IOException("pg_basebackup " + database.majorVersion() + " is not installed"));
             source.backUp(program, process -> ended.whenComplete((done, failure) -> process.toHandle().destroyForcibly()),
                     this::store);
@@ -86,18 +86,18 @@ final class BaseBackup {
                 : Optional.empty();
     }
 
-    /** Of one that has succeeded before the mark was taken. */
-    WalRange.Base endingAt(WalWatermark mark) {
+    /** Of one that has succeeded before the watermark was taken. */
+    WalRange.Base endingAt(WalWatermark watermark) {
         long fromLsn = Math.ceilDiv(before.endLsn(), WalLog.SEGMENT_BYTES) * WalLog.SEGMENT_BYTES;
-        return new WalRange.Base(id, fromLsn, mark.lsn(), mark.afterMillis(), parts, bytes, rawBytes, before.walBytes());
+        return new WalRange.Base(id, fromLsn, watermark.lsn(), watermark.afterMillis(), parts, bytes, rawBytes, before.walBytes());
     }
 
     private void store(InputStream tar) throws IOException, InterruptedException {
         byte[] part = tar.readNBytes(ArchiveStore.MAX_PART_BYTES);
         while (part.length > 0) {
             movedNanos = OptionalLong.of(System.nanoTime());
-            room.require(part.length);
-            bytes += site.store().put(database.id(), partName(id, parts++), part);
+            throttle.require(part.length);
+            bytes += archiveContext.store().put(database.id(), partName(id, parts++), part);
             rawBytes += part.length;
             part = tar.readNBytes(ArchiveStore.MAX_PART_BYTES);
         }

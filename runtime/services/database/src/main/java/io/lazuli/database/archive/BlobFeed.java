@@ -18,7 +18,7 @@ final class BlobFeed extends InputStream {
 
     private static final int READ_AHEAD_BLOBS = 3;
 
-    private final ArchiveContext site;
+    private final ArchiveContext archiveContext;
     private final String archive;
     private final Iterator<String> names;
     private final LongConsumer progress;
@@ -26,8 +26,8 @@ final class BlobFeed extends InputStream {
     private ByteBuffer present = ByteBuffer.allocate(0);
 
     /** @param progress is told the unpacked length of each blob */
-    BlobFeed(ArchiveContext site, String archive, List<String> names, LongConsumer progress) {
-        this.site = site;
+    BlobFeed(ArchiveContext archiveContext, String archive, List<String> names, LongConsumer progress) {
+        this.archiveContext = archiveContext;
         this.archive = archive;
         this.names = names.iterator();
         this.progress = progress;
@@ -37,7 +37,7 @@ final class BlobFeed extends InputStream {
     Optional<byte[]> next() throws IOException {
         while (ahead.size() < READ_AHEAD_BLOBS && names.hasNext()) {
             String name = names.next();
-            ahead.add(site.threads().submit(() -> site.store().get(archive, name)));
+            ahead.add(archiveContext.threads().submit(() -> archiveContext.store().get(archive, name)));
         }
         try {
             Optional<byte[]> bytes = ahead.isEmpty() ? Optional.empty() : Optional.of(ahead.remove().get());

@@ -47,10 +47,10 @@ record CarriedArchive(String database, String id, ArchiveManifest head) {
     }
 
     /**
-     * Blobs are written before a head names them, and are deleted after it has dropped them.
+     * Blobs are written before a manifest names them, and are deleted after it has dropped them.
      *
-     * @param headMillis when its head was written. A date after the span comes from a wrong clock, and tells nothing
-     * @param later the head after that span
+     * @param headMillis when its manifest was written. A date after the span comes from a wrong clock, and tells nothing
+     * @param later the manifest after that span
      */
     boolean hadAllBlobsDuring(ArchiveApi.Span span, long headMillis, Optional<ArchiveManifest> later) {
         return (headMillis < span.fromMillis() || headMillis > span.toMillis())
@@ -58,6 +58,6 @@ record CarriedArchive(String database, String id, ArchiveManifest head) {
     }
 
     private static List<WalRange.Base> basesOf(ArchiveManifest head) {
-        return head.stretches().stream().flatMap(stretch -> stretch.bases().stream()).toList();
+        return head.stretches().stream().flatMap(walRange -> walRange.bases().stream()).toList();
     }
 }

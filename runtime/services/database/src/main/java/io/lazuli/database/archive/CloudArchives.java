@@ -22,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Restores and erases archives for any node. It keeps no state: a restore is found by asking all storage nodes. */
-record CloudArchives(ArchiveCatalog shelf, SeededDatabases seeded) implements ArchiveOperations, ProjectData {
+record CloudArchives(ArchiveCatalog catalog, SeededDatabases seeded) implements ArchiveOperations, ProjectData {
 
     private static final Logger LOG = LoggerFactory.getLogger(CloudArchives.class);
     /** Each repetition of a request is an entry of the audit log. */
@@ -32,32 +32,32 @@ record CloudArchives(ArchiveCatalog shelf, SeededDatabases seeded) implements Ar
 
     @Override
     public List<ArchiveApi.Archive> list() {
-        return shelf.list();
+        return catalog.list();
     }
 
     @Override
-    public ArchiveApi.Progress restore(SeededDatabases.SeedRequest wish, String from, OptionalLong toMillis) {
-        if (!shelf.settings().isOn()) {
+    public ArchiveApi.Progress restore(SeededDatabases.SeedRequest seedRequest, String from, OptionalLong toMillis) {
+        if (!catalog.settings().isOn()) {
             throw new DatabaseException(Reason.CONFLICT, "this cloud keeps no archives: lazuli.database.archive.retention is 0");
-        } else if (!shelf.isOn()) {
+        } else if (!catalog.isOn()) {
             throw ApiException.nodesTooOld("archives of databases", FormatLevel.REPORTS);
         }
-        String key = wish.project() + "/" + wish.name() + "/" + wish.requestId();
+        String key = seedRequest.project() + "/" + seedRequest.name() + "/" + seedRequest.requestId();
         for (long deadlineNanos = System.nanoTime() + ANSWER_WAIT.toNanos(); ; LockSupport.parkNanos(POLL_INTERVAL.toNanos())) {
-            List<RestoreEndpoint.PollReply> desks = shelf.desks().look(key);
-            Optional<RestoreEndpoint.State> found = desks.stream().flatMap(desk -> desk.state().stream())
+            List<RestoreEndpoint.PollReply> replies = catalog.restoreClient().poll(key);
+            Optional<RestoreEndpoint.State> found = replies.stream().flatMap(reply -> reply.state().stream())
                     .min(Comparator.comparing(state -> state.refusal().isPresent()));
-            Optional<Boolean> serves = seeded.await(wish, Duration.ofNanos(Math.max(0, deadlineNanos - System.nanoTime())));
+            Optional<Boolean> serves = seeded.await(seedRequest, Duration.ofNanos(Math.max(0, deadlineNanos - System.nanoTime())));
             if (serves.isPresent()) {
                 long totalBytes = found.map(RestoreEndpoint.State::totalBytes).orElse(0L);
-                return new ArchiveApi.Progress(wish.name(), serves.get() ? ArchiveApi.Progress.DONE : "starting", totalBytes,
+                return new ArchiveApi.Progress(seedRequest.name(), serves.get() ? ArchiveApi.Progress.DONE : "starting", totalBytes,
                         totalBytes, found.map(RestoreEndpoint.State::toMillis).orElse(toMillis.orElse(0)));
             }
-            RestoreEndpoint.State state = found.orElseGet(() -> begin(key, wish, from, toMillis, desks));
+            RestoreEndpoint.State state = found.orElseGet(() -> begin(key, seedRequest, from, toMillis, replies));
             if (state.refusal().isPresent()) {
                 throw new DatabaseException(state.refusal().get(), state.message());
             } else if (System.nanoTime() - deadlineNanos >= 0) {
-                return new ArchiveApi.Progress(wish.name(), state.step(), state.doneBytes(), state.totalBytes(),
+                return new ArchiveApi.Progress(seedRequest.name(), state.step(), state.doneBytes(), state.totalBytes(),
                         state.toMillis());
             }
         }
@@ -65,7 +65,7 @@ record CloudArchives(ArchiveCatalog shelf, SeededDatabases seeded) implements Ar
 
     @Override
     public void purge(String name, String project) {
-        eraseDeleted(head -> head.name().equals(name) && head.project().equals(project));
+        eraseDeleted(manifest -> manifest.name().equals(name) && manifest.project().equals(project));
     }
 
     /** A database is about to be deleted, so its archive gets its last commits. A project takes its archives with it. */
@@ -73,31 +73,31 @@ record CloudArchives(ArchiveCatalog shelf, SeededDatabases seeded) implements Ar
     public CompletionStage<?> forget(Resource resource) {
         return CompletableFuture.runAsync(() -> {
             if (resource.kind() == Resource.Kind.PROJECT) {
-                eraseDeleted(head -> head.project().equals(resource.name()));
-            } else if (resource.equals(Resource.database(resource.name())) && shelf.isOn()) {
+                eraseDeleted(manifest -> manifest.project().equals(resource.name()));
+            } else if (resource.equals(Resource.database(resource.name())) && catalog.isOn()) {
                 awaitLastCommits(resource.name());
             }
         }, Thread::startVirtualThread);
     }
 
     private RestoreEndpoint.State begin(
-            String key, SeededDatabases.SeedRequest wish, String from, OptionalLong toMillis, List<RestoreEndpoint.PollReply> desks) {
+            String key, SeededDatabases.SeedRequest seedRequest, String from, OptionalLong toMillis, List<RestoreEndpoint.PollReply> replies) {
         // A grant on the new name alone admits the request if that database exists. It must learn nothing of another.
-        seeded.check(wish);
-        long nowMillis = shelf.node().clock().epochMillis();
-        ArchiveCatalog.Entry source = ArchiveChoice.of(from, shelf.all(false).stream()
-                .filter(each -> each.head().name().equals(from) && each.head().project().equals(wish.project())).toList(),
+        seeded.check(seedRequest);
+        long nowMillis = catalog.node().clock().epochMillis();
+        ArchiveCatalog.Entry source = ArchiveChoice.of(from, catalog.all(false).stream()
+                .filter(each -> each.head().name().equals(from) && each.head().project().equals(seedRequest.project())).toList(),
                 toMillis, nowMillis);
         RestoreEndpoint.RecoveryTarget newest = source.live().isPresent() ? RestoreEndpoint.RecoveryTarget.NOW : RestoreEndpoint.RecoveryTarget.LAST;
         RestoreEndpoint.Task task = new RestoreEndpoint.Task(
-                source.id(), toMillis.isPresent() ? RestoreEndpoint.RecoveryTarget.TIME : newest, toMillis.orElse(0), Optional.of(wish));
-        return shelf.desks().begin(key, task, desks, seeded.nodes(source.head().majorVersion()));
+                source.id(), toMillis.isPresent() ? RestoreEndpoint.RecoveryTarget.TIME : newest, toMillis.orElse(0), Optional.of(seedRequest));
+        return catalog.restoreClient().begin(key, task, replies, seeded.nodes(source.head().majorVersion()));
     }
 
     private void eraseDeleted(Predicate<ArchiveManifest> which) {
-        if (shelf.node().formatLevel().hasReached(FormatLevel.REPORTS)) {
-            shelf.all(false).stream().filter(each -> each.live().isEmpty() && which.test(each.head())).forEach(each -> {
-                shelf.store().erase(each.id());
+        if (catalog.node().formatLevel().hasReached(FormatLevel.REPORTS)) {
+            catalog.all(false).stream().filter(each -> each.live().isEmpty() && which.test(each.head())).forEach(each -> {
+                catalog.store().erase(each.id());
                 LOG.info("the archive of the deleted database '{}' ({}) is erased", each.head().name(), each.id());
             });
         }
@@ -105,11 +105,11 @@ record CloudArchives(ArchiveCatalog shelf, SeededDatabases seeded) implements Ar
 
     /** An archive that fails must not keep a database from being deleted: that may be what makes room. */
     private void awaitLastCommits(String name) {
-        Optional<Topology.Route> route = Optional.ofNullable(shelf.node().require(Topology.class).routes().get(name))
+        Optional<Topology.Route> route = Optional.ofNullable(catalog.node().require(Topology.class).routes().get(name))
                 .filter(found -> found.primary().isPresent());
         try {
             if (route.isPresent()) {
-                shelf.await(route.get().id(), RestoreEndpoint.RecoveryTarget.NOW, 0, LAST_COMMITS_TIMEOUT);
+                catalog.await(route.get().id(), RestoreEndpoint.RecoveryTarget.NOW, 0, LAST_COMMITS_TIMEOUT);
             }
         } catch (InterruptedException | RuntimeException e) {
             LOG.warn("the archive of database '{}' lacks its last commits: {}", name, ArchiveContext.words(e));

@@ -6,17 +6,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Which blobs of an archive a head needs or expects. Pure.
+ * Which blobs of an archive a manifest needs or expects. Pure.
  *
- * @param walFromLsns by the ids of the stretches
+ * @param walFromLsns by the ids of the WAL ranges
  * @param basePrefixes also that of the pending base
  */
 record NeededBlobs(Map<String, Long> walFromLsns, Set<String> basePrefixes) {
 
-    static NeededBlobs of(ArchiveManifest head) {
-        return new NeededBlobs(head.stretches().stream().collect(Collectors.toMap(WalRange::id, WalRange::neededLsn)),
-                Stream.concat(head.stretches().stream().flatMap(stretch -> stretch.bases().stream()).map(WalRange.Base::id),
-                        Stream.of(head.pendingBase())).map(BaseBackup::prefix).collect(Collectors.toSet()));
+    static NeededBlobs of(ArchiveManifest manifest) {
+        return new NeededBlobs(manifest.stretches().stream().collect(Collectors.toMap(WalRange::id, WalRange::neededLsn)),
+                Stream.concat(manifest.stretches().stream().flatMap(walRange -> walRange.bases().stream()).map(WalRange.Base::id),
+                        Stream.of(manifest.pendingBase())).map(BaseBackup::prefix).collect(Collectors.toSet()));
     }
 
     boolean has(String name) {

@@ -30,31 +30,31 @@ public final class NodeDatabaseArchives implements Service {
     public void start(ServiceContext node) {
         ArchiveSettings settings = ArchiveSettings.read(node.config());
         ArchiveStore store = new ArchiveStore(node.require(Partitions.Services.class).blobs());
-        ArchiveCatalog shelf = new ArchiveCatalog(node, settings, store, new RestoreClient(node.system()), node.clock().nanos());
-        CloudArchives archives = new CloudArchives(shelf, node.require(SeededDatabases.class));
+        ArchiveCatalog catalog = new ArchiveCatalog(node, settings, store, new RestoreClient(node.system()), node.clock().nanos());
+        CloudArchives archives = new CloudArchives(catalog, node.require(SeededDatabases.class));
         node.provide(Archives.class, archives);
         node.provide(ProjectData.class, archives);
         node.routes(new ArchiveRoutes(archives, Thread::startVirtualThread)::addTo);
         node.repeat(new Periodic.OnLeader("archive-upkeep",
                 Duration.ofMillis(Math.min(MAX_UPKEEP_INTERVAL.toMillis(), settings.intervalMillis())), FormatLevel.REPORTS,
-                new ArchiveRetention(shelf)));
-        node.all(LocalLogs.class).forEach(logs -> startWork(shelf, new ArchiveContext(node, settings, store, logs,
+                new ArchiveRetention(catalog)));
+        node.all(LocalLogs.class).forEach(logs -> startWork(catalog, new ArchiveContext(node, settings, store, logs,
                 Executors.newCachedThreadPool(Thread.ofPlatform().daemon().name("database-archive-", 0).factory()))));
     }
 
-    private static void startWork(ArchiveCatalog shelf, ArchiveContext site) {
-        ServiceContext node = site.node();
-        Archivers archivers = new Archivers(site);
-        Restorations restorations = new Restorations(site, shelf);
+    private static void startWork(ArchiveCatalog catalog, ArchiveContext archiveContext) {
+        ServiceContext node = archiveContext.node();
+        Archivers archivers = new Archivers(archiveContext);
+        Restorations restorations = new Restorations(archiveContext, catalog);
         node.closeBeforeActors(() -> {
-            site.threads().shutdownNow();
+            archiveContext.threads().shutdownNow();
             archivers.close();
-            site.threads().awaitTermination(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+            archiveContext.threads().awaitTermination(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
         });
-        node.spawnBlocking(RestoreEndpoint.create(site, restorations, archivers), "database-restores");
+        node.spawnBlocking(RestoreEndpoint.create(archiveContext, restorations, archivers), "database-restores");
         node.repeat(new Periodic.OnEveryNode("sweep-seeds", SWEEP_INTERVAL, restorations::sweep));
-        if (site.settings().isOn()) {
-            site.engines().holds().expectArchives();
+        if (archiveContext.settings().isOn()) {
+            archiveContext.engines().holds().expectArchives();
             node.repeat(new Periodic.OnEveryNode("database-archivers", Archivers.INTERVAL, () -> {
                 archivers.run();
                 restorations.watchRoom();

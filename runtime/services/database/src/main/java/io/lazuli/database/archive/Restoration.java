@@ -25,8 +25,8 @@ final class Restoration implements Runnable {
     private static final int MEBIBYTE = 1 << 20;
     private static final Duration CATCH_UP_TIMEOUT = Duration.ofMinutes(2);
 
-    private final ArchiveContext site;
-    private final ArchiveCatalog shelf;
+    private final ArchiveContext archiveContext;
+    private final ArchiveCatalog catalog;
     private final RestoreEndpoint.Task task;
     private final String id = ArchiveContext.newId();
     private final AtomicLong doneBytes = new AtomicLong();
@@ -38,9 +38,9 @@ final class Restoration implements Runnable {
     private volatile boolean outOfRoom;
     private Optional<Thread> builder = Optional.empty();
 
-    Restoration(ArchiveContext site, ArchiveCatalog shelf, RestoreEndpoint.Task task) {
-        this.site = site;
-        this.shelf = shelf;
+    Restoration(ArchiveContext archiveContext, ArchiveCatalog catalog, RestoreEndpoint.Task task) {
+        this.archiveContext = archiveContext;
+        this.catalog = catalog;
         this.task = task;
     }
 
@@ -70,23 +70,23 @@ final class Restoration implements Runnable {
         } catch (IOException | InterruptedException | RuntimeException e) {
             fail(e);
         } finally {
-            endedNanos = OptionalLong.of(site.node().clock().nanos());
+            endedNanos = OptionalLong.of(archiveContext.node().clock().nanos());
         }
     }
 
     private void restore() throws IOException, InterruptedException {
-        ArchiveManifest head = shelf.await(task.archive(), task.aim(), task.toMillis(), CATCH_UP_TIMEOUT);
-        toMillis = task.aim() == RestoreEndpoint.RecoveryTarget.TIME ? task.toMillis() : head.ranges().getLast().toMillis();
-        Seed seed = site.engines().seed(site.logs().directory().resolve(id + Seed.SUFFIX),
-                task.wish().map(SeededDatabases.SeedRequest::name).orElse(head.innerName()), head.majorVersion());
+        ArchiveManifest manifest = catalog.await(task.archive(), task.aim(), task.toMillis(), CATCH_UP_TIMEOUT);
+        toMillis = task.aim() == RestoreEndpoint.RecoveryTarget.TIME ? task.toMillis() : manifest.ranges().getLast().toMillis();
+        Seed seed = archiveContext.engines().seed(archiveContext.logs().directory().resolve(id + Seed.SUFFIX),
+                task.wish().map(SeededDatabases.SeedRequest::name).orElse(manifest.innerName()), manifest.majorVersion());
         boolean kept = false;
         try {
-            DatabaseOptions options = build(seed, head);
+            DatabaseOptions options = build(seed, manifest);
             if (task.wish().isPresent()) {
                 // The catalog may take it even if the call fails. A seed that it has not taken is swept later.
                 kept = true;
-                site.node().require(SeededDatabases.class).add(task.wish().get(), head.majorVersion(), id, site.name(), options);
-                LOG.info("database '{}' is made of '{}' as it was at {}", task.wish().get().name(), head.name(),
+                archiveContext.node().require(SeededDatabases.class).add(task.wish().get(), manifest.majorVersion(), id, archiveContext.name(), options);
+                LOG.info("database '{}' is made of '{}' as it was at {}", task.wish().get().name(), manifest.name(),
                         Instant.ofEpochMilli(toMillis));
             }
         } finally {
@@ -95,16 +95,16 @@ final class Restoration implements Runnable {
             }
         }
         if (task.wish().isEmpty()) {
-            LOG.info("a test restore of database '{}' has succeeded", head.name());
+            LOG.info("a test restore of database '{}' has succeeded", manifest.name());
             storeTest("");
         }
     }
 
     /** Only this part takes room, and is stopped for it. */
-    private DatabaseOptions build(Seed seed, ArchiveManifest head) throws IOException, InterruptedException {
+    private DatabaseOptions build(Seed seed, ArchiveManifest manifest) throws IOException, InterruptedException {
         setBuilder(Optional.of(Thread.currentThread()));
         try {
-            DatabaseOptions options = fill(seed, head);
+            DatabaseOptions options = fill(seed, manifest);
             step = "starting";
             if (task.wish().isEmpty()) {
                 seed.check();
@@ -120,14 +120,14 @@ final class Restoration implements Runnable {
         builder = thread;
     }
 
-    private DatabaseOptions fill(Seed seed, ArchiveManifest head) throws IOException, InterruptedException {
-        WalRange stretch = head.covering(toMillis).orElseThrow();
-        RestorePlan plan = RestorePlan.of(stretch, toMillis, site.store().list(task.archive(), WalPiece.prefix(stretch.id()),
-                WalPiece.firstName(stretch.id(), stretch.baseFor(toMillis).fromLsn()),
-                WalPiece.firstName(stretch.id(), stretch.endLsnFor(toMillis))).stream()
+    private DatabaseOptions fill(Seed seed, ArchiveManifest manifest) throws IOException, InterruptedException {
+        WalRange walRange = manifest.covering(toMillis).orElseThrow();
+        RestorePlan plan = RestorePlan.of(walRange, toMillis, archiveContext.store().list(task.archive(), WalPiece.prefix(walRange.id()),
+                WalPiece.firstName(walRange.id(), walRange.baseFor(toMillis).fromLsn()),
+                WalPiece.firstName(walRange.id(), walRange.endLsnFor(toMillis))).stream()
                 .flatMap(name -> WalPiece.parse(name).stream()).toList());
-        if (site.spareBytes() < plan.diskBytes()) {
-            throw new IOException("its disk lacks " + Math.ceilDiv(plan.diskBytes() - site.spareBytes(), MEBIBYTE)
+        if (archiveContext.spareBytes() < plan.diskBytes()) {
+            throw new IOException("its disk lacks " + Math.ceilDiv(plan.diskBytes() - archiveContext.spareBytes(), MEBIBYTE)
                     + " MiB of room");
         }
         totalBytes = plan.base().rawBytes() + plan.endLsn() - plan.base().fromLsn();
@@ -135,7 +135,7 @@ final class Restoration implements Runnable {
         try (BlobFeed tar = feed(plan.baseNames())) {
             seed.unpack(tar);
         }
-        WalLog wal = seed.wal(stretch.history());
+        WalLog wal = seed.wal(walRange.history());
         try (BlobFeed pieces = feed(plan.pieces().stream().map(WalPiece::name).toList())) {
             for (WalPiece piece : plan.pieces()) {
                 wal.write(piece.startLsn(), pieces.next().orElseThrow());
@@ -147,32 +147,32 @@ final class Restoration implements Runnable {
         long endLsn = wal.endAt(
                 lsn -> TimeUnit.MILLISECONDS.toMicros(toMillis + skewMillis.applyAsLong(lsn)), plan.searchFromLsn(),
                 plan.endLsn());
-        return seed.recover(wal, endLsn, head.innerName());
+        return seed.recover(wal, endLsn, manifest.innerName());
     }
 
     private BlobFeed feed(List<String> names) {
-        return new BlobFeed(site, task.archive(), names, doneBytes::addAndGet);
+        return new BlobFeed(archiveContext, task.archive(), names, doneBytes::addAndGet);
     }
 
     private void fail(Exception cause) {
         String words = outOfRoom ? "its disk has too little room" : ArchiveContext.words(cause);
-        if (site.threads().isShutdown()) {
-            failure = Optional.of(new DatabaseException(Reason.BUSY, site.name() + " stops"));
+        if (archiveContext.threads().isShutdown()) {
+            failure = Optional.of(new DatabaseException(Reason.BUSY, archiveContext.name() + " stops"));
             return;
         }
-        LOG.warn("{} has failed: {}", task.wish().map(wish -> "the restore of database '" + wish.name() + "'")
+        LOG.warn("{} has failed: {}", task.wish().map(seedRequest -> "the restore of database '" + seedRequest.name() + "'")
                 .orElse("a test restore of the archive " + task.archive()), words);
         failure = Optional.of(cause instanceof DatabaseException refusal ? refusal
-                : new DatabaseException(Reason.CONFLICT, "the restore has failed on " + site.name() + ": " + words));
+                : new DatabaseException(Reason.CONFLICT, "the restore has failed on " + archiveContext.name() + ": " + words));
         if (task.wish().isEmpty()) {
             storeTest(words);
         }
     }
 
     private void storeTest(String problem) {
-        ArchiveManifest.Outcome outcome = new ArchiveManifest.Outcome(site.nowMillis(), problem);
+        ArchiveManifest.Outcome outcome = new ArchiveManifest.Outcome(archiveContext.nowMillis(), problem);
         try {
-            site.store().change(task.archive(), head -> head.tested(outcome));
+            archiveContext.store().change(task.archive(), manifest -> manifest.tested(outcome));
         } catch (RuntimeException e) {
             LOG.warn("the archive {} cannot take the result of its test: {}", task.archive(), ArchiveContext.words(e));
         }

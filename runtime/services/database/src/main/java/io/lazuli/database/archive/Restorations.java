@@ -28,23 +28,23 @@ final class Restorations {
     /** For the result to be fetched, and for a late write of the catalog to arrive. */
     private static final Duration MEMORY = Duration.ofMinutes(2);
 
-    private final ArchiveContext site;
-    private final ArchiveCatalog shelf;
+    private final ArchiveContext archiveContext;
+    private final ArchiveCatalog catalog;
     private final Map<String, Restoration> byKey = new HashMap<>();
 
-    Restorations(ArchiveContext site, ArchiveCatalog shelf) {
-        this.site = site;
-        this.shelf = shelf;
+    Restorations(ArchiveContext archiveContext, ArchiveCatalog catalog) {
+        this.archiveContext = archiveContext;
+        this.catalog = catalog;
     }
 
     /** It is empty if there is no such restore, and none can begin now. One that has failed for a moment begins again. */
-    synchronized Optional<RestoreEndpoint.State> look(String key, Optional<RestoreEndpoint.Task> task) {
+    synchronized Optional<RestoreEndpoint.State> poll(String key, Optional<RestoreEndpoint.Task> task) {
         Optional<RestoreEndpoint.State> state = Optional.ofNullable(byKey.get(key)).map(Restoration::state);
         if (state.flatMap(RestoreEndpoint.State::refusal).equals(Optional.of(Reason.BUSY))) {
             byKey.put(ArchiveContext.newId(), byKey.remove(key));
         } else if (state.isEmpty() && task.isPresent() && takesMore()) {
-            Restoration restoration = new Restoration(site, shelf, task.get());
-            site.threads().execute(restoration);
+            Restoration restoration = new Restoration(archiveContext, catalog, task.get());
+            archiveContext.threads().execute(restoration);
             byKey.put(key, restoration);
             return Optional.of(restoration.state());
         }
@@ -54,7 +54,7 @@ final class Restorations {
     /** A replay can write more than its WAL, and must not take the room of the databases. */
     synchronized void watchRoom() {
         List<Restoration> running = byKey.values().stream().filter(each -> each.endedNanos().isEmpty()).toList();
-        if (!running.isEmpty() && site.spareBytes() < 0) {
+        if (!running.isEmpty() && archiveContext.spareBytes() < 0) {
             running.forEach(Restoration::stopForRoom);
         }
     }
@@ -62,17 +62,17 @@ final class Restorations {
     /** Erases the seeds of which no database has come. It blocks. */
     void sweep() {
         try {
-            Path directory = site.logs().directory();
+            Path directory = archiveContext.logs().directory();
             List<Path> seeds = !Files.isDirectory(directory) ? List.of()
                     : DurableFiles.list(directory).stream().filter(entry -> entry.toString().endsWith(Seed.SUFFIX)).toList();
             Set<String> needed = rememberedIds();
             if (!seeds.isEmpty()) {
-                site.node().require(Databases.class).list().forEach(entry -> needed.add(entry.definition().id()));
+                archiveContext.node().require(Databases.class).list().forEach(entry -> needed.add(entry.definition().id()));
             }
             for (Path seed : seeds) {
                 if (!needed.contains(seed.getFileName().toString().replace(Seed.SUFFIX, ""))) {
                     LOG.info("{} is left of a restore that has not finished, and is erased", seed);
-                    site.engines().seed(seed, "", 0).erase();
+                    archiveContext.engines().seed(seed, "", 0).erase();
                 }
             }
         } catch (IOException e) {
@@ -83,13 +83,13 @@ final class Restorations {
     }
 
     private synchronized Set<String> rememberedIds() {
-        long nowNanos = site.node().clock().nanos();
+        long nowNanos = archiveContext.node().clock().nanos();
         byKey.values().removeIf(each -> each.endedNanos().stream().anyMatch(ended -> nowNanos - ended > MEMORY.toNanos()));
         return byKey.values().stream().map(Restoration::id).collect(Collectors.toCollection(HashSet::new));
     }
 
     synchronized boolean takesMore() {
-        return !site.threads().isShutdown() && byKey.size() < MAX_REMEMBERED
+        return !archiveContext.threads().isShutdown() && byKey.size() < MAX_REMEMBERED
                 && byKey.values().stream().filter(each -> each.endedNanos().isEmpty()).count() < MAX_RUNNING;
     }
 }

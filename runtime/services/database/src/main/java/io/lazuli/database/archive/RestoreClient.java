@@ -17,7 +17,7 @@ record RestoreClient(ActorSystem<?> system) {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
     /** Polls all storage nodes, and returns the replies that arrive within the timeout. */
-    List<RestoreEndpoint.PollReply> look(String key) {
+    List<RestoreEndpoint.PollReply> poll(String key) {
         return Blocking.await(Asking.<RestoreEndpoint.Request, RestoreEndpoint.PollReply>askAll(
                 RestoreEndpoint.KEY, replyTo -> new RestoreEndpoint.Poll(key, Optional.empty(), replyTo), TIMEOUT, system))
                 .stream().flatMap(Optional::stream).toList();
@@ -25,7 +25,7 @@ record RestoreClient(ActorSystem<?> system) {
 
     /** Starts the task on the eligible node with the most free space. */
     RestoreEndpoint.State begin(String key, RestoreEndpoint.Task task, List<RestoreEndpoint.PollReply> seen, List<String> nodes) {
-        return seen.stream().filter(desk -> desk.takesMore() && nodes.contains(desk.node()))
+        return seen.stream().filter(reply -> reply.takesMore() && nodes.contains(reply.node()))
                 .max(Comparator.comparingLong(RestoreEndpoint.PollReply::spareBytes))
                 .flatMap(best -> Blocking.await(Asking.<RestoreEndpoint.Request, RestoreEndpoint.PollReply>ask(
                         best.desk(), replyTo -> new RestoreEndpoint.Poll(key, Optional.of(task), replyTo), TIMEOUT, system)
@@ -34,7 +34,7 @@ record RestoreClient(ActorSystem<?> system) {
     }
 
     /** Requests a flush, and returns the time of the node that archives the database. It is empty while no node does. */
-    OptionalLong hurry(String id) {
+    OptionalLong requestFlush(String id) {
         return Blocking.await(Asking.<RestoreEndpoint.Request, RestoreEndpoint.FlushAccepted>askAll(
                 RestoreEndpoint.KEY, replyTo -> new RestoreEndpoint.Flush(id, replyTo), TIMEOUT, system))
                 .stream().flatMap(Optional::stream).mapToLong(RestoreEndpoint.FlushAccepted::nowMillis).filter(millis -> millis != 0).max();

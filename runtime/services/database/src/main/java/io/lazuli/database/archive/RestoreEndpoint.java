@@ -51,14 +51,14 @@ public final class RestoreEndpoint {
     private RestoreEndpoint() {}
 
     /** The actor reads the disk's free space, so it needs the dispatcher for blocking work. */
-    static Behavior<Request> create(ArchiveContext site, Restorations restorations, Archivers archivers) {
+    static Behavior<Request> create(ArchiveContext archiveContext, Restorations restorations, Archivers archivers) {
         return Behaviors.setup(context -> {
             context.getSystem().receptionist().tell(Receptionist.register(KEY, context.getSelf()));
             return Behaviors.receiveMessage(request -> {
                 switch (request) {
-                    case Poll look -> look.replyTo().tell(new PollReply(site.name(), context.getSelf(), site.spareBytes(),
-                            restorations.takesMore(), restorations.look(look.key(), look.task())));
-                    case Flush hurry -> hurry.replyTo().tell(new FlushAccepted(archivers.hurry(hurry.id()) ? site.nowMillis() : 0));
+                    case Poll poll -> poll.replyTo().tell(new PollReply(archiveContext.name(), context.getSelf(), archiveContext.spareBytes(),
+                            restorations.takesMore(), restorations.poll(poll.key(), poll.task())));
+                    case Flush requestFlush -> requestFlush.replyTo().tell(new FlushAccepted(archivers.requestFlush(requestFlush.id()) ? archiveContext.nowMillis() : 0));
                 }
                 return Behaviors.same();
             });

@@ -43,7 +43,7 @@ record RestorePlan(WalRange stretch, WalRange.Base base, List<WalPiece> pieces, 
             if (piece.untilMillis() >= toMillis && piece.endLsn() >= base.endLsn()) {
                 break;
             } else if (piece.untilMillis() != 0 && piece.endLsn() > base.endLsn()) {
-                // A mark may have commits that are a moment later than its time, but none later than that of the next.
+                // A watermark may have commits that are a moment later than its time, but none later than that of the next.
                 searchFromLsn = lastDatedLsn;
                 lastDatedLsn = piece.endLsn();
             }

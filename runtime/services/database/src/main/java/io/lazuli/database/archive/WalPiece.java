@@ -17,7 +17,7 @@ record WalPiece(String stretch, long startLsn, int timeline, long endLsn, long u
     private static final Pattern NAME =
             Pattern.compile("wal/(\\w+)/(\\p{XDigit}{16})_(\\d{1,9})_(\\p{XDigit}{16})_(\\d{1,18})_(-?\\d{1,18})");
 
-    /** Of the blobs of a stretch, which sort by their starts. */
+    /** Of the blobs of a WAL range, which sort by their starts. */
     static String prefix(String stretch) {
         return "wal/" + stretch + "/";
     }

@@ -55,15 +55,15 @@ record BackupJobClient(ActorSystem<?> system) {
 
     /** Cancels a job without waiting. If the message is lost, the job ends as an abandoned one. */
     void end(String job) {
-        storageNodes().forEach(member -> keeperOf(member).tell(new BackupJobRegistry.Call(job, new BackupJobRegistry.End(), system.ignoreRef())));
+        storageNodes().forEach(member -> registryOf(member).tell(new BackupJobRegistry.Call(job, new BackupJobRegistry.End(), system.ignoreRef())));
     }
 
     private BackupJobRegistry.Answer ask(Member member, String job, BackupJobRegistry.Step step) {
         return Blocking.await(Asking.<BackupJobRegistry.Command, BackupJobRegistry.Answer>ask(
-                keeperOf(member), replyTo -> new BackupJobRegistry.Call(job, step, replyTo), ANSWER_TIMEOUT, system));
+                registryOf(member), replyTo -> new BackupJobRegistry.Call(job, step, replyTo), ANSWER_TIMEOUT, system));
     }
 
-    private ActorRef<BackupJobRegistry.Command> keeperOf(Member member) {
+    private ActorRef<BackupJobRegistry.Command> registryOf(Member member) {
         return ActorRefResolver.get(system).resolveActorRef(member.address() + "/user/" + BackupJobRegistry.NAME);
     }
 

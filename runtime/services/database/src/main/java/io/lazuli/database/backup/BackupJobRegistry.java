@@ -85,12 +85,12 @@ public final class BackupJobRegistry {
     /** @param works creates the work of a job from its id and its first request */
     static Behavior<Command> create(BiFunction<String, Begin, Job.Work> works) {
         return Behaviors.withTimers(timers -> {
-            BackupJobRegistry keeper = new BackupJobRegistry(timers, works);
+            BackupJobRegistry registry = new BackupJobRegistry(timers, works);
             return Behaviors.receive(Command.class)
-                    .onMessage(Call.class, keeper::onCall)
-                    .onMessage(Sweep.class, due -> keeper.end(Job::isAbandoned))
-                    .onSignal(PreRestart.class, signal -> keeper.end(job -> true))
-                    .onSignal(PostStop.class, signal -> keeper.end(job -> true))
+                    .onMessage(Call.class, registry::onCall)
+                    .onMessage(Sweep.class, due -> registry.end(Job::isAbandoned))
+                    .onSignal(PreRestart.class, signal -> registry.end(job -> true))
+                    .onSignal(PostStop.class, signal -> registry.end(job -> true))
                     .build();
         });
     }

@@ -46,17 +46,17 @@ final class CloudConversions implements ConversionRoutes.Conversions {
     }
 
     @Override
-    public String advance(SeedRequest wish, String from, String locale) {
+    public String advance(SeedRequest seedRequest, String from, String locale) {
         if (!node.formatLevel().hasReached(FormatLevel.DATABASE_OPTIONS)) {
             throw ApiException.nodesTooOld("locales of databases", FormatLevel.DATABASE_OPTIONS);
         }
-        Databases.Entry copy = databases.madeFor(wish).orElseGet(() -> begin(wish, from, locale));
+        Databases.Entry copy = databases.madeFor(seedRequest).orElseGet(() -> begin(seedRequest, from, locale));
         String id = copy.definition().id();
         if (copy.definition().life() == Definition.Life.LIVE) {
             return databases.awaitServing(id, SERVING_WAIT) ? ArchiveApi.Progress.DONE : STARTING;
         }
         try {
-            return load(wish, copy, from);
+            return load(seedRequest, copy, from);
         } catch (BackupException e) {
             if (e.reason() == BackupException.Reason.WORKING) {
                 return LOADING;
@@ -74,19 +74,19 @@ final class CloudConversions implements ConversionRoutes.Conversions {
         }
     }
 
-    private Databases.Entry begin(SeedRequest wish, String from, String locale) {
+    private Databases.Entry begin(SeedRequest seedRequest, String from, String locale) {
         // A grant on the new name alone admits the request if that database exists. It must learn nothing of another.
-        node.require(SeededDatabases.class).check(wish);
-        Definition original = original(wish, from);
+        node.require(SeededDatabases.class).check(seedRequest);
+        Definition original = original(seedRequest, from);
         // It fails unless the original serves.
         primary(original);
         if (databases.hidden().size() >= MAX_HIDDEN) {
             throw new DatabaseException(Reason.CONFLICT, MAX_HIDDEN + " databases are being copied or restored; try again later");
         }
-        return databases.addHidden(wish, original.majorVersion(), original.options().inheritable().withLocale(locale));
+        return databases.addHidden(seedRequest, original.majorVersion(), original.options().inheritable().withLocale(locale));
     }
 
-    private String load(SeedRequest wish, Databases.Entry entry, String from) {
+    private String load(SeedRequest seedRequest, Databases.Entry entry, String from) {
         Definition copy = entry.definition();
         boolean serves = databases.awaitServing(copy.id(), SERVING_WAIT);
         DatabaseStatus status = Blocking.await(supervisors.status(copy.id()));
@@ -106,7 +106,7 @@ final class CloudConversions implements ConversionRoutes.Conversions {
                 throw e;
             }
             jobs.call(job, new BackupJobRegistry.Begin(copy.name(), copy.majorVersion(), primary, Optional.of(from), true,
-                    Optional.of(primary(original(wish, from)))));
+                    Optional.of(primary(original(seedRequest, from)))));
             jobs.call(job, new BackupJobRegistry.Follow());
         }
         databases.publish(copy.id(), false);
@@ -114,8 +114,8 @@ final class CloudConversions implements ConversionRoutes.Conversions {
         return STARTING;
     }
 
-    private Definition original(SeedRequest wish, String from) {
-        return databases.find(from).map(Databases.Entry::definition).filter(found -> found.project().equals(wish.project()))
+    private Definition original(SeedRequest seedRequest, String from) {
+        return databases.find(from).map(Databases.Entry::definition).filter(found -> found.project().equals(seedRequest.project()))
                 .orElseThrow(() -> new DatabaseException(Reason.NOT_FOUND, "there is no database '" + from + "'"));
     }
 

@@ -18,7 +18,7 @@ public record ConversionRoutes(Conversions conversions, Executor waiting) {
     public interface Conversions {
 
         /** Begins the copy unless it is under way, and waits a little. Returns its {@link ArchiveApi.Progress#step}. */
-        String advance(SeedRequest wish, String from, String locale);
+        String advance(SeedRequest seedRequest, String from, String locale);
     }
 
     public void addTo(Routes routes) {
@@ -29,11 +29,11 @@ public record ConversionRoutes(Conversions conversions, Executor waiting) {
                         + MAX_REQUEST_ID_CHARS + " characters");
             }
             String project = call.admittedIn().or(call::project).orElse(Resource.DEFAULT_PROJECT);
-            SeedRequest wish = new SeedRequest(request.database(), project, request.requestId());
+            SeedRequest seedRequest = new SeedRequest(request.database(), project, request.requestId());
             String locale = DatabaseLocale.parse(request.locale());
             call.note("from " + request.from() + " with the locale " + locale);
-            return CompletableFuture.supplyAsync(() -> conversions.advance(wish, request.from(), locale), waiting)
-                    .thenApply(step -> new ArchiveApi.Progress(wish.name(), step, 0, 0, 0))
+            return CompletableFuture.supplyAsync(() -> conversions.advance(seedRequest, request.from(), locale), waiting)
+                    .thenApply(step -> new ArchiveApi.Progress(seedRequest.name(), step, 0, 0, 0))
                     .thenApply(progress -> new Answer<>(progress.hasEnded() ? 201 : 202, progress));
         });
     }

@@ -30,18 +30,18 @@ public final class AgentReportCache implements Topology {
 
     private static final Duration SWEEP_INTERVAL = Duration.ofMillis(500);
     /** Longer than a node needs to start again. */
-    private static final Duration BULLETIN_LIFE = Duration.ofMinutes(2);
+    private static final Duration REPORT_TTL = Duration.ofMinutes(2);
     private static final Duration REPLICATION_TIMEOUT = Duration.ofSeconds(30);
 
     private sealed interface Command {}
 
-    private record Received(AgentReport bulletin, long atNanos) implements Command {}
+    private record Received(AgentReport agentReport, long atNanos) implements Command {}
 
     private enum Sweep implements Command { SWEEP }
 
     private final ServiceContext node;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
-    private final Map<String, Received> heard = new ConcurrentHashMap<>();
+    private final Map<String, Received> latest = new ConcurrentHashMap<>();
     private volatile Map<String, Route> routes = Map.of();
     private volatile StorageNodes storageNodes = new StorageNodes(Set.of(), Set.of(), List.of());
 
@@ -53,22 +53,22 @@ public final class AgentReportCache implements Topology {
     public void start(Runnable inUse) {
         node.spawn(Behaviors.<Command>setup(context -> Behaviors.withTimers(timers -> {
             context.getSystem().receptionist().tell(Receptionist.register(AgentReport.KEY,
-                    context.messageAdapter(AgentReport.class, bulletin -> new Received(bulletin, node.clock().nanos()))));
+                    context.messageAdapter(AgentReport.class, agentReport -> new Received(agentReport, node.clock().nanos()))));
             return Behaviors.receiveMessage(command -> {
                 switch (command) {
                     case Received news -> {
-                        Received former = heard.put(news.bulletin().node(), news);
-                        if (former == null || !former.bulletin().equals(news.bulletin())) {
+                        Received former = latest.put(news.agentReport().node(), news);
+                        if (former == null || !former.agentReport().equals(news.agentReport())) {
                             update();
                         }
                         inUse.run();
                     }
                     case Sweep sweep -> {
-                        heard.values().removeIf(old -> node.clock().nanos() - old.atNanos() > BULLETIN_LIFE.toNanos());
+                        latest.values().removeIf(old -> node.clock().nanos() - old.atNanos() > REPORT_TTL.toNanos());
                         update();
                     }
                 }
-                if (!heard.isEmpty() && !timers.isTimerActive(Sweep.SWEEP)) {
+                if (!latest.isEmpty() && !timers.isTimerActive(Sweep.SWEEP)) {
                     timers.startSingleTimer(Sweep.SWEEP, SWEEP_INTERVAL);
                 }
                 return Behaviors.same();
@@ -105,7 +105,7 @@ public final class AgentReportCache implements Topology {
     }
 
     private CompletionStage<Void> askPrimary(String id, long epoch, int backendPid) {
-        Optional<AgentReport> primary = bulletins().filter(bulletin -> bulletin.copies().stream()
+        Optional<AgentReport> primary = agentReports().filter(agentReport -> agentReport.copies().stream()
                 .anyMatch(copy -> copy.id().equals(id) && copy.epoch() == epoch && copy.writes())).findAny();
         CompletionStage<AgentRequest.Answer> answer = primary.isEmpty()
                 ? CompletableFuture.completedStage(new AgentRequest.Answer(false))
@@ -124,7 +124,7 @@ public final class AgentReportCache implements Topology {
 
     /** Also returns the agent of an unreachable node. */
     public Optional<ActorRef<AgentRequest>> agentOf(String name) {
-        return Optional.ofNullable(heard.get(name)).map(last -> last.bulletin().agent());
+        return Optional.ofNullable(latest.get(name)).map(last -> last.agentReport().agent());
     }
 
     private StorageNodes findStorageNodes() {
@@ -146,19 +146,19 @@ public final class AgentReportCache implements Topology {
             IntStream.range(known.size(), replicas.voters()).forEach(number -> known.add("voter " + number));
         });
         return new StorageNodes(
-                known, reachable, bulletins().filter(told -> reachable.contains(told.node())).map(AgentReport::site).toList());
+                known, reachable, agentReports().filter(told -> reachable.contains(told.node())).map(AgentReport::site).toList());
     }
 
     private void update() {
         storageNodes = findStorageNodes();
-        Map<String, Route> next = RouteChoice.of(bulletins().flatMap(told -> told.copies().stream()), storageNodes.reachable());
+        Map<String, Route> next = RouteChoice.of(agentReports().flatMap(told -> told.copies().stream()), storageNodes.reachable());
         if (!next.equals(routes)) {
             routes = Map.copyOf(next);
             listeners.forEach(Runnable::run);
         }
     }
 
-    private Stream<AgentReport> bulletins() {
-        return heard.values().stream().map(Received::bulletin);
+    private Stream<AgentReport> agentReports() {
+        return latest.values().stream().map(Received::agentReport);
     }
 }

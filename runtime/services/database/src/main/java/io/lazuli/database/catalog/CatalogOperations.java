@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Finds the database that a request names, and passes the request on. */
-record CatalogOperations(ServiceContext node, StoredCatalog catalog, CloudDatabases databases, PasswordRotation rolls)
+record CatalogOperations(ServiceContext node, StoredCatalog catalog, CloudDatabases databases, PasswordRotation rotation)
         implements DatabaseOperations {
 
     private static final Logger LOG = LoggerFactory.getLogger(CatalogOperations.class);
@@ -72,7 +72,7 @@ record CatalogOperations(ServiceContext node, StoredCatalog catalog, CloudDataba
                     "the password of database '" + seen.name() + "' has only reached version " + seenVersion);
         }
         CatalogEntry entry = fromVersion != 0 && fromVersion < seenVersion ? seen
-                : rolls.roll(seen, login, databases.users(seen, login), limit);
+                : rotation.roll(seen, login, databases.users(seen, login), limit);
         LoginPasswords rolled = entry.passwordsOf(login);
         return new DatabaseApi.Rolled(entry.name(), Definition.login(entry.name(), login, rolled.activeIndex()),
                 Definition.login(entry.name(), login, rolled.idleIndex()), rolled.version(), follow(entry, login));

@@ -21,13 +21,13 @@ record CatalogSeeds(CloudDatabases databases) implements SeededDatabases {
     private static final Duration SERVING_WAIT = Duration.ofMinutes(3);
 
     @Override
-    public void check(SeedRequest wish) {
-        Catalog.checkName(wish.name());
+    public void check(SeedRequest seedRequest) {
+        Catalog.checkName(seedRequest.name());
         Catalog catalog = databases.catalog().read();
-        if (catalog.named(wish.name()).filter(entry -> isOf(wish, entry)).isPresent()) {
-            throw new DatabaseException(Reason.BUSY, "database '" + wish.name() + "' has just been restored; ask again");
+        if (catalog.named(seedRequest.name()).filter(entry -> isOf(seedRequest, entry)).isPresent()) {
+            throw new DatabaseException(Reason.BUSY, "database '" + seedRequest.name() + "' has just been restored; ask again");
         }
-        catalog.requireRoomFor(wish.name());
+        catalog.requireRoomFor(seedRequest.name());
     }
 
     @Override
@@ -42,20 +42,20 @@ record CatalogSeeds(CloudDatabases databases) implements SeededDatabases {
     }
 
     @Override
-    public void add(SeedRequest wish, int majorVersion, String id, String seedNode, DatabaseOptions options) {
+    public void add(SeedRequest seedRequest, int majorVersion, String id, String seedNode, DatabaseOptions options) {
         CatalogEntry empty = databases.draft(
-                wish.name(), wish.project(), Definition.Life.LIVE, any -> majorVersion, options, Map.of(), wish.requestId());
-        Definition seeded = new Definition(id, 0, wish.name(), wish.project(), majorVersion, Definition.Life.LIVE,
+                seedRequest.name(), seedRequest.project(), Definition.Life.LIVE, any -> majorVersion, options, Map.of(), seedRequest.requestId());
+        Definition seeded = new Definition(id, 0, seedRequest.name(), seedRequest.project(), majorVersion, Definition.Life.LIVE,
                 empty.definition().verifiers(), seedNode + Definition.RESTORED, Definition.NodeOrders.NONE, empty.options());
         CatalogEntry named = databases.add(empty.with(seeded));
-        if (!isOf(wish, named)) {
-            throw Catalog.taken(wish.name());
+        if (!isOf(seedRequest, named)) {
+            throw Catalog.taken(seedRequest.name());
         }
     }
 
     @Override
-    public Optional<Boolean> await(SeedRequest wish, Duration limit) {
-        return databases.catalog().read().named(wish.name()).filter(entry -> isOf(wish, entry))
+    public Optional<Boolean> await(SeedRequest seedRequest, Duration limit) {
+        return databases.catalog().read().named(seedRequest.name()).filter(entry -> isOf(seedRequest, entry))
                 .map(entry -> databases.awaitReady(entry, limit) || servesAnyway(entry));
     }
 
@@ -70,8 +70,8 @@ record CatalogSeeds(CloudDatabases databases) implements SeededDatabases {
         return status.filter(DatabaseStatus::serves).isPresent();
     }
 
-    private static boolean isOf(SeedRequest wish, CatalogEntry entry) {
-        return entry.project().equals(wish.project()) && entry.requestId().equals(wish.requestId())
+    private static boolean isOf(SeedRequest seedRequest, CatalogEntry entry) {
+        return entry.project().equals(seedRequest.project()) && entry.requestId().equals(seedRequest.requestId())
                 && !entry.definition().seedNode().isEmpty();
     }
 }

@@ -135,20 +135,20 @@ record CloudDatabases(ServiceContext node, StoredCatalog catalog, NodeIntentSync
     }
 
     @Override
-    public Optional<Entry> madeFor(SeedRequest wish) {
-        return madeFor(wish, catalog.read());
+    public Optional<Entry> madeFor(SeedRequest seedRequest) {
+        return madeFor(seedRequest, catalog.read());
     }
 
-    private static Optional<Entry> madeFor(SeedRequest wish, Catalog stored) {
+    private static Optional<Entry> madeFor(SeedRequest seedRequest, Catalog stored) {
         return stored.entries().stream().filter(entry -> entry.life() != Life.DELETED
-                && new SeedRequest(entry.name(), entry.project(), entry.requestId()).equals(wish)).findAny().map(CatalogEntry::summary);
+                && new SeedRequest(entry.name(), entry.project(), entry.requestId()).equals(seedRequest)).findAny().map(CatalogEntry::summary);
     }
 
     @Override
-    public Entry addHidden(SeedRequest wish, int majorVersion, DatabaseOptions options) {
-        CatalogEntry draft = draft(wish.name(), wish.project(), Life.HIDDEN, engines -> engines.nearest(majorVersion), options,
-                Map.of(), wish.requestId());
-        return madeFor(wish, catalog.change(stored -> madeFor(wish, stored).isPresent() ? stored : stored.added(draft)))
+    public Entry addHidden(SeedRequest seedRequest, int majorVersion, DatabaseOptions options) {
+        CatalogEntry draft = draft(seedRequest.name(), seedRequest.project(), Life.HIDDEN, engines -> engines.nearest(majorVersion), options,
+                Map.of(), seedRequest.requestId());
+        return madeFor(seedRequest, catalog.change(stored -> madeFor(seedRequest, stored).isPresent() ? stored : stored.added(draft)))
                 .orElseThrow();
     }
 

@@ -46,8 +46,8 @@ public final class CopyReconciler {
     }
 
     private final Server server;
-    private final CopyEnvironment site;
-    private final CopyRecordStore promises;
+    private final CopyEnvironment environment;
+    private final CopyRecordStore recordStore;
     private Role role = Role.STARTING;
     private Optional<WalPosition> fencedAt = Optional.empty();
     private Optional<Leadership> leadership = Optional.empty();
@@ -71,32 +71,32 @@ public final class CopyReconciler {
     private long streamedAtMillis;
     private long floorAtMillis;
 
-    private CopyReconciler(Server server, CopyEnvironment site, CopyRecordStore promises) {
+    private CopyReconciler(Server server, CopyEnvironment environment, CopyRecordStore recordStore) {
         this.server = server;
-        this.site = site;
-        this.promises = promises;
-        this.floorAtMillis = site.nowMillis();
+        this.environment = environment;
+        this.recordStore = recordStore;
+        this.floorAtMillis = environment.nowMillis();
     }
 
     /**
      * Kills any server that an earlier process has left running. The result is empty for a copy without a valid record, until
      * there is an order.
      */
-    public static Optional<CopyReconciler> open(CopyEnvironment site, Optional<Order> order, Function<Definition, Server> servers)
+    public static Optional<CopyReconciler> open(CopyEnvironment environment, Optional<Order> order, Function<Definition, Server> servers)
             throws IOException, InterruptedException {
-        Optional<CopyRecordStore> promises = CopyRecordStore.open(site, order);
-        if (promises.isEmpty()) {
+        Optional<CopyRecordStore> recordStore = CopyRecordStore.open(environment, order);
+        if (recordStore.isEmpty()) {
             return Optional.empty();
         }
-        Server server = servers.apply(promises.get().record().definition());
+        Server server = servers.apply(recordStore.get().record().definition());
         server.kill();
-        return Optional.of(new CopyReconciler(server, site, promises.get()));
+        return Optional.of(new CopyReconciler(server, environment, recordStore.get()));
     }
 
     /** Whether the order is to erase this copy. */
     public boolean isDismissedBy(Order order) {
         DatabaseState state = order.state();
-        return !state.exists() || (!promises.isOutdated(state) && !state.wantsCopyOn(site.host().node()));
+        return !state.exists() || (!recordStore.isOutdated(state) && !state.wantsCopyOn(environment.host().node()));
     }
 
     /** Takes the next step, and publishes a report. Returns false after a failure, which the report names. */
@@ -105,18 +105,18 @@ public final class CopyReconciler {
         try {
             if (server.pid() == 0) {
                 if (leadership.isPresent() || following) {
-                    site.note("has lost its server");
+                    environment.note("has lost its server");
                 }
                 standDown();
             }
-            if (newest.isPresent() && !promises.isOutdated(newest.get().state())) {
+            if (newest.isPresent() && !recordStore.isOutdated(newest.get().state())) {
                 obey(newest.get());
             }
             problem = "";
         } catch (IOException | RuntimeException e) {
             String text = e instanceof IOException && e.getMessage() != null ? e.getMessage() : e.toString();
             if (!text.equals(problem)) {
-                site.note("has a problem: " + text);
+                environment.note("has a problem: " + text);
             }
             problem = text;
         } finally {
@@ -132,7 +132,7 @@ public final class CopyReconciler {
     }
 
     public boolean leads(long epoch) {
-        return leadership.isPresent() && promises.record().epoch() == epoch;
+        return leadership.isPresent() && recordStore.record().epoch() == epoch;
     }
 
     /** The end of a primary's flushed WAL, if the last step has read it. */
@@ -158,19 +158,19 @@ public final class CopyReconciler {
     private void obey(Order order) throws IOException, InterruptedException {
         DatabaseState state = order.state();
         Term term = state.term();
-        boolean newEpoch = term.epoch() > promises.record().epoch();
+        boolean newEpoch = term.epoch() > recordStore.record().epoch();
         if (newEpoch) {
             standDown();
         }
         primaryIsUnfit = order.primaryIsUnfit();
         server.tune(state.definition());
         renounceIfForeign(state);
-        Optional<Member> self = promises.obey(state);
+        Optional<Member> self = recordStore.obey(state);
         if (newEpoch) {
             publish();
         }
         if (promotedAtMillis.isPresent()) {
-            if (server.pid() != 0 && site.nowMillis() - promotedAtMillis.getAsLong() < FOREIGN_GRACE_MILLIS) {
+            if (server.pid() != 0 && environment.nowMillis() - promotedAtMillis.getAsLong() < FOREIGN_GRACE_MILLIS) {
                 return;
             }
             server.kill();
@@ -194,13 +194,13 @@ public final class CopyReconciler {
         foreign = server.isForeign();
         if (foreign && !before) {
             standDown();
-            promotedAtMillis = OptionalLong.of(site.nowMillis());
+            promotedAtMillis = OptionalLong.of(environment.nowMillis());
         }
-        Optional<Member> known = state.member(promises.record().token());
+        Optional<Member> known = state.member(recordStore.record().token());
         if (foreign && known.filter(member -> member.standing() != Member.VotingState.LEARNER).isPresent()
                 && !state.voters().equals(List.of(known.get()))) {
             standDown();
-            promises.renew("somebody else has promoted its server");
+            recordStore.renew("somebody else has promoted its server");
         }
     }
 
@@ -225,11 +225,11 @@ public final class CopyReconciler {
             server.markForeign();
             renounceIfForeign(state);
             return false;
-        } else if (end.get().compareTo(promises.record().floor()) < 0) {
-            promises.renew("its WAL ends at " + end.get() + ", but had reached " + promises.record().floor());
+        } else if (end.get().compareTo(recordStore.record().floor()) < 0) {
+            recordStore.renew("its WAL ends at " + end.get() + ", but had reached " + recordStore.record().floor());
             return false;
         }
-        promises.setFloor(end.get());
+        recordStore.setFloor(end.get());
         fencedAt = end;
         return true;
     }
@@ -267,7 +267,7 @@ public final class CopyReconciler {
             if (!fence(state)) {
                 return;
             }
-            promises.lead();
+            recordStore.lead();
             fencedAt = Optional.empty();
             server.promote(state.term().timeline(), Leadership.standbys(state));
             leadership = Optional.of(new Leadership(new Upstream(server.address(), state.term().timeline(), server.password())));
@@ -295,7 +295,7 @@ public final class CopyReconciler {
 
     /** The local disk pressure applies even while no supervisor runs. */
     private void limitWrites(Order order) throws IOException, InterruptedException {
-        server.limitWrites(Collections.max(List.of(order.room(), site.host().room())));
+        server.limitWrites(Collections.max(List.of(order.room(), environment.host().room())));
     }
 
     private void handOver(Leadership lead) throws IOException, InterruptedException {
@@ -303,21 +303,21 @@ public final class CopyReconciler {
             try {
                 server.checkpoint();
             } finally {
-                lead.beginDrain(site.nowMillis());
+                lead.beginDrain(environment.nowMillis());
             }
-        } else if (lead.isDrained(seen.transactions(), site.nowMillis())) {
+        } else if (lead.isDrained(seen.transactions(), environment.nowMillis())) {
             server.stop();
             standDown();
         }
     }
 
     private void follow(Order order, Member self) throws IOException, InterruptedException {
-        if (site.host().room() == DiskPressure.FULL && order.mayPause()) {
+        if (environment.host().room() == DiskPressure.FULL && order.mayPause()) {
             fence(order.state());
             throw new IOException("its disk is full, so it receives no WAL");
         }
         if (following && needsRestart(order)) {
-            site.note("restarts its server");
+            environment.note("restarts its server");
             standDown();
             publish();
             server.stop();
@@ -339,7 +339,7 @@ public final class CopyReconciler {
                     fencedAt = Optional.empty();
                     server.follow(upstream, self.slot(), self.applicationName(order.state().term().epoch()));
                     following = true;
-                    streamedAtMillis = site.nowMillis();
+                    streamedAtMillis = environment.nowMillis();
                 }
                 case DIVERGED -> {
                     beginRepair(Role.REWINDING, "is rewound to " + upstream);
@@ -352,9 +352,9 @@ public final class CopyReconciler {
     }
 
     private boolean needsRestart(Order order) {
-        ServerHealth checkup = server.checkup();
-        return checkup.has(ServerHealth.Cause.CONFIGURATION) || (order.mayRestart() && checkup.refusal().isEmpty()
-                && !checkup.started().equals(StartSettings.of(order.state().definition().options())));
+        ServerHealth serverHealth = server.checkup();
+        return serverHealth.has(ServerHealth.Cause.CONFIGURATION) || (order.mayRestart() && serverHealth.refusal().isEmpty()
+                && !serverHealth.started().equals(StartSettings.of(order.state().definition().options())));
     }
 
     /** Files that an unfit primary may lack too are no reason for a new copy. */
@@ -365,7 +365,7 @@ public final class CopyReconciler {
     /** A standby keeps following while its order names no primary, because only the supervisor may be down. */
     private boolean keepsFollowing(boolean knowsPrimary) throws IOException, InterruptedException {
         observe();
-        long nowMillis = site.nowMillis();
+        long nowMillis = environment.nowMillis();
         if (seen.streaming()) {
             streamedAtMillis = nowMillis;
             takeRole(Role.STANDBY);
@@ -377,15 +377,15 @@ public final class CopyReconciler {
     }
 
     private void raiseFloor() throws IOException {
-        long nowMillis = site.nowMillis();
-        if (nowMillis - floorAtMillis >= FLOOR_INTERVAL_MILLIS && seen.position().compareTo(promises.record().floor()) > 0) {
-            promises.setFloor(seen.position());
+        long nowMillis = environment.nowMillis();
+        if (nowMillis - floorAtMillis >= FLOOR_INTERVAL_MILLIS && seen.position().compareTo(recordStore.record().floor()) > 0) {
+            recordStore.setFloor(seen.position());
             floorAtMillis = nowMillis;
         }
     }
 
     private void copy(Order order, Member self) throws IOException, InterruptedException {
-        if (!site.hasRoomFor(order.sizeBytes())) {
+        if (!environment.hasRoomFor(order.sizeBytes())) {
             throw new IOException("its disk has no room for a new copy");
         } else if (primaryIsUnfit && server.hasData() && self.votes()) {
             throw new IOException("it keeps its data for as long as the primary cannot serve");
@@ -402,12 +402,12 @@ public final class CopyReconciler {
 
     private void beginRepair(Role repair, String words) throws IOException {
         standDown();
-        promises.setFloor(WalPosition.NONE);
+        recordStore.setFloor(WalPosition.NONE);
         role = repair;
         failedFences = 0;
         unansweredCalls = 0;
         if (problem.isEmpty() || !words.equals(lastRepair)) {
-            site.note(words);
+            environment.note(words);
         }
         lastRepair = words;
         publish();
@@ -423,7 +423,7 @@ public final class CopyReconciler {
     /** Makes a call that needs no other node, so its failure is that of this server. */
     private <T> T ask(ServerCall<T> call) throws IOException, InterruptedException {
         if (unansweredCalls == 0) {
-            unansweredSinceMillis = site.nowMillis();
+            unansweredSinceMillis = environment.nowMillis();
         }
         try {
             T answer = call.call();
@@ -434,7 +434,7 @@ public final class CopyReconciler {
             if (e instanceof Server.DamagedException) {
                 failedRepairs++;
             } else if (server.pid() != 0 && isSilentFor(KILL_AFTER_MILLIS)) {
-                site.note("ends its server, which does not answer");
+                environment.note("ends its server, which does not answer");
                 unansweredCalls = 0;
                 server.kill();
             }
@@ -443,7 +443,7 @@ public final class CopyReconciler {
     }
 
     private boolean isSilentFor(long millis) {
-        return unansweredCalls > 1 && site.nowMillis() - unansweredSinceMillis >= millis;
+        return unansweredCalls > 1 && environment.nowMillis() - unansweredSinceMillis >= millis;
     }
 
     private boolean isRepairing() {
@@ -451,12 +451,12 @@ public final class CopyReconciler {
     }
 
     private boolean hasResigned() {
-        return leadership.isEmpty() && promises.record().ledEpoch() == promises.record().epoch();
+        return leadership.isEmpty() && recordStore.record().ledEpoch() == recordStore.record().epoch();
     }
 
     private void takeRole(Role next) {
         if (role != next) {
-            site.note("is " + (next == Role.PRIMARY ? "the primary" : "a standby") + " in epoch " + promises.record().epoch());
+            environment.note("is " + (next == Role.PRIMARY ? "the primary" : "a standby") + " in epoch " + recordStore.record().epoch());
         }
         role = next;
         cold = false;
@@ -472,14 +472,14 @@ public final class CopyReconciler {
     }
 
     private void publish() {
-        CopyRecord record = promises.record();
+        CopyRecord record = recordStore.record();
         long pid = server.pid();
-        boolean failed = isSilentFor(FAILED_AFTER_MILLIS) || Math.max(failedFences, promises.failedSaves()) >= MAX_LOCAL_FAILURES;
+        boolean failed = isSilentFor(FAILED_AFTER_MILLIS) || Math.max(failedFences, recordStore.failedSaves()) >= MAX_LOCAL_FAILURES;
         Report.Figures figures = new Report.Figures(seen.position().lsn(), seen.sizeBytes(), pid == 0 ? 0 : seen.connections(),
                 pid, pid == 0 ? Optional.empty() : Optional.of(server.address()));
         String told = problem.isEmpty() && seen.corrupt() && recopiedForCorruption
                 ? "a page has a wrong checksum even after a fresh copy; use REINDEX, or restore a backup" : problem;
-        site.publish(record.definition(), new Report(site.host(), record.token(), record.marks(), record.revision(),
+        environment.publish(record.definition(), new Report(environment.host(), record.token(), record.marks(), record.revision(),
                 record.epoch(), failed ? Role.FAILED : role, !failed && !isRepairing() && server.hasData(), cold, isDamaged(),
                 fencedAt.filter(end -> !failed), hasResigned(), leadership.map(Leadership::report), figures, told, foreign,
                 ServerHealth.NONE));

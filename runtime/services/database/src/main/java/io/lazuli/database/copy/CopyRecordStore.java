@@ -15,31 +15,31 @@ final class CopyRecordStore {
     /** Of starts that the supervisor has not stored, the oldest are forgotten. */
     private static final int MAX_MARKS = 32;
 
-    private final CopyEnvironment site;
+    private final CopyEnvironment environment;
     private CopyRecord record;
     private int failedSaves;
 
-    private CopyRecordStore(CopyEnvironment site) {
-        this.site = site;
+    private CopyRecordStore(CopyEnvironment environment) {
+        this.environment = environment;
     }
 
     /** Records a start. The result is empty for a copy without a valid record, until an order names its database. */
-    static Optional<CopyRecordStore> open(CopyEnvironment site, Optional<Order> order) throws IOException {
-        Optional<CopyRecord> found = site.load().or(() -> order.map(first ->
-                new CopyRecord(first.state().definition(), site.randomWord(), List.of(), 0, 0, 0, WalPosition.NONE)));
+    static Optional<CopyRecordStore> open(CopyEnvironment environment, Optional<Order> order) throws IOException {
+        Optional<CopyRecord> found = environment.load().or(() -> order.map(first ->
+                new CopyRecord(first.state().definition(), environment.randomWord(), List.of(), 0, 0, 0, WalPosition.NONE)));
         if (found.isEmpty()) {
             return Optional.empty();
         }
         CopyRecord last = found.get();
         List<String> marks = new ArrayList<>(last.marks());
-        marks.add(site.randomWord());
+        marks.add(environment.randomWord());
         if (marks.size() > MAX_MARKS) {
             marks.remove(MAX_MARKS / 2);
         }
-        CopyRecordStore promises = new CopyRecordStore(site);
-        promises.save(new CopyRecord(last.definition(), last.token(), List.copyOf(marks), last.revision(), last.epoch(),
+        CopyRecordStore recordStore = new CopyRecordStore(environment);
+        recordStore.save(new CopyRecord(last.definition(), last.token(), List.copyOf(marks), last.revision(), last.epoch(),
                 last.ledEpoch(), last.floor()));
-        return Optional.of(promises);
+        return Optional.of(recordStore);
     }
 
     CopyRecord record() {
@@ -62,7 +62,7 @@ final class CopyRecordStore {
     Optional<Member> obey(DatabaseState state) throws IOException {
         Optional<Member> known = state.member(record.token());
         int start = known.map(member -> record.marks().indexOf(member.mark())).orElse(0);
-        if (start < 0 || known.filter(member -> !member.node().equals(site.host().node())).isPresent()) {
+        if (start < 0 || known.filter(member -> !member.node().equals(environment.host().node())).isPresent()) {
             renew("its files are from before its last start, or from another node");
             return obey(state);
         }
@@ -73,8 +73,8 @@ final class CopyRecordStore {
 
     /** Gives up the vote. The data stay. */
     void renew(String reason) throws IOException {
-        site.note("joins as a new member without a vote, because " + reason);
-        save(new CopyRecord(record.definition(), site.randomWord(), List.of(site.randomWord()), record.revision(), record.epoch(),
+        environment.note("joins as a new member without a vote, because " + reason);
+        save(new CopyRecord(record.definition(), environment.randomWord(), List.of(environment.randomWord()), record.revision(), record.epoch(),
                 record.ledEpoch(), WalPosition.NONE));
     }
 
@@ -94,7 +94,7 @@ final class CopyRecordStore {
     private void save(CopyRecord next) throws IOException {
         if (!next.equals(record)) {
             failedSaves++;
-            site.save(next);
+            environment.save(next);
             failedSaves = 0;
             record = next;
         }

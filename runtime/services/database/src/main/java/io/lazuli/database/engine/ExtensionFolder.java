@@ -43,21 +43,21 @@ final class ExtensionFolder {
 
     private record Version(List<String> allowed, FileTime installed) {}
 
-    private final LookupMethod way;
+    private final LookupMethod lookupMethod;
     private final Path installed;
     private final Path root;
     private final Path folder;
     private Optional<Version> written = Optional.empty();
 
     /** @param installed the installation's folder of extensions */
-    ExtensionFolder(LookupMethod way, Path installed, Path copyDirectory) {
-        this.way = way;
+    ExtensionFolder(LookupMethod lookupMethod, Path installed, Path copyDirectory) {
+        this.lookupMethod = lookupMethod;
         this.installed = installed;
         root = copyDirectory.resolve("extensions");
-        folder = root.resolve(way == LookupMethod.DESTDIR ? installed.getRoot().relativize(installed) : installed.getFileName());
+        folder = root.resolve(lookupMethod == LookupMethod.DESTDIR ? installed.getRoot().relativize(installed) : installed.getFileName());
     }
 
-    static LookupMethod way(Path installed, int majorVersion, boolean sandboxed) throws IOException {
+    static LookupMethod lookupMethod(Path installed, int majorVersion, boolean sandboxed) throws IOException {
         Path sample = installed.resolveSibling("postgresql.conf.sample");
         if (Files.exists(sample) && Files.readString(sample, StandardCharsets.ISO_8859_1).contains("extension_destdir")) {
             return LookupMethod.DESTDIR;
@@ -74,7 +74,7 @@ final class ExtensionFolder {
 
     /** What the server's configuration needs. */
     Map<String, String> settings() {
-        return switch (way) {
+        return switch (lookupMethod) {
             case CONTROL_PATH -> Map.of("extension_control_path", root + ":$system");
             case DESTDIR -> Map.of("extension_destdir", root.toString());
             case MOUNT, NONE -> Map.of();
@@ -83,13 +83,13 @@ final class ExtensionFolder {
 
     /** What the server's sandbox needs. */
     List<String> mounts() {
-        return way != LookupMethod.MOUNT ? List.of() : List.of(
+        return lookupMethod != LookupMethod.MOUNT ? List.of() : List.of(
                 "--ro-bind", installed.toString(), MOVED.toString(), "--ro-bind", folder.toString(), installed.toString());
     }
 
     /** It is cheap unless the list or the installation has changed. Nothing is synced, because each start repeats it. */
     synchronized void allow(List<String> allowed) throws IOException {
-        if (way == LookupMethod.NONE) {
+        if (lookupMethod == LookupMethod.NONE) {
             return;
         }
         Version wanted = new Version(allowed, Files.getLastModifiedTime(installed));
@@ -132,7 +132,7 @@ final class ExtensionFolder {
     /** Sorted, so that a control file appears after its scripts and after the file that limits it. */
     private Map<String, Entry> entries(List<String> allowed) throws IOException {
         Map<String, Entry> entries = new TreeMap<>();
-        String scripts = way == LookupMethod.CONTROL_PATH ? "directory = " + AdminSession.literal(installed.toString()) + "\n" : "";
+        String scripts = lookupMethod == LookupMethod.CONTROL_PATH ? "directory = " + AdminSession.literal(installed.toString()) + "\n" : "";
         for (Path file : DurableFiles.list(installed)) {
             String name = file.getFileName().toString();
             String extension = name.replaceFirst("(--.*|\\.control)$", "");
@@ -140,7 +140,7 @@ final class ExtensionFolder {
                 String text = TRUSTED.matcher(Files.readString(file, StandardCharsets.ISO_8859_1)).replaceAll("");
                 entries.put(name, new Entry(Optional.empty(), scripts + text + "\ntrusted = true\n"));
                 entries.put(extension + UNPACKAGED + CONTROL, new Entry(Optional.empty(), "trusted = false\n"));
-            } else if (way == LookupMethod.MOUNT) {
+            } else if (lookupMethod == LookupMethod.MOUNT) {
                 // Outside the sandbox these links lead nowhere, so nothing that copies or deletes a node follows them.
                 entries.putIfAbsent(name, new Entry(Optional.of(MOVED.resolve(name)), ""));
             }

@@ -100,7 +100,7 @@ final class PostgresServer implements Server {
             throw new IOException("the server in " + files.directory + " still replays its WAL");
         }
         try (Source source = Source.open(upstream, links)) {
-            return source.kinship(postmaster.control().systemId(), postmaster.timelines().reached(), position.lsn());
+            return source.walRelation(postmaster.control().systemId(), postmaster.timelines().reached(), position.lsn());
         }
     }
 
@@ -163,8 +163,8 @@ final class PostgresServer implements Server {
     }
 
     @Override
-    public void limitWrites(DiskPressure room) throws IOException, InterruptedException {
-        requirePrimary().limiter.limit(room);
+    public void limitWrites(DiskPressure pressure) throws IOException, InterruptedException {
+        requirePrimary().limiter.limit(pressure);
     }
 
     @Override

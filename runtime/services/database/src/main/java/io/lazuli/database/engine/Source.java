@@ -31,7 +31,7 @@ record Source(Upstream upstream, HostPort address, AdminSession session) impleme
         }
     }
 
-    WalRelation kinship(long systemId, History history, long endLsn) throws IOException, InterruptedException {
+    WalRelation walRelation(long systemId, History history, long endLsn) throws IOException, InterruptedException {
         if (!session.exists("select from pg_control_system() where system_identifier = ?", systemId)) {
             return WalRelation.STRANGE;
         }

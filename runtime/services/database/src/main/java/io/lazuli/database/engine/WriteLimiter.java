@@ -40,16 +40,16 @@ final class WriteLimiter {
         this.directory = directory;
     }
 
-    void limit(DiskPressure room) throws IOException, InterruptedException {
-        if (room != DiskPressure.FULL) {
+    void limit(DiskPressure pressure) throws IOException, InterruptedException {
+        if (pressure != DiskPressure.FULL) {
             smallestBytes = Long.MAX_VALUE;
             nextLockout = Duration.ZERO;
             lockout = new Deadline(Duration.ZERO);
         }
-        configure(room != DiskPressure.AMPLE);
-        if (room != DiskPressure.AMPLE && nextCheck.hasPassed()) {
-            endEarlierWriters(room);
-            if (room == DiskPressure.FULL) {
+        configure(pressure != DiskPressure.AMPLE);
+        if (pressure != DiskPressure.AMPLE && nextCheck.hasPassed()) {
+            endEarlierWriters(pressure);
+            if (pressure == DiskPressure.FULL) {
                 stopGrowth();
             }
             nextCheck = new Deadline(CHECK_INTERVAL);
@@ -77,9 +77,9 @@ final class WriteLimiter {
      * A transaction or statement that began earlier knows neither the read-only default nor the limit of temporary files. The
      * readers have a higher limit of their own.
      */
-    private void endEarlierWriters(DiskPressure room) throws IOException, InterruptedException {
+    private void endEarlierWriters(DiskPressure pressure) throws IOException, InterruptedException {
         Duration scarceFor = Duration.ofNanos(System.nanoTime() - scarceSinceNanos);
-        if (room == DiskPressure.LOW && scarceFor.compareTo(GRACE) < 0) {
+        if (pressure == DiskPressure.LOW && scarceFor.compareTo(GRACE) < 0) {
             return;
         }
         int ended = postmaster.session().endUserSessions("(least(xact_start, query_start) < now() - ? * interval '1 ms' or "

@@ -60,11 +60,11 @@ public interface Databases {
      */
     Entry createHidden(String name, String project, int majorVersion, DatabaseOptions options, Map<String, Logins> logins);
 
-    /** The live or hidden database that {@link #addHidden} has made for the wish. */
-    Optional<Entry> madeFor(SeededDatabases.SeedRequest wish);
+    /** The live or hidden database that {@link #addHidden} has made for the request. */
+    Optional<Entry> madeFor(SeededDatabases.SeedRequest seedRequest);
 
-    /** Stores a hidden database with new passwords, unless the wish has one. It does not wait. */
-    Entry addHidden(SeededDatabases.SeedRequest wish, int majorVersion, DatabaseOptions options);
+    /** Stores a hidden database with new passwords, unless the request has one. It does not wait. */
+    Entry addHidden(SeededDatabases.SeedRequest seedRequest, int majorVersion, DatabaseOptions options);
 
     /** Whether a hidden database serves within the limit, or the address leads to a live one. */
     boolean awaitServing(String id, Duration limit);

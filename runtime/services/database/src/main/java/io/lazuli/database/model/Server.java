@@ -104,7 +104,7 @@ public interface Server {
     void configure(Definition definition, Standbys standbys) throws IOException, InterruptedException;
 
     /** Keeps a primary's users from filling the disk. It is called at each look, so it is cheap while nothing changes. */
-    void limitWrites(DiskPressure room) throws IOException, InterruptedException;
+    void limitWrites(DiskPressure pressure) throws IOException, InterruptedException;
 
     /** Fails if the server does not answer within a few seconds. */
     Observation observe() throws IOException, InterruptedException;

@@ -136,7 +136,7 @@ record DatabaseView(DatabaseState state, Map<String, Report> reports, StorageNod
     }
 
     /** The member's node must have reported. */
-    PrimaryPenalty burden(Member member) {
+    PrimaryPenalty penalty(Member member) {
         Report report = reports.get(member.node());
         if (report.checkup().isUnfit()) {
             return PrimaryPenalty.UNFIT;

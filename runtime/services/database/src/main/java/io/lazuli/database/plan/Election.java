@@ -56,7 +56,7 @@ final class Election {
                 .comparing((Member member) -> !now.reportOf(member).orElseThrow().foreign())
                 .thenComparing(member -> end(member).orElseThrow())
                 .thenComparing(member -> member.token().equals(term.successor()))
-                .thenComparing(now::burden, Comparator.reverseOrder())
+                .thenComparing(now::penalty, Comparator.reverseOrder())
                 .thenComparing(member -> member.token().equals(term.primary()) == now.reportOf(member).orElseThrow().cold()));
         // With a quorum after all, nothing is lost and the voters stay.
         boolean alone = term.acceptsLoss()

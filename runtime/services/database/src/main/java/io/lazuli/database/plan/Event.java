@@ -16,7 +16,7 @@ public sealed interface Event extends Stored {
     /** The node erases its copy. */
     record Vacated(String node) implements Event {}
 
-    /** A member is new, has started again, or has another standing. */
+    /** A member is new, has started again, or has another voting state. */
     record MemberSet(Member member) implements Event {}
 
     record MemberDropped(String token) implements Event {}

@@ -7,7 +7,7 @@ package io.lazuli.database.plan;
  */
 public record Member(String token, String node, String mark, VotingState standing) {
 
-    /** Each acknowledged commit is on two members that vote, or on the only one. The steps between the standings keep that so. */
+    /** Each acknowledged commit is on two members that vote, or on the only one. Every transition preserves that. */
     public enum VotingState {
         /** It acknowledges nothing, and has no vote. */
         LEARNER,

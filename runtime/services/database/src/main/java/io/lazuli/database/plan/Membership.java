@@ -26,8 +26,8 @@ final class Membership {
             String mark = report.marks().getLast();
             if (known.isEmpty() || (report.isOf(known.get()) && !known.get().mark().equals(mark))) {
                 boolean founds = state.voters().isEmpty() && report.host().node().equals(state.places().getFirst());
-                VotingState standing = known.map(Member::standing).orElse(founds ? VotingState.VOTER : VotingState.LEARNER);
-                events.add(new Event.MemberSet(new Member(report.token(), report.host().node(), mark, standing)));
+                VotingState votingState = known.map(Member::standing).orElse(founds ? VotingState.VOTER : VotingState.LEARNER);
+                events.add(new Event.MemberSet(new Member(report.token(), report.host().node(), mark, votingState)));
             }
         });
         state.members().stream().filter(member -> !member.votes() && now.isReplaced(member))
@@ -35,7 +35,7 @@ final class Membership {
         return events;
     }
 
-    /** The next change of standings, while a primary leads. */
+    /** The next change of voting states, while a primary leads. */
     static List<Event> change(DatabaseView now) {
         DatabaseState state = now.state();
         List<String> staying = now.staying();
@@ -80,15 +80,15 @@ final class Membership {
                 .map(member -> now.reportOf(member).orElseThrow().host())
                 .allMatch(host -> host.room() == DiskPressure.AMPLE && host.intent() == Report.Intent.STAYS);
         return now.followingVoters().stream().filter(member -> mayTakeTurns || !goes.test(member))
-                .min(Comparator.comparing(goes::test).thenComparing(now::burden));
+                .min(Comparator.comparing(goes::test).thenComparing(now::penalty));
     }
 
     private static boolean needsNewData(Report report) {
         return report.corrupt() || report.role() == DatabaseStatus.Role.COPYING;
     }
 
-    private static List<Event> set(DatabaseView now, Predicate<Member> which, VotingState standing) {
-        return now.state().standbys().stream().filter(which).<Event>map(member -> new Event.MemberSet(member.as(standing)))
+    private static List<Event> set(DatabaseView now, Predicate<Member> which, VotingState votingState) {
+        return now.state().standbys().stream().filter(which).<Event>map(member -> new Event.MemberSet(member.as(votingState)))
                 .toList();
     }
 }

@@ -33,7 +33,7 @@ public final class Planner {
     /** For a primary without a recent report whose node is reachable, counted while its standbys are heard. */
     private static final long SILENT_PRIMARY_MILLIS = 5_000;
     /** Nodes that share a disk notice its state at different moments. It also spaces switchovers that miss their aim. */
-    private static final long BURDEN_MILLIS = 2_000;
+    private static final long PENALTY_MILLIS = 2_000;
     /** A rewind or base backup counts as progress when it has run for so long. Shorter ones may be retries that all fail. */
     private static final long PROMISING_REPAIR_MILLIS = 60_000;
 
@@ -43,7 +43,7 @@ public final class Planner {
     private record ReceivedReport(Report report, long atMillis) {}
 
     private final long rebuildAfterMillis;
-    private final Map<String, ReceivedReport> heard = new TreeMap<>();
+    private final Map<String, ReceivedReport> received = new TreeMap<>();
     private Map<String, Long> sinceMillis = new HashMap<>();
     private Map<String, Long> formerSinceMillis = Map.of();
     private StorageNodes nodes = new StorageNodes(Set.of(), Set.of(), List.of());
@@ -57,17 +57,17 @@ public final class Planner {
     public void advance(long millis, StorageNodes present) {
         nowMillis = millis;
         nodes = present;
-        heard.entrySet().removeIf(entry -> millis - entry.getValue().atMillis()
+        received.entrySet().removeIf(entry -> millis - entry.getValue().atMillis()
                 > (present.reachable().contains(entry.getKey()) ? REPORT_LIFE_MILLIS : UNREACHABLE_REPORT_LIFE_MILLIS));
     }
 
     public void hear(Report report) {
-        heard.put(report.host().node(), new ReceivedReport(report, nowMillis));
+        received.put(report.host().node(), new ReceivedReport(report, nowMillis));
     }
 
     /** The cluster calls a node unreachable as soon as any member misses it, so a recent report counts too. */
     public boolean reaches(String node) {
-        return nodes.reachable().contains(node) || heard.containsKey(node);
+        return nodes.reachable().contains(node) || received.containsKey(node);
     }
 
     /** The next events, which are stored together. Call it again after them. */
@@ -77,7 +77,7 @@ public final class Planner {
         }
         formerSinceMillis = sinceMillis;
         sinceMillis = new HashMap<>();
-        DatabaseView now = situation(state);
+        DatabaseView now = view(state);
         List<Function<DatabaseView, List<Event>>> rules = new ArrayList<>(List.of(Membership::register));
         rules.add(state.term().phase() == Phase.FENCING ? this::elect : this::failOver);
         if (state.term().phase() == Phase.LEADING && now.lead().isPresent()) {
@@ -99,7 +99,7 @@ public final class Planner {
      * @throws DatabaseException if no such standby can take over now
      */
     public List<Event> switchOver(DatabaseState state, String node) {
-        DatabaseView now = situation(state);
+        DatabaseView now = view(state);
         if (!now.serves() || !now.canElect()) {
             throw conflict(state, "cannot switch over while it has no serving primary, or too few of its copies answer");
         } else if (node.equals(now.primaryNode())) {
@@ -107,15 +107,15 @@ public final class Planner {
         }
         Member next = successors(now).filter(member -> node.isEmpty() || member.node().equals(node)).findFirst().orElseThrow(
                 () -> conflict(state, "has no standby" + (node.isEmpty() ? "" : " on " + node) + " that follows and votes"));
-        if (now.burden(next).compareTo(now.burden(state.primary().orElseThrow())) > 0) {
-            throw conflict(state, "cannot switch over to " + next.node() + ", which " + now.burden(next).words);
+        if (now.penalty(next).compareTo(now.penalty(state.primary().orElseThrow())) > 0) {
+            throw conflict(state, "cannot switch over to " + next.node() + ", which " + now.penalty(next).words);
         }
         return List.of(new Event.HandOverBegun(next.token(), "it was asked for"));
     }
 
     /** @throws DatabaseException unless the database waits and a copy with data answers */
     public List<Event> acceptLoss(DatabaseState state) {
-        DatabaseView now = situation(state);
+        DatabaseView now = view(state);
         if (Statuses.health(now) != DatabaseStatus.Health.WAITING) {
             throw conflict(state, "does not wait for a lost copy, so no loss has to be accepted");
         }
@@ -135,14 +135,14 @@ public final class Planner {
         if (state.definition() == null) {
             return orders;
         }
-        DatabaseView now = situation(state);
+        DatabaseView now = view(state);
         Optional<Upstream> upstream =
                 now.lead().filter(lead -> lead.appliedRevision() == state.revision()).map(Report.Lead::upstream);
         long sizeBytes = now.primaryReport().map(report -> report.figures().sizeBytes()).orElse(0L);
         boolean maySwitch = !isInformed(state)
                 || (!state.term().successor().isEmpty() && Statuses.health(now) == DatabaseStatus.Health.CHANGING);
         Optional<String> restarting = new Restarts(now).nextStandby();
-        Stream.concat(state.places().stream().filter(state::wantsCopyOn), heard.keySet().stream()).distinct().forEach(node -> {
+        Stream.concat(state.places().stream().filter(state::wantsCopyOn), received.keySet().stream()).distinct().forEach(node -> {
             boolean leaves = now.reportFrom(node).filter(report -> report.host().intent() != Report.Intent.STAYS).isPresent();
             orders.put(node, new Order(state, upstream, now.room(), sizeBytes, now.replayLagBytes(node), leaves && !maySwitch,
                     now.canSpare(node), restarting.equals(Optional.of(node)), now.primaryIsUnfit()));
@@ -152,16 +152,16 @@ public final class Planner {
 
     /** Of a state that has a definition. */
     public DatabaseStatus status(DatabaseState state) {
-        return Statuses.of(situation(state));
+        return Statuses.of(view(state));
     }
 
     public Optional<Upstream> servingPrimary(DatabaseState state) {
-        return Optional.of(situation(state)).filter(DatabaseView::serves).flatMap(DatabaseView::lead).map(Report.Lead::upstream);
+        return Optional.of(view(state)).filter(DatabaseView::serves).flatMap(DatabaseView::lead).map(Report.Lead::upstream);
     }
 
     /** Whether every place that is up has reported, or has had its time. A status before that would name copies as away. */
     public boolean isInformed(DatabaseState state) {
-        DatabaseView now = situation(state);
+        DatabaseView now = view(state);
         return !state.exists() || !state.open() || state.places().stream().noneMatch(node -> isAboutToReport(now, node));
     }
 
@@ -206,7 +206,7 @@ public final class Planner {
         if (!now.isFit(standby)) {
             return false;
         }
-        ReceivedReport last = heard.get(standby.node());
+        ReceivedReport last = received.get(standby.node());
         return lasts("unfit", nowMillis - last.atMillis() + last.report().checkup().probeAgeMillis() + REPORT_INTERVAL_MILLIS);
     }
 
@@ -218,7 +218,7 @@ public final class Planner {
             return List.of();
         }
         Member primary = now.state().primary().orElseThrow();
-        Member next = successors(now).findFirst().filter(best -> now.burden(best).compareTo(now.burden(primary)) <= 0)
+        Member next = successors(now).findFirst().filter(best -> now.penalty(best).compareTo(now.penalty(primary)) <= 0)
                 .orElse(primary);
         return List.of(new Event.HandOverBegun(next.token(), "its servers restart"));
     }
@@ -228,23 +228,23 @@ public final class Planner {
         if (!now.serves() || !now.canElect()) {
             return List.of();
         }
-        PrimaryPenalty burden = now.burden(now.state().primary().orElseThrow());
-        List<Member> better = successors(now).filter(member -> now.burden(member).compareTo(burden) < 0
-                && (burden != PrimaryPenalty.UNFIT || isProvenFit(now, member))).toList();
+        PrimaryPenalty penalty = now.penalty(now.state().primary().orElseThrow());
+        List<Member> better = successors(now).filter(member -> now.penalty(member).compareTo(penalty) < 0
+                && (penalty != PrimaryPenalty.UNFIT || isProvenFit(now, member))).toList();
         // The successor of a node that stops needs a standby of its own.
-        boolean due = burden == PrimaryPenalty.STOPPING ? better.size() > 1 : !better.isEmpty() && lasts("burden", BURDEN_MILLIS);
+        boolean due = penalty == PrimaryPenalty.STOPPING ? better.size() > 1 : !better.isEmpty() && lasts("burden", PENALTY_MILLIS);
         return due && now.primaryReport().orElseThrow().host().intent() != Report.Intent.STOPS_WITH_CLOUD
-                ? List.of(new Event.HandOverBegun(better.getFirst().token(), now.primaryNode() + " " + burden.words)) : List.of();
+                ? List.of(new Event.HandOverBegun(better.getFirst().token(), now.primaryNode() + " " + penalty.words)) : List.of();
     }
 
     /** The best comes first. */
     private static Stream<Member> successors(DatabaseView now) {
-        return now.followingVoters().stream().sorted(Comparator.comparing(now::burden).thenComparing(now::flushLagBytes));
+        return now.followingVoters().stream().sorted(Comparator.comparing(now::penalty).thenComparing(now::flushLagBytes));
     }
 
-    private DatabaseView situation(DatabaseState state) {
+    private DatabaseView view(DatabaseState state) {
         Map<String, Report> reports = new TreeMap<>();
-        heard.forEach((node, last) -> reports.put(node, last.report()));
+        received.forEach((node, last) -> reports.put(node, last.report()));
         return new DatabaseView(state, reports, nodes, state.places().stream()
                 .filter(node -> reports.containsKey(node)
                         ? isStuck(state, reports.get(node)) && lasts("stuck " + node, rebuildAfterMillis)
@@ -254,7 +254,7 @@ public final class Planner {
 
     /** Its node lacks the room or the engine, or cannot reach the primary's server, for example. */
     private boolean isStuck(DatabaseState state, Report report) {
-        boolean hasPrimary = heard.values().stream().anyMatch(last -> last.report().lead().isPresent());
+        boolean hasPrimary = received.values().stream().anyMatch(last -> last.report().lead().isPresent());
         return switch (report.role()) {
             case PRIMARY -> false;
             case STANDBY -> (report.corrupt() && state.member(report.token()).filter(Member::votes).isEmpty())
@@ -266,7 +266,7 @@ public final class Planner {
     }
 
     private boolean hasFitPrimary() {
-        return heard.values().stream().anyMatch(last -> last.report().lead().isPresent() && !last.report().checkup().isUnfit());
+        return received.values().stream().anyMatch(last -> last.report().lead().isPresent() && !last.report().checkup().isUnfit());
     }
 
     /** Whether the node lacks extensions of the database, and a node that has them all has no voter yet. */

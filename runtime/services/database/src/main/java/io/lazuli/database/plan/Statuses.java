@@ -34,7 +34,7 @@ final class Statuses {
             return Health.CREATING;
         } else if (now.serves()) {
             boolean whole = now.primaryReport().orElseThrow().checkup().fault().isEmpty()
-                    && 1 + now.followingVoters().stream().filter(member -> now.burden(member) != PrimaryPenalty.UNFIT).count()
+                    && 1 + now.followingVoters().stream().filter(member -> now.penalty(member) != PrimaryPenalty.UNFIT).count()
                             >= state.wantedCopies();
             return whole ? Health.READY : Health.DEGRADED;
         }

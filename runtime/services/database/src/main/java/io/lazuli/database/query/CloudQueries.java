@@ -104,16 +104,16 @@ final class CloudQueries implements Queries {
         try {
             return runner.run(database, sql, limits, sink);
         } finally {
-            running.giveBack(database.definition().project());
+            running.release(database.definition().project());
         }
     }
 
     private ResultFile newFile(String project, Format format) throws IOException {
         files.take(project);
         try {
-            return new ResultFile(spool.directory(), format, () -> files.giveBack(project));
+            return new ResultFile(spool.directory(), format, () -> files.release(project));
         } catch (IOException e) {
-            files.giveBack(project);
+            files.release(project);
             throw e;
         }
     }

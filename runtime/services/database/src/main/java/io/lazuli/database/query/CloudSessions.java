@@ -54,7 +54,7 @@ final class CloudSessions implements SessionRoutes.Operations {
 
     private final Servers servers;
     private final Topology topology;
-    private final QueryLimiter places = new QueryLimiter(MAX_REQUESTS, MAX_PLACE_WAIT, "requests for sessions");
+    private final QueryLimiter limiter = new QueryLimiter(MAX_REQUESTS, MAX_PLACE_WAIT, "requests for sessions");
 
     CloudSessions(Servers servers, Topology topology) {
         this.servers = servers;
@@ -64,7 +64,7 @@ final class CloudSessions implements SessionRoutes.Operations {
     @Override
     public Sessions list(Named database) {
         Found found = servers.find(database);
-        places.take(found.definition().project());
+        limiter.take(found.definition().project());
         try {
             List<CompletableFuture<Sessions>> asked = serving(found)
                     .map(server -> CompletableFuture.supplyAsync(() -> listOn(found, server), Thread::startVirtualThread))
@@ -73,7 +73,7 @@ final class CloudSessions implements SessionRoutes.Operations {
             return new Sessions(answers.stream().flatMap(answer -> answer.sessions().stream()).sorted(BLOCKERS_FIRST).toList(),
                     answers.stream().flatMap(answer -> answer.problems().stream()).toList());
         } finally {
-            places.giveBack(found.definition().project());
+            limiter.release(found.definition().project());
         }
     }
 
@@ -82,7 +82,7 @@ final class CloudSessions implements SessionRoutes.Operations {
         Found found = servers.find(database);
         ServerAddress server = serving(found).filter(each -> session.node().isEmpty() || each.node().equals(session.node()))
                 .findFirst().orElseThrow(() -> ApiException.invalid("no copy of " + database.name() + " serves on that node"));
-        places.take(found.definition().project());
+        limiter.take(found.definition().project());
         try {
             return within(ANSWER_TIMEOUT.plus(MAX_EXIT_WAIT), admin -> {
                 servers.logInAdmin(admin, found, server);
@@ -94,7 +94,7 @@ final class CloudSessions implements SessionRoutes.Operations {
         } catch (IOException e) {
             throw Runner.unavailable(server, e);
         } finally {
-            places.giveBack(found.definition().project());
+            limiter.release(found.definition().project());
         }
     }
 
@@ -133,10 +133,10 @@ final class CloudSessions implements SessionRoutes.Operations {
     }
 
     /** The interrupt at the end of the time closes the connection. */
-    private static <T> T within(Duration timeout, AdminCall<T> errand) throws IOException {
+    private static <T> T within(Duration timeout, AdminCall<T> adminCall) throws IOException {
         FutureTask<T> task = new FutureTask<>(() -> {
             try (Session admin = new Session()) {
-                T result = errand.run(admin);
+                T result = adminCall.run(admin);
                 admin.logOut();
                 return result;
             }

@@ -27,11 +27,11 @@ public final class NodeDatabaseQueries implements Service {
         QuerySettings settings = QuerySettings.read(node.config());
         Servers servers = new Servers(node.require(Databases.class), node.require(Supervisors.class),
                 node.require(ServerLinks.class), node::formatLevel);
-        QueryLimiter places = new QueryLimiter(settings.maxRunning(), settings.maxWait(), "queries");
+        QueryLimiter limiter = new QueryLimiter(settings.maxRunning(), settings.maxWait(), "queries");
         Queries queries = new CloudQueries(
-                settings, servers, new Runner(servers, node.require(Topology.class)), places, spool(node), node.machineClock());
+                settings, servers, new Runner(servers, node.require(Topology.class)), limiter, spool(node), node.machineClock());
         node.provide(Queries.class, queries);
-        node.routes(new QueryRoutes(queries, new SlowStatements(servers, places), Thread::startVirtualThread)::addTo);
+        node.routes(new QueryRoutes(queries, new SlowStatements(servers, limiter), Thread::startVirtualThread)::addTo);
         node.routes(new SessionRoutes(
                 new CloudSessions(servers, node.require(Topology.class)), Thread::startVirtualThread)::addTo);
     }

@@ -46,7 +46,7 @@ final class QueryLimiter {
         }
     }
 
-    void giveBack(String project) {
+    void release(String project) {
         lock.lock();
         try {
             holders.remove(project);

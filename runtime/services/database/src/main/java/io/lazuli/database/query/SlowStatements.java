@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.List;
 
 /** Reads {@code pg_stat_statements} of the primary. The extension is in the database {@code postgres}, so no dump has it. */
-record SlowStatements(Servers servers, QueryLimiter places) implements QueryRoutes.Ranker {
+record SlowStatements(Servers servers, QueryLimiter limiter) implements QueryRoutes.Ranker {
 
     private static final String IS_INSTALLED = """
             select from pg_available_extensions
@@ -25,7 +25,7 @@ record SlowStatements(Servers servers, QueryLimiter places) implements QueryRout
     public Statements slowest(Named database, Ranking by, int limit) {
         Servers.Found found = servers.find(database);
         ServerAddress primary = found.primary().address();
-        places.take(found.definition().project());
+        limiter.take(found.definition().project());
         try (Session admin = new Session()) {
             servers.logInAdmin(admin, found, primary);
             if (admin.rows(IS_INSTALLED).isEmpty()) {
@@ -45,7 +45,7 @@ record SlowStatements(Servers servers, QueryLimiter places) implements QueryRout
         } catch (IOException e) {
             throw Runner.unavailable(primary, e);
         } finally {
-            places.giveBack(found.definition().project());
+            limiter.release(found.definition().project());
         }
     }
 }

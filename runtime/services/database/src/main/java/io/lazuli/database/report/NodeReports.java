@@ -42,25 +42,25 @@ public final class NodeReports implements Service {
     @Override
     public void start(ServiceContext node) {
         StoredDocuments documents = new StoredDocuments(node.rows(), node.blocking());
-        ReportStore shelf = new ReportStore(documents, documents::names, node.require(Databases.class),
+        ReportStore reportStore = new ReportStore(documents, documents::names, node.require(Databases.class),
                 () -> node.formatLevel().hasReached(FormatLevel.REPORTS));
         Queries queries = node.require(Queries.class);
         AccountBlobs blobs = node.require(AccountBlobs.class);
-        node.routes(new ReportRoutes(shelf, queries, blobs, node.require(Projects.class), node.clock())::addTo);
-        node.backup(ItemKind.REPORTS, new ReportTransfer(shelf, node.clock()));
+        node.routes(new ReportRoutes(reportStore, queries, blobs, node.require(Projects.class), node.clock())::addTo);
+        node.backup(ItemKind.REPORTS, new ReportTransfer(reportStore, node.clock()));
         node.provide(ProjectData.class,
-                resource -> CompletableFuture.runAsync(() -> shelf.forget(resource, node.clock().epochMillis()), WAITING));
+                resource -> CompletableFuture.runAsync(() -> reportStore.forget(resource, node.clock().epochMillis()), WAITING));
 
         // A cloud without databases reads nothing.
         Topology topology = node.require(Topology.class);
         AtomicBoolean inUse = new AtomicBoolean();
         topology.onChange(() -> inUse.compareAndSet(false, !topology.routes().isEmpty()));
-        Supplier<ReportSchedules> timetable = () -> new ReportSchedules(inUse.get() ? shelf.all() : List.of());
+        Supplier<ReportSchedules> schedules = () -> new ReportSchedules(inUse.get() ? reportStore.all() : List.of());
         node.provide(Hooks.TroubleSource.class, new Hooks.TroubleSource(
-                "reports", () -> CompletableFuture.supplyAsync(() -> timetable.get().troubles(), WAITING)));
+                "reports", () -> CompletableFuture.supplyAsync(() -> schedules.get().troubles(), WAITING)));
         node.metrics("reports", samples -> {
             if (node.leadsStore()) {
-                timetable.get().addTo(samples);
+                schedules.get().addTo(samples);
             }
         });
 
@@ -69,10 +69,10 @@ public final class NodeReports implements Service {
             threads.shutdownNow();
             threads.awaitTermination(STOP_WAIT.toMillis(), TimeUnit.MILLISECONDS);
         });
-        Scheduler scheduler = new Scheduler(shelf, queries, blobs, node.clock(), threads);
+        Scheduler scheduler = new Scheduler(reportStore, queries, blobs, node.clock(), threads);
         Duration interval = Duration.ofMillis(
                 new SettingsReader(node.config()).millisIn("lazuli.database.reports.check-interval", 100, 60_000));
         node.repeat(new Periodic.OnLeader(
-                "report-schedules", interval, FormatLevel.REPORTS, () -> scheduler.begin(timetable.get())));
+                "report-schedules", interval, FormatLevel.REPORTS, () -> scheduler.begin(schedules.get())));
     }
 }

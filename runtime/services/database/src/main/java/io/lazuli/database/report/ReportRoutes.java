@@ -28,38 +28,38 @@ import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** What the API does with reports, pages and schedules. */
-public record ReportRoutes(ReportStore shelf, Queries queries, AccountBlobs blobs, Projects projects, Clock clock) {
+public record ReportRoutes(ReportStore reportStore, Queries queries, AccountBlobs blobs, Projects projects, Clock clock) {
 
     private static final Pattern FOLDER = Pattern.compile("(?=.{1,200}$)[\\w-]++(?:[./][\\w-]++)*+");
 
     public void addTo(Routes routes) {
         serve(routes, ReportApi.LIST, this::list);
-        serve(routes, ReportApi.SHOW, (request, call) -> ReportViews.saved(book(request.database(), call), request.report()));
+        serve(routes, ReportApi.SHOW, (request, call) -> ReportViews.saved(catalog(request.database(), call), request.report()));
         serve(routes, ReportApi.SAVE, this::save);
         serve(routes, ReportApi.DELETE, (request, call) -> {
-            shelf.change(book(request.database(), call), book -> book.withoutReport(request.report()));
+            reportStore.change(catalog(request.database(), call), catalog -> catalog.withoutReport(request.report()));
             return Empty.INSTANCE;
         });
         serve(routes, ReportApi.RUN, (request, call) -> {
-            ReportCatalog book = book(request.database(), call);
-            QueryApi.Query query = book.get(request.report()).query(request.values().values());
-            return runFor(call.caller(), book, () -> queries.run(named(book), query, request.maxRows()));
+            ReportCatalog catalog = catalog(request.database(), call);
+            QueryApi.Query query = catalog.get(request.report()).query(request.values().values());
+            return runFor(call.caller(), catalog, () -> queries.run(named(catalog), query, request.maxRows()));
         });
         serve(routes, ReportApi.DOWNLOAD, (request, call) -> {
-            ReportCatalog book = book(request.database(), call);
-            QueryApi.Query query = book.get(request.report()).query(request.values().values());
-            return runFor(call.caller(), book, () -> queries.download(named(book), query, request.format(), request.report()));
+            ReportCatalog catalog = catalog(request.database(), call);
+            QueryApi.Query query = catalog.get(request.report()).query(request.values().values());
+            return runFor(call.caller(), catalog, () -> queries.download(named(catalog), query, request.format(), request.report()));
         });
         serve(routes, ReportApi.SCHEDULE, this::schedule);
-        serve(routes, ReportApi.UNSCHEDULE, (request, call) -> ReportViews.saved(shelf.change(
-                book(request.database(), call), book -> book.with(book.get(request.report()).with(null))), request.report()));
+        serve(routes, ReportApi.UNSCHEDULE, (request, call) -> ReportViews.saved(reportStore.change(
+                catalog(request.database(), call), catalog -> catalog.with(catalog.get(request.report()).with(null))), request.report()));
         serve(routes, ReportApi.SAVE_PAGE, (request, call) -> {
             ReportCatalog.Page page = new ReportCatalog.Page(request.page(),
                     request.layout().reports().stream().map(Name.REPORT::checked).toList(), request.layout().refreshSeconds());
-            return ReportViews.page(shelf.change(book(request.database(), call), book -> book.with(page).checked()), page);
+            return ReportViews.page(reportStore.change(catalog(request.database(), call), catalog -> catalog.with(page).checked()), page);
         });
         serve(routes, ReportApi.DELETE_PAGE, (request, call) -> {
-            shelf.change(book(request.database(), call), book -> book.withoutPage(request.page()));
+            reportStore.change(catalog(request.database(), call), catalog -> catalog.withoutPage(request.page()));
             return Empty.INSTANCE;
         });
     }
@@ -70,33 +70,33 @@ public record ReportRoutes(ReportStore shelf, Queries queries, AccountBlobs blob
                 (request, call) -> CompletableFuture.supplyAsync(() -> work.apply(request, call), Thread::startVirtualThread));
     }
 
-    private static <T> T runFor(Caller caller, ReportCatalog book, Supplier<T> query) {
-        return caller.may(QueryApi.DATA, Resource.database(book.database()), book.project()) ? query.get()
+    private static <T> T runFor(Caller caller, ReportCatalog catalog, Supplier<T> query) {
+        return caller.may(QueryApi.DATA, Resource.database(catalog.database()), catalog.project()) ? query.get()
                 : QueryErrors.withoutData(query);
     }
 
     /** Only a project that the request names narrows it. The caller's own would hide the reports of others that it may run. */
     private ReportApi.Reports list(ReportApi.Search search, Call call) {
-        return ReportViews.listOf(shelf.databases().list().stream().map(Databases.Entry::definition)
+        return ReportViews.listOf(reportStore.databases().list().stream().map(Databases.Entry::definition)
                 .filter(database -> (search.database() == null || search.database().equals(database.name()))
                         && (search.project() == null || search.project().equals(database.project()))
                         && call.caller().may(Permission.RUN, Resource.database(database.name()), database.project()))
-                .map(shelf::of).toList());
+                .map(reportStore::of).toList());
     }
 
     private ReportApi.Saved save(ReportApi.Save request, Call call) {
         SavedReport report =
                 SavedReport.of(request.report(), request.definition(), call.caller().principal(), clock.epochMillis());
-        ReportCatalog seen = book(request.database(), call);
-        shelf.requireLevel();
+        ReportCatalog seen = catalog(request.database(), call);
+        reportStore.requireLevel();
         queries.check(named(seen), report.draft());
-        return ReportViews.saved(shelf.change(seen, book -> {
-            Optional<SavedReport> former = book.find(report.name());
+        return ReportViews.saved(reportStore.change(seen, catalog -> {
+            Optional<SavedReport> former = catalog.find(report.name());
             if (former.isPresent() && !request.replace()) {
                 throw new ApiException(409, "ReportAlreadyExists",
-                        "database '" + book.database() + "' has a report '" + report.name() + "' already");
+                        "database '" + catalog.database() + "' has a report '" + report.name() + "' already");
             }
-            return book.with(former.flatMap(SavedReport::scheduled).map(kept -> rescheduled(report, kept, call.caller()))
+            return catalog.with(former.flatMap(SavedReport::scheduled).map(kept -> rescheduled(report, kept, call.caller()))
                     .orElse(report)).checked();
         }), report.name());
     }
@@ -116,8 +116,8 @@ public record ReportRoutes(ReportStore shelf, Queries queries, AccountBlobs blob
 
     private ReportApi.Saved schedule(ReportApi.SetSchedule request, Call call) {
         ReportApi.Plan plan = request.plan();
-        ReportCatalog seen = book(request.database(), call);
-        shelf.requireLevel();
+        ReportCatalog seen = catalog(request.database(), call);
+        reportStore.requireLevel();
         Schedule.Folder folder = folderOf(plan, request.report());
         call.note("into " + folder);
         requireWriter(call.caller(), folder, "a schedule");
@@ -126,15 +126,15 @@ public record ReportRoutes(ReportStore shelf, Queries queries, AccountBlobs blob
                 new TreeMap<>(plan.values()), call.caller().principal(), clock.epochMillis());
         SavedReport checked = seen.get(request.report());
         queries.check(named(seen), checked.query(schedule.values()));
-        if (new ReportSchedules(shelf.all()).isTaken(seen.database(), checked.with(schedule))) {
+        if (new ReportSchedules(reportStore.all()).isTaken(seen.database(), checked.with(schedule))) {
             throw new ApiException(409, "FolderTaken", "another report is written into " + folder + "; name another folder");
         }
         blobs.create(folder.inContainer());
-        return ReportViews.saved(shelf.change(seen, book -> {
-            if (!book.get(checked.name()).with(null).equals(checked.with(null))) {
+        return ReportViews.saved(reportStore.change(seen, catalog -> {
+            if (!catalog.get(checked.name()).with(null).equals(checked.with(null))) {
                 throw new ApiException(409, "ReportChanged", "report '" + checked.name() + "' was changed just now; look again");
             }
-            return book.with(checked.with(schedule)).checked();
+            return catalog.with(checked.with(schedule)).checked();
         }), checked.name());
     }
 
@@ -159,11 +159,11 @@ public record ReportRoutes(ReportStore shelf, Queries queries, AccountBlobs blob
         }
     }
 
-    private ReportCatalog book(String database, Call call) {
-        return shelf.of(database, call.admittedIn());
+    private ReportCatalog catalog(String database, Call call) {
+        return reportStore.of(database, call.admittedIn());
     }
 
-    static Named named(ReportCatalog book) {
-        return new Named(book.database(), Optional.of(book.project()));
+    static Named named(ReportCatalog catalog) {
+        return new Named(catalog.database(), Optional.of(catalog.project()));
     }
 }

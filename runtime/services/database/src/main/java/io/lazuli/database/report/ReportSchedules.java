@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /** A snapshot of all report schedules of the cloud. Pure. */
-record ReportSchedules(List<ReportCatalog> books) {
+record ReportSchedules(List<ReportCatalog> catalogs) {
 
     private static final Comparator<Line> BY_AGE = Comparator.<Line>comparingLong(line -> line.schedule().setMillis())
             .thenComparing(Line::database).thenComparing(line -> line.report().name());
@@ -23,8 +23,8 @@ record ReportSchedules(List<ReportCatalog> books) {
     }
 
     /** Returns the reports whose schedules are due, the most overdue first. */
-    static List<SavedReport> dueIn(ReportCatalog book, long nowMillis) {
-        return book.scheduled().stream().filter(report -> !report.schedule().at(nowMillis).equals(report.schedule()))
+    static List<SavedReport> dueIn(ReportCatalog catalog, long nowMillis) {
+        return catalog.scheduled().stream().filter(report -> !report.schedule().at(nowMillis).equals(report.schedule()))
                 .sorted(Comparator.comparingLong(report -> report.schedule().nextMillis())).toList();
     }
 
@@ -47,7 +47,7 @@ record ReportSchedules(List<ReportCatalog> books) {
     }
 
     private Stream<Line> lines() {
-        return books.stream().flatMap(book -> book.scheduled().stream().map(report -> new Line(book.database(), report)));
+        return catalogs.stream().flatMap(catalog -> catalog.scheduled().stream().map(report -> new Line(catalog.database(), report)));
     }
 
     private static Trouble trouble(Line line) {

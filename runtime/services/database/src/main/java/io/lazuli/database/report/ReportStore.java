@@ -77,8 +77,8 @@ public record ReportStore(
     void forget(Resource resource, long nowMillis) {
         switch (resource.kind()) {
             case DATABASE -> tidy(PREFIX + resource.name(), ReportCatalog::cleared);
-            case PROJECT -> tidyAll(book -> book.project().equals(resource.name()) ? book.cleared() : book);
-            case ACCOUNT -> tidyAll(book -> book.leftBy(resource.name(), nowMillis));
+            case PROJECT -> tidyAll(catalog -> catalog.project().equals(resource.name()) ? catalog.cleared() : catalog);
+            case ACCOUNT -> tidyAll(catalog -> catalog.leftBy(resource.name(), nowMillis));
             case CLOUD, DEPLOYMENT -> { }
         }
     }
@@ -95,7 +95,7 @@ public record ReportStore(
 
     /** Changes a catalog even if its database is gone. */
     private void tidy(String document, UnaryOperator<ReportCatalog> change) {
-        if (Blocking.await(documents.read(document)).map(ReportCatalog::of).filter(book -> !change.apply(book).equals(book)).isPresent()) {
+        if (Blocking.await(documents.read(document)).map(ReportCatalog::of).filter(catalog -> !change.apply(catalog).equals(catalog)).isPresent()) {
             update(document, text -> change.apply(ReportCatalog.of(text.orElseThrow())).text());
         }
     }

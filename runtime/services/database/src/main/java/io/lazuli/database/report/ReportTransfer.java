@@ -21,28 +21,28 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The book of a database as one item, whose properties are its stored form. A restore merges it, so it is never a conflict. */
-record ReportTransfer(ReportStore shelf, Clock clock) implements ItemTransfer {
+/** The report catalog of a database as one item, whose properties are its stored form. A restore merges it, so it is never a conflict. */
+record ReportTransfer(ReportStore reportStore, Clock clock) implements ItemTransfer {
 
     @Override
     public boolean isInUse(FrozenRows rows) {
-        return booksAfter(rows, "").findFirst().isPresent();
+        return catalogsAfter(rows, "").findFirst().isPresent();
     }
 
-    /** A page has one item, because a book may be large. A cursor is the name of the last database. */
+    /** A page has one item, because a report catalog may be large. A cursor is the name of the last database. */
     @Override
     public Page<Item> items(FrozenRows rows, String account, String cursor) {
-        return booksAfter(rows, cursor).findFirst().map(book -> new Page<>(List.of(new Item(ItemKind.REPORTS, "",
-                book.database(), ApiJson.read(book.text(), ObjectNode.class), TransferJson.object(), "")), book.database()))
+        return catalogsAfter(rows, cursor).findFirst().map(catalog -> new Page<>(List.of(new Item(ItemKind.REPORTS, "",
+                catalog.database(), ApiJson.read(catalog.text(), ObjectNode.class), TransferJson.object(), "")), catalog.database()))
                 .orElseGet(() -> Page.last(List.of()));
     }
 
-    /** A book whose database was lost is left out. */
-    private Stream<ReportCatalog> booksAfter(FrozenRows rows, String database) {
+    /** A report catalog whose database was lost is left out. */
+    private Stream<ReportCatalog> catalogsAfter(FrozenRows rows, String database) {
         StoredDocuments frozen = new StoredDocuments(rows.store(), Runnable::run);
         return frozen.names(ReportStore.PREFIX).stream().filter(name -> name.compareTo(ReportStore.PREFIX + database) > 0).sorted()
                 .flatMap(name -> Blocking.await(frozen.read(name)).stream()).map(ReportCatalog::of)
-                .filter(book -> !book.reports().isEmpty() && databaseOf(book).isPresent());
+                .filter(catalog -> !catalog.reports().isEmpty() && databaseOf(catalog).isPresent());
     }
 
     @Override
@@ -58,9 +58,9 @@ record ReportTransfer(ReportStore shelf, Clock clock) implements ItemTransfer {
     @Override
     public void check(Item item, RestoreOptions options) {
         explained(() -> {
-            shelf.requireLevel();
+            reportStore.requireLevel();
             ReportCatalog backup = backupIn(item);
-            databaseOf(backup).map(shelf::of).ifPresent(book -> book.merged(backup, options.replace()).checked());
+            databaseOf(backup).map(reportStore::of).ifPresent(catalog -> catalog.merged(backup, options.replace()).checked());
         });
     }
 
@@ -75,10 +75,10 @@ record ReportTransfer(ReportStore shelf, Clock clock) implements ItemTransfer {
     @Override
     public void finish(String handle, Item item, RestoreOptions options) {
         ReportCatalog backup = backupIn(item);
-        ReportCatalog seen = shelf.of(databaseOf(backup).orElseThrow(() -> new BackupException(BackupException.Reason.FAILED,
+        ReportCatalog seen = reportStore.of(databaseOf(backup).orElseThrow(() -> new BackupException(BackupException.Reason.FAILED,
                 "project " + backup.project() + " has no such database; restore that too, or add --except reports:"
                         + item.properties().path("database").asText())));
-        explained(() -> shelf.change(seen, book -> book.merged(backup, options.replace()).checked()));
+        explained(() -> reportStore.change(seen, catalog -> catalog.merged(backup, options.replace()).checked()));
     }
 
     @Override
@@ -93,9 +93,9 @@ record ReportTransfer(ReportStore shelf, Clock clock) implements ItemTransfer {
                 .toList(), saved.pages());
     }
 
-    private Optional<Definition> databaseOf(ReportCatalog book) {
-        return shelf.databases().find(book.database()).map(Databases.Entry::definition)
-                .filter(database -> database.project().equals(book.project()));
+    private Optional<Definition> databaseOf(ReportCatalog catalog) {
+        return reportStore.databases().find(catalog.database()).map(Databases.Entry::definition)
+                .filter(database -> database.project().equals(catalog.project()));
     }
 
     private static void explained(Runnable step) {

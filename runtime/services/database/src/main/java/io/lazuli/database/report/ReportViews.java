@@ -8,24 +8,24 @@ final class ReportViews {
 
     private ReportViews() {}
 
-    static ReportApi.Reports listOf(List<ReportCatalog> books) {
+    static ReportApi.Reports listOf(List<ReportCatalog> catalogs) {
         return new ReportApi.Reports(
-                books.stream().flatMap(book -> book.reports().stream().map(report -> summary(book, report))).toList(),
-                books.stream().flatMap(book -> book.pages().stream().map(page -> page(book, page))).toList());
+                catalogs.stream().flatMap(catalog -> catalog.reports().stream().map(report -> summary(catalog, report))).toList(),
+                catalogs.stream().flatMap(catalog -> catalog.pages().stream().map(page -> page(catalog, page))).toList());
     }
 
-    static ReportApi.Page page(ReportCatalog book, ReportCatalog.Page page) {
-        return new ReportApi.Page(book.database(), book.project(), page.name(), page.reports(), page.refreshSeconds());
+    static ReportApi.Page page(ReportCatalog catalog, ReportCatalog.Page page) {
+        return new ReportApi.Page(catalog.database(), catalog.project(), page.name(), page.reports(), page.refreshSeconds());
     }
 
-    static ReportApi.Saved saved(ReportCatalog book, String name) {
-        SavedReport report = book.get(name);
+    static ReportApi.Saved saved(ReportCatalog catalog, String name) {
+        SavedReport report = catalog.get(name);
         return new ReportApi.Saved(
-                summary(book, report), report.sql(), report.savedBy(), report.scheduled().map(ReportViews::schedule).orElse(null));
+                summary(catalog, report), report.sql(), report.savedBy(), report.scheduled().map(ReportViews::schedule).orElse(null));
     }
 
-    private static ReportApi.Report summary(ReportCatalog book, SavedReport report) {
-        return new ReportApi.Report(book.database(), book.project(), report.name(), report.description(),
+    private static ReportApi.Report summary(ReportCatalog catalog, SavedReport report) {
+        return new ReportApi.Report(catalog.database(), catalog.project(), report.name(), report.description(),
                 report.parameters().stream().map(one ->
                         new ReportApi.ReportParameter(one.name(), one.type(), one.defaultValue(), one.optional())).toList(),
                 report.schedule() != null, report.savedMillis());

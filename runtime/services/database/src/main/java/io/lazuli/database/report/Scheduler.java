@@ -20,7 +20,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the schedules that are due. An attempt is claimed in its book, so that two nodes never begin the same. It replaces only
+ * Runs the schedules that are due. An attempt is claimed in its report catalog, so that two nodes never begin the same. It replaces only
  * the blobs that it has seen before its query, so that a slow one never undoes a later one.
  */
 final class Scheduler {
@@ -30,7 +30,7 @@ final class Scheduler {
 
     private static final Logger LOG = LoggerFactory.getLogger(Scheduler.class);
 
-    private final ReportStore shelf;
+    private final ReportStore reportStore;
     private final Queries queries;
     private final AccountBlobs blobs;
     private final Clock clock;
@@ -38,8 +38,8 @@ final class Scheduler {
     /** Names of databases. */
     private final Set<String> running = ConcurrentHashMap.newKeySet();
 
-    Scheduler(ReportStore shelf, Queries queries, AccountBlobs blobs, Clock clock, Executor threads) {
-        this.shelf = shelf;
+    Scheduler(ReportStore reportStore, Queries queries, AccountBlobs blobs, Clock clock, Executor threads) {
+        this.reportStore = reportStore;
         this.queries = queries;
         this.blobs = blobs;
         this.clock = clock;
@@ -49,43 +49,43 @@ final class Scheduler {
     /** Begins what is due, and does not wait for it. For one thread. */
     void begin(ReportSchedules all) {
         long nowMillis = clock.epochMillis();
-        all.books().stream().filter(book -> !running.contains(book.database()) && !ReportSchedules.dueIn(book, nowMillis).isEmpty())
-                .sorted(Comparator.comparingLong(book -> ReportSchedules.dueIn(book, nowMillis).getFirst().schedule().nextMillis()))
-                .limit(MAX_RUNNING - running.size()).forEach(book -> {
-                    running.add(book.database());
-                    threads.execute(() -> work(book, all));
+        all.catalogs().stream().filter(catalog -> !running.contains(catalog.database()) && !ReportSchedules.dueIn(catalog, nowMillis).isEmpty())
+                .sorted(Comparator.comparingLong(catalog -> ReportSchedules.dueIn(catalog, nowMillis).getFirst().schedule().nextMillis()))
+                .limit(MAX_RUNNING - running.size()).forEach(catalog -> {
+                    running.add(catalog.database());
+                    threads.execute(() -> work(catalog, all));
                 });
     }
 
-    private void work(ReportCatalog book, ReportSchedules all) {
+    private void work(ReportCatalog catalog, ReportSchedules all) {
         try {
-            for (SavedReport due : ReportSchedules.dueIn(book, clock.epochMillis())) {
-                claim(book, due.name()).ifPresent(claimed -> attempt(claimed, claimed.get(due.name()), all));
+            for (SavedReport due : ReportSchedules.dueIn(catalog, clock.epochMillis())) {
+                claim(catalog, due.name()).ifPresent(claimed -> attempt(claimed, claimed.get(due.name()), all));
             }
         } catch (RuntimeException e) {
-            LOG.warn("the schedules of database '{}' go on later: {}", book.database(), Failures.cause(e).toString());
+            LOG.warn("the schedules of database '{}' go on later: {}", catalog.database(), Failures.cause(e).toString());
         } finally {
-            running.remove(book.database());
+            running.remove(catalog.database());
         }
     }
 
-    /** The book, if this call has begun an attempt in it. */
+    /** The report catalog, if this call has begun an attempt in it. */
     private Optional<ReportCatalog> claim(ReportCatalog seen, String report) {
         long nowMillis = clock.epochMillis();
         AtomicBoolean begun = new AtomicBoolean();
-        ReportCatalog after = shelf.change(seen, book -> {
-            ReportCatalog next = book.withSchedule(report, schedule -> schedule.at(nowMillis));
-            begun.set(!next.equals(book) && next.get(report).schedule().run().underWay());
+        ReportCatalog after = reportStore.change(seen, catalog -> {
+            ReportCatalog next = catalog.withSchedule(report, schedule -> schedule.at(nowMillis));
+            begun.set(!next.equals(catalog) && next.get(report).schedule().run().underWay());
             return next;
         });
-        return Optional.of(after).filter(book -> begun.get());
+        return Optional.of(after).filter(catalog -> begun.get());
     }
 
-    private void attempt(ReportCatalog book, SavedReport report, ReportSchedules all) {
-        UnaryOperator<Schedule> end = all.isTaken(book.database(), report) ? failure(Fault.CLASH, "") : write(book, report);
+    private void attempt(ReportCatalog catalog, SavedReport report, ReportSchedules all) {
+        UnaryOperator<Schedule> end = all.isTaken(catalog.database(), report) ? failure(Fault.CLASH, "") : write(catalog, report);
         // A node that stops must still give up its claim, or the next one would wait for the lease.
         boolean interrupted = Thread.interrupted();
-        shelf.change(book, stored ->
+        reportStore.change(catalog, stored ->
                 stored.withSchedule(report.name(), now -> now.isAt(report.schedule()) ? end.apply(now) : now));
         if (interrupted) {
             throw new IllegalStateException("this node stops");
@@ -93,7 +93,7 @@ final class Scheduler {
     }
 
     /** Returns what becomes of the schedule. */
-    private UnaryOperator<Schedule> write(ReportCatalog book, SavedReport report) {
+    private UnaryOperator<Schedule> write(ReportCatalog catalog, SavedReport report) {
         Schedule schedule = report.schedule();
         AccountBlobs.Container container = schedule.folder().inContainer();
         Fault step = Fault.STORAGE;
@@ -101,12 +101,12 @@ final class Scheduler {
             Optional<String> dated = blobs.etagOf(container, schedule.datedBlob());
             Optional<String> latest = blobs.etagOf(container, schedule.latestBlob());
             step = Fault.QUERY;
-            try (Download file = queries.scheduled(ReportRoutes.named(book), report.query(schedule.values()), report.name())) {
+            try (Download file = queries.scheduled(ReportRoutes.named(catalog), report.query(schedule.values()), report.name())) {
                 if (!file.cutOff().isEmpty()) {
                     return failure(Fault.CUT_OFF, file.cutOff());
                 }
                 step = Fault.STORAGE;
-                if (shelf.of(book.database(), Optional.of(book.project())).find(report.name()).flatMap(SavedReport::scheduled)
+                if (reportStore.of(catalog.database(), Optional.of(catalog.project())).find(report.name()).flatMap(SavedReport::scheduled)
                         .filter(now -> now.isAt(schedule)).isEmpty()) {
                     return UnaryOperator.identity();
                 }
@@ -119,7 +119,7 @@ final class Scheduler {
             Throwable cause = Failures.cause(e);
             boolean explained = cause instanceof ApiException || cause instanceof ServiceRefusal;
             // The message of a query may hold data, so the log does not get it.
-            LOG.warn("the schedule of report '{}' of database '{}' fails: {}", report.name(), book.database(), step.words(),
+            LOG.warn("the schedule of report '{}' of database '{}' fails: {}", report.name(), catalog.database(), step.words(),
                     explained ? null : cause);
             return failure(step, explained ? cause.getMessage() : "the log of the node that leads the store says why");
         }

@@ -33,7 +33,7 @@ public record DatabaseRoutes(DatabaseOperations databases, OptionOperations opti
 
     private static final int MAX_REQUEST_ID_CHARS = 64;
 
-    /** A request waits for servers at most so long, and for two thirds of its time. */
+    /** The wait for servers is the smaller of this and two thirds of the request's timeout. */
     private static final long MAX_WAIT_MILLIS = 20_000;
 
     public void addTo(Routes routes) {

@@ -32,7 +32,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Keeps the servers of databases alive: the board on every node, and supervisors and an agent on each storage node. */
+/** Keeps the servers of databases alive: the report cache on every node, and supervisors and an agent on each storage node. */
 public final class NodeDatabaseServers implements Service {
 
     private static final long MIN_REBUILD_AFTER_MILLIS = 1_000;
@@ -50,14 +50,14 @@ public final class NodeDatabaseServers implements Service {
     public void start(ServiceContext node) {
         Engines engines = new Engines(node.config(), node.place(), node.require(ServerLinks.class),
                 () -> node.formatLevel().hasReached(FormatLevel.DATABASE_OPTIONS));
-        AgentReportCache board = new AgentReportCache(node);
-        SupervisorRegion supervisors = new SupervisorRegion(node, board, new SettingsReader(node.config())
+        AgentReportCache reportCache = new AgentReportCache(node);
+        SupervisorRegion supervisors = new SupervisorRegion(node, reportCache, new SettingsReader(node.config())
                 .millisIn("lazuli.database.rebuild-after", MIN_REBUILD_AFTER_MILLIS, MAX_REBUILD_AFTER_MILLIS));
-        board.start(supervisors::start);
+        reportCache.start(supervisors::start);
         node.provide(Engines.class, engines);
-        node.provide(Topology.class, board);
+        node.provide(Topology.class, reportCache);
         node.provide(Supervisors.class, supervisors);
-        node.provide(Hooks.Stopping.class, (stopping, within) -> announceStop(node, board, stopping, within));
+        node.provide(Hooks.Stopping.class, (stopping, within) -> announceStop(node, reportCache, stopping, within));
         node.onStop(StopStage.UNBIND, () -> {
             supervisors.close();
             return CompletableFuture.completedStage(null);
@@ -87,8 +87,8 @@ public final class NodeDatabaseServers implements Service {
         }
     }
 
-    private static CompletionStage<Void> announceStop(ServiceContext node, AgentReportCache board, List<String> stopping, Duration within) {
-        StorageNodes nodes = board.storageNodes();
+    private static CompletionStage<Void> announceStop(ServiceContext node, AgentReportCache reportCache, List<String> stopping, Duration within) {
+        StorageNodes nodes = reportCache.storageNodes();
         if (nodes.sites().isEmpty() || !stopping.containsAll(nodes.reachable())) {
             return CompletableFuture.completedStage(null);
         }

@@ -78,7 +78,7 @@ public final class Supervisor extends EventSourcedBehavior<Supervisor.Command, E
 
     public record Refused(DatabaseException.Reason reason, String message) implements Reply {}
 
-    record Dependencies(AgentReportCache board, Clock clock, long rebuildAfterMillis) {}
+    record Dependencies(AgentReportCache reportCache, Clock clock, long rebuildAfterMillis) {}
 
     private final ActorRef<Command> self;
     private final TimerScheduler<Command> timers;
@@ -130,7 +130,7 @@ public final class Supervisor extends EventSourcedBehavior<Supervisor.Command, E
     }
 
     private Effect<Event, DatabaseState> onCommand(DatabaseState state, Command command) {
-        planner.advance(TimeUnit.NANOSECONDS.toMillis(dependencies.clock().nanos()), dependencies.board().storageNodes());
+        planner.advance(TimeUnit.NANOSECONDS.toMillis(dependencies.clock().nanos()), dependencies.reportCache().storageNodes());
         switch (command) {
             case Ask ask -> {
                 return onRequest(state, ask);
@@ -192,7 +192,7 @@ public final class Supervisor extends EventSourcedBehavior<Supervisor.Command, E
         orders.forEach((node, order) -> {
             // Messages for a node that is away would pile up.
             if (planner.reaches(node) && (!sent.containsKey(node) || !order.demandsTheSameAs(sent.get(node)))) {
-                dependencies.board().agentOf(node).ifPresent(agent -> agent.tell(new AgentRequest.ApplyOrder(order)));
+                dependencies.reportCache().agentOf(node).ifPresent(agent -> agent.tell(new AgentRequest.ApplyOrder(order)));
             }
         });
         sent = orders;

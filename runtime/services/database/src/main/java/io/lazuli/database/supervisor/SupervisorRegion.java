@@ -42,9 +42,9 @@ public final class SupervisorRegion implements Supervisors {
     private CompletableFuture<ActorRef<ShardingEnvelope<Supervisor.Command>>> region;
     private volatile boolean leaving;
 
-    public SupervisorRegion(ServiceContext node, AgentReportCache board, long rebuildAfterMillis) {
+    public SupervisorRegion(ServiceContext node, AgentReportCache reportCache, long rebuildAfterMillis) {
         this.node = node;
-        this.dependencies = new Supervisor.Dependencies(board, node.clock(), rebuildAfterMillis);
+        this.dependencies = new Supervisor.Dependencies(reportCache, node.clock(), rebuildAfterMillis);
     }
 
     /** It does not block, and may be repeated. Below the format level the oldest node might have no coordinator. */
@@ -112,7 +112,7 @@ public final class SupervisorRegion implements Supervisors {
 
     @Override
     public CompletionStage<List<String>> log(String id, String target, int maxEntries) {
-        return dependencies.board().agentOf(target).map(agent -> Asking.<AgentRequest, AgentRequest.LogRead>ask(
+        return dependencies.reportCache().agentOf(target).map(agent -> Asking.<AgentRequest, AgentRequest.LogRead>ask(
                         agent, replyTo -> new AgentRequest.ReadLog(id, maxEntries, replyTo), REQUEST_TIMEOUT, node.system()))
                 .orElseGet(() -> CompletableFuture.failedFuture(new TimeoutException("nothing is heard of it")))
                 .exceptionally(failure -> new AgentRequest.LogRead(List.of(), "it does not answer: " + Failures.cause(failure)))

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 class ArchiveManifestTest {
 
     private static final History HISTORY = new History(3, List.of(new WalPosition(1, 10), new WalPosition(2, 50)));
-    private static final ArchiveManifest HEAD = new ArchiveManifest("shop", "shop", "default", 15, 1, 3, List.of(
+    private static final ArchiveManifest MANIFEST = new ArchiveManifest("shop", "shop", "default", 15, 1, 3, List.of(
             new WalRange("old", HISTORY, 90, 80, 190, 40, List.of(base("a", 100))),
             new WalRange("new", HISTORY, 600, 590, 650, 900, List.of(base("b", 300), base("c", 400), base("d", 500)))),
             "e", 0, ArchiveManifest.Outcome.NONE, ArchiveManifest.Outcome.NONE);
@@ -32,23 +32,23 @@ class ArchiveManifestTest {
                    "doneMillis":100,"parts":1,"bytes":7,"rawBytes":70,"walBytesBefore":0}]}],
                  "pendingBase":"","goneMillis":0,"failure":{"atMillis":0,"problem":""},"test":{"atMillis":0,"problem":""}}
                 """.getBytes(StandardCharsets.UTF_8));
-        assertEquals(HEAD.stretches().getFirst(), stored.stretches().getFirst());
-        assertEquals(HEAD, ArchiveManifest.of(HEAD.bytes()));
+        assertEquals(MANIFEST.stretches().getFirst(), stored.stretches().getFirst());
+        assertEquals(MANIFEST, ArchiveManifest.of(MANIFEST.bytes()));
     }
 
     @Test
     void aDeposedPrimaryAddsNothingAndItsBaseDoesNotCount() {
-        assertThrows(DatabaseException.class, () -> HEAD.claimedBy(4).claimedBy(3));
-        assertEquals(HEAD.stretches(), HEAD.claimedBy(4).withBase(base("e", 640)).stretches());
-        assertEquals(4, HEAD.withBase(base("e", 640)).stretches().getLast().bases().size());
+        assertThrows(DatabaseException.class, () -> MANIFEST.claimedBy(4).claimedBy(3));
+        assertEquals(MANIFEST.stretches(), MANIFEST.claimedBy(4).withBase(base("e", 640)).stretches());
+        assertEquals(4, MANIFEST.withBase(base("e", 640)).stretches().getLast().bases().size());
     }
 
     @Test
     void pruningKeepsEachTimeSinceTheCutoffAndTheNewestState() {
-        assertEquals(HEAD, HEAD.pruned(190));
-        assertEquals(List.of(new ArchiveApi.Span(400, 650)), HEAD.pruned(499).ranges());
-        assertEquals(List.of(new ArchiveApi.Span(500, 650)), HEAD.pruned(10_000).ranges());
-        NeededBlobs needed = NeededBlobs.of(HEAD.pruned(499));
+        assertEquals(MANIFEST, MANIFEST.pruned(190));
+        assertEquals(List.of(new ArchiveApi.Span(400, 650)), MANIFEST.pruned(499).ranges());
+        assertEquals(List.of(new ArchiveApi.Span(500, 650)), MANIFEST.pruned(10_000).ranges());
+        NeededBlobs needed = NeededBlobs.of(MANIFEST.pruned(499));
         assertEquals(List.of("head", "base/c/00000000", "base/e/00000003", new WalPiece("new", 400, 3, 410, 0, 0).name()),
                 Stream.of("head", "base/b/00000000", "base/c/00000000", "base/e/00000003",
                         new WalPiece("old", 0, 3, 9, 0, 0).name(),
@@ -58,22 +58,22 @@ class ArchiveManifestTest {
 
     @Test
     void aPrimaryThatHasGivenUpArchivedCommitsDoesNotGoOnWithTheStretch() {
-        WalRange last = HEAD.stretches().getLast();
+        WalRange last = MANIFEST.stretches().getLast();
         assertTrue(last.leadsTo(new History(4, List.of(new WalPosition(2, 50), new WalPosition(3, 600))), 700));
         assertFalse(last.leadsTo(new History(4, List.of(new WalPosition(2, 50), new WalPosition(3, 599))), 700));
     }
 
     @Test
     void aDateThatIsTooEarlyCostsNoTimeOfTheArchive() {
-        assertEquals(HEAD.ranges(), HEAD.begun(WalRange.at("next", HISTORY, 700, 5)).ranges());
-        assertEquals(650, HEAD.gone(5).goneMillis());
+        assertEquals(MANIFEST.ranges(), MANIFEST.begun(WalRange.at("next", HISTORY, 700, 5)).ranges());
+        assertEquals(650, MANIFEST.gone(5).goneMillis());
     }
 
     @Test
     void aNewBaseIsDueOnlyAfterACommit() {
-        assertTrue(HEAD.stretches().getLast().needsBase(150));
-        assertFalse(HEAD.stretches().getLast().needsBase(151));
-        assertFalse(HEAD.stretches().getFirst().needsBase(1));
+        assertTrue(MANIFEST.stretches().getLast().needsBase(150));
+        assertFalse(MANIFEST.stretches().getLast().needsBase(151));
+        assertFalse(MANIFEST.stretches().getFirst().needsBase(1));
     }
 
     private static WalRange.Base base(String id, long at) {

@@ -21,7 +21,7 @@ class RestorePlanTest {
     private static final History HISTORY = new History(2, List.of(new WalPosition(1, 10)));
     private static final WalRange.Base BASE = new WalRange.Base("b", 0, 10, 100, 1, 1, 1, 0);
 
-    /** Each unit of WAL is a commit. Steps fail after some of their pieces, primaries change, and marks are taken slowly. */
+    /** Each unit of WAL is a commit. Steps fail after some of their pieces, primaries change, and watermarks are taken slowly. */
     @Test
     void theSearchCoversTheFirstCommitThatIsTooLateWhateverFailedStepsHaveLeft() throws IOException {
         Random random = new Random(TestSeed.get());
@@ -32,7 +32,7 @@ class RestorePlanTest {
             long untilMillis = 100;
             int timeline = 2;
             for (long nowMillis = 101; nowMillis < 400; nowMillis += random.nextInt(4, 20)) {
-                // The last commits of a mark may be later than its time.
+                // The last commits of a watermark may be later than its time.
                 for (int commit = random.nextInt(4); commit > 0; commit--) {
                     commitMillis.add(nowMillis + 2 - commit);
                 }
@@ -47,10 +47,10 @@ class RestorePlanTest {
                 }
             }
             Collections.shuffle(stored, random);
-            WalRange stretch = new WalRange("s", HISTORY, endLsn, 0, untilMillis, 0, List.of(BASE));
+            WalRange walRange = new WalRange("s", HISTORY, endLsn, 0, untilMillis, 0, List.of(BASE));
             long toMillis = random.nextLong(100, untilMillis + 1);
             long wantedLsn = commitMillis.stream().limit(endLsn).takeWhile(millis -> millis <= toMillis).count();
-            RestorePlan plan = RestorePlan.of(stretch, toMillis, stored);
+            RestorePlan plan = RestorePlan.of(walRange, toMillis, stored);
             assertTrue(plan.searchFromLsn() <= wantedLsn && wantedLsn <= plan.endLsn()
                     && plan.endLsn() <= endLsn, plan::toString);
         }
@@ -58,16 +58,16 @@ class RestorePlanTest {
 
     @Test
     void aCommitHasTheSkewOfItsOwnServerAlsoInAPieceOfTheSuccessor() throws IOException {
-        WalRange stretch = new WalRange("s", new History(3, List.of(new WalPosition(2, 15))), 20, 0, 200, 0, List.of(BASE));
+        WalRange walRange = new WalRange("s", new History(3, List.of(new WalPosition(2, 15))), 20, 0, 200, 0, List.of(BASE));
         RestorePlan plan = RestorePlan.of(
-                stretch, 150, List.of(new WalPiece("s", 0, 2, 10, 99, 7_000), new WalPiece("s", 10, 3, 20, 200, 0)));
+                walRange, 150, List.of(new WalPiece("s", 0, 2, 10, 99, 7_000), new WalPiece("s", 10, 3, 20, 200, 0)));
         assertEquals(List.of(7_000L, 7_000L, 0L), Stream.of(10L, 15L, 16L).map(plan.skews()::applyAsLong).toList());
     }
 
     @Test
     void aMissingPieceFailsThePlan() {
-        WalRange stretch = new WalRange("s", HISTORY, 30, 0, 300, 0, List.of(BASE));
-        assertThrows(IOException.class, () -> RestorePlan.of(stretch, 300,
+        WalRange walRange = new WalRange("s", HISTORY, 30, 0, 300, 0, List.of(BASE));
+        assertThrows(IOException.class, () -> RestorePlan.of(walRange, 300,
                 List.of(new WalPiece("s", 0, 2, 10, 99, 0), new WalPiece("s", 20, 2, 30, 300, 0))));
     }
 

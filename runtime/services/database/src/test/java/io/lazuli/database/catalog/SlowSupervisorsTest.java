@@ -34,7 +34,7 @@ class SlowSupervisorsTest implements Documents {
     private final Supervisors supervisors = (Supervisors) Proxy.newProxyInstance(Supervisors.class.getClassLoader(),
             new Class<?>[] {Supervisors.class}, (proxy, method, arguments) -> answer((Definition) arguments[0]));
     private final StoredCatalog catalog = new StoredCatalog(this, () -> true, () -> supervisors);
-    private final PasswordRotation rolls = new PasswordRotation(catalog, new Passwords(Keyring.NONE));
+    private final PasswordRotation rotation = new PasswordRotation(catalog, new Passwords(Keyring.NONE));
 
     @Test
     void oneThatDoesNotAnswerHidesNoOther() {
@@ -62,7 +62,7 @@ class SlowSupervisorsTest implements Documents {
     }
 
     private CatalogEntry roll(String id, DatabaseUsers.User... users) {
-        return rolls.roll(catalog.read().get(id), "", List.of(users), Duration.ZERO);
+        return rotation.roll(catalog.read().get(id), "", List.of(users), Duration.ZERO);
     }
 
     private CompletionStage<DatabaseStatus> answer(Definition definition) {

@@ -161,9 +161,9 @@ class SingleServerTest {
         refused("42P01", () -> copy.sql("table big"));
     }
 
-    private static void limitUntil(DiskPressure room, Callable<Boolean> condition) throws Exception {
+    private static void limitUntil(DiskPressure pressure, Callable<Boolean> condition) throws Exception {
         Copies.await(() -> {
-            copy.server().limitWrites(room);
+            copy.server().limitWrites(pressure);
             return condition.call();
         });
     }

@@ -31,12 +31,12 @@ class ReportCatalogTest {
 
     @Test
     void eachLimitIsNamedWhenItIsPassed() {
-        assertRefusedAfter(ReportCatalog.MAX_REPORTS, "100 reports", (book, name) -> book.with(report(name, "select 1")));
+        assertRefusedAfter(ReportCatalog.MAX_REPORTS, "100 reports", (catalog, name) -> catalog.with(report(name, "select 1")));
         assertRefusedAfter(ReportCatalog.MAX_SCHEDULES, "20 schedules",
-                (book, name) -> book.with(report(name, "select 1").with(ScheduleTest.schedule("@daily"))));
+                (catalog, name) -> catalog.with(report(name, "select 1").with(ScheduleTest.schedule("@daily"))));
         assertRefusedAfter(ReportCatalog.MAX_PAGES, "20 pages",
-                (book, name) -> book.with(report("one", "select 1")).with(new ReportCatalog.Page(name, List.of("one"), 0)));
-        assertRefusedAfter(8, "bytes", (book, name) -> book.with(report(name, "é".repeat(ReportApi.MAX_SQL_CHARS))));
+                (catalog, name) -> catalog.with(report("one", "select 1")).with(new ReportCatalog.Page(name, List.of("one"), 0)));
+        assertRefusedAfter(8, "bytes", (catalog, name) -> catalog.with(report(name, "é".repeat(ReportApi.MAX_SQL_CHARS))));
     }
 
     @Test
@@ -51,9 +51,9 @@ class ReportCatalogTest {
 
     @Test
     void aReportLeavesItsPagesAndAPageGoesWithItsLastReport() {
-        ReportCatalog book = EMPTY.with(report("a", "select 1")).with(report("b", "select 2"))
+        ReportCatalog catalog = EMPTY.with(report("a", "select 1")).with(report("b", "select 2"))
                 .with(new ReportCatalog.Page("both", List.of("b", "a"), 5)).with(new ReportCatalog.Page("one", List.of("a"), 0));
-        assertEquals(List.of(new ReportCatalog.Page("both", List.of("b"), 5)), book.withoutReport("a").pages());
+        assertEquals(List.of(new ReportCatalog.Page("both", List.of("b"), 5)), catalog.withoutReport("a").pages());
     }
 
     @Test
@@ -65,16 +65,16 @@ class ReportCatalogTest {
         assertEquals(backup.pages(), present.merged(backup, false).pages());
     }
 
-    private static List<String> sqlOf(ReportCatalog book) {
-        return book.reports().stream().map(SavedReport::sql).toList();
+    private static List<String> sqlOf(ReportCatalog catalog) {
+        return catalog.reports().stream().map(SavedReport::sql).toList();
     }
 
     private static void assertRefusedAfter(int count, String limit, BiFunction<ReportCatalog, String, ReportCatalog> add) {
-        ReportCatalog book = EMPTY;
+        ReportCatalog catalog = EMPTY;
         for (int i = 0; i < count; i++) {
-            book = add.apply(book, "r" + i).checked();
+            catalog = add.apply(catalog, "r" + i).checked();
         }
-        String message = assertThrows(ApiException.class, add.apply(book, "more")::checked).getMessage();
+        String message = assertThrows(ApiException.class, add.apply(catalog, "more")::checked).getMessage();
         assertTrue(message.contains(limit), message);
     }
 

@@ -41,7 +41,7 @@ class SchedulerTest implements Documents, AccountBlobs {
     private final Queue<Runnable> duringQuery = new ArrayDeque<>();
     private final Queue<Runnable> beforePut = new ArrayDeque<>();
     private boolean upgraded = true;
-    private final ReportStore shelf = new ReportStore(this, start -> List.copyOf(texts.keySet()),
+    private final ReportStore reportStore = new ReportStore(this, start -> List.copyOf(texts.keySet()),
             fake(Databases.class, (proxy, method, given) -> given == null ? databases()
                     : databases().stream().filter(one -> one.definition().name().equals(given[0])).findAny()), () -> upgraded);
     private int queries;
@@ -50,7 +50,7 @@ class SchedulerTest implements Documents, AccountBlobs {
     @Test
     void ofTwoNodesThatSeeADueTimeOneRunsIt() {
         schedule("shop");
-        ReportSchedules seen = new ReportSchedules(shelf.all());
+        ReportSchedules seen = new ReportSchedules(reportStore.all());
         duringQuery.add(() -> node().begin(seen));
         node().begin(seen);
         node().begin(seen);
@@ -79,13 +79,13 @@ class SchedulerTest implements Documents, AccountBlobs {
         look();
         assertEquals(Map.of(), blobs);
         assertEquals("its result is beyond a limit: Too many rows.",
-                ReportViews.saved(shelf.of("shop", Optional.empty()), "sales").schedule().failure());
+                ReportViews.saved(reportStore.of("shop", Optional.empty()), "sales").schedule().failure());
     }
 
     @Test
     void anAccountThatLeavesDuringTheQueryGetsNothing() {
         schedule("shop");
-        duringQuery.add(() -> shelf.forget(Resource.account("blue"), clock.epochMillis()));
+        duringQuery.add(() -> reportStore.forget(Resource.account("blue"), clock.epochMillis()));
         look();
         clock.advanceMillis(Duration.ofDays(1).toMillis());
         look();
@@ -105,41 +105,41 @@ class SchedulerTest implements Documents, AccountBlobs {
     @Test
     void anotherProjectInheritsNothingEvenIfADeletionHasLeftTheBook() {
         schedule("shop");
-        ReportCatalog ofBlue = shelf.of("shop", Optional.empty());
+        ReportCatalog ofBlue = reportStore.of("shop", Optional.empty());
         projects.put("shop", "green");
         look();
         assertEquals(0, queries);
-        assertEquals(ReportCatalog.empty("shop", "green"), shelf.of("shop", Optional.empty()));
-        assertThrows(ApiException.class, () -> shelf.change(ofBlue, ReportCatalog::cleared));
+        assertEquals(ReportCatalog.empty("shop", "green"), reportStore.of("shop", Optional.empty()));
+        assertThrows(ApiException.class, () -> reportStore.change(ofBlue, ReportCatalog::cleared));
 
-        shelf.forget(Resource.project("blue"), 0);
+        reportStore.forget(Resource.project("blue"), 0);
         projects.put("shop", "blue");
-        assertEquals(ofBlue.cleared(), shelf.of("shop", Optional.empty()));
+        assertEquals(ofBlue.cleared(), reportStore.of("shop", Optional.empty()));
     }
 
     @Test
     void nothingIsStoredBeforeAllNodesAreUpgraded() {
         upgraded = false;
         assertEquals("NodesTooOld", assertThrows(ApiException.class, () -> schedule("shop")).code());
-        shelf.forget(Resource.database("shop"), 0);
+        reportStore.forget(Resource.database("shop"), 0);
         assertEquals(Map.of(), texts);
     }
 
     private void schedule(String database) {
-        shelf.change(shelf.of(database, Optional.empty()),
-                book -> book.with(ReportCatalogTest.report("sales", "select 1").with(ScheduleTest.schedule("@hourly"))));
+        reportStore.change(reportStore.of(database, Optional.empty()),
+                catalog -> catalog.with(ReportCatalogTest.report("sales", "select 1").with(ScheduleTest.schedule("@hourly"))));
     }
 
     private Fault fault(String database) {
-        return shelf.of(database, Optional.empty()).get("sales").schedule().outcome().fault();
+        return reportStore.of(database, Optional.empty()).get("sales").schedule().outcome().fault();
     }
 
     private void look() {
-        node().begin(new ReportSchedules(shelf.all()));
+        node().begin(new ReportSchedules(reportStore.all()));
     }
 
     private Scheduler node() {
-        return new Scheduler(shelf, fake(Queries.class, (proxy, method, given) -> {
+        return new Scheduler(reportStore, fake(Queries.class, (proxy, method, given) -> {
             Download file = new Download(Integer.toString(++queries), "text/csv", null, 0, cutOff, () -> { });
             Optional.ofNullable(duringQuery.poll()).ifPresent(Runnable::run);
             return file;

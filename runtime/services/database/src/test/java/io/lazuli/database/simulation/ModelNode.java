@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 
-/** A storage node with the real keeper of a copy, and a disk in memory. */
+/** A storage node with the real reconciler of a copy, and a disk in memory. */
 final class ModelNode implements CopyEnvironment {
 
     /** Ends a step as the death of the process does. */
@@ -31,7 +31,7 @@ final class ModelNode implements CopyEnvironment {
     /** Nodes reach each other on the same side of a partition. The supervisor is on side 0. */
     int side;
     Report.Intent intent = Report.Intent.STAYS;
-    DiskPressure room = DiskPressure.AMPLE;
+    DiskPressure pressure = DiskPressure.AMPLE;
     List<String> extensions = List.of();
     /** As it was before the last start. */
     Disk olderDisk = Disk.EMPTY;
@@ -40,7 +40,7 @@ final class ModelNode implements CopyEnvironment {
 
     private final World world;
     private Optional<CopyRecord> record = Optional.empty();
-    private Optional<CopyReconciler> keeper = Optional.empty();
+    private Optional<CopyReconciler> reconciler = Optional.empty();
     private Optional<Order> order = Optional.empty();
     private boolean stepping;
 
@@ -54,9 +54,9 @@ final class ModelNode implements CopyEnvironment {
         return up && !paused && side == 0;
     }
 
-    /** Unlike an agent, it leaves it to the keeper to ignore old orders. */
+    /** Unlike an agent, it leaves it to the reconciler to ignore old orders. */
     void receive(Order next) {
-        if (keeper.isPresent() || next.state().wantsCopyOn(name)) {
+        if (reconciler.isPresent() || next.state().wantsCopyOn(name)) {
             order = Optional.of(next);
         }
     }
@@ -67,13 +67,13 @@ final class ModelNode implements CopyEnvironment {
         }
         stepping = true;
         try {
-            if (keeper.isEmpty()) {
+            if (reconciler.isEmpty()) {
                 olderDisk = new Disk(record, List.copyOf(server.log), server.hasData, server.foreign);
-                keeper = CopyReconciler.open(this, order, definition -> server);
-            } else if (order.filter(keeper.get()::isDismissedBy).isPresent()) {
+                reconciler = CopyReconciler.open(this, order, definition -> server);
+            } else if (order.filter(reconciler.get()::isDismissedBy).isPresent()) {
                 restartWith(Disk.EMPTY);
             } else {
-                keeper.get().step(order);
+                reconciler.get().step(order);
             }
         } catch (Crash crash) {
             die(world.random.nextBoolean());
@@ -103,7 +103,7 @@ final class ModelNode implements CopyEnvironment {
     /** @param withServer otherwise that goes on as an orphan */
     void die(boolean withServer) {
         up = false;
-        keeper = Optional.empty();
+        reconciler = Optional.empty();
         order = Optional.empty();
         intent = Report.Intent.STAYS;
         if (withServer) {
@@ -138,12 +138,12 @@ final class ModelNode implements CopyEnvironment {
 
     @Override
     public boolean hasRoomFor(long sizeBytes) {
-        return room == DiskPressure.AMPLE;
+        return pressure == DiskPressure.AMPLE;
     }
 
     @Override
     public Report.Host host() {
-        return new Report.Host(name, intent, room);
+        return new Report.Host(name, intent, pressure);
     }
 
     @Override

@@ -238,9 +238,9 @@ final class ModelServer implements Server {
     }
 
     @Override
-    public void limitWrites(DiskPressure room) throws IOException {
+    public void limitWrites(DiskPressure pressure) throws IOException {
         expect(Mode.PRIMARY);
-        writeLimit = room;
+        writeLimit = pressure;
     }
 
     @Override

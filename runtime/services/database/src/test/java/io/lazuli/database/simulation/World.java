@@ -24,7 +24,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** One database with its real planner and keepers, between which messages are late, lost or repeated. A seed decides all. */
+/** One database with its real planner and reconcilers, between which messages are late, lost or repeated. A seed decides all. */
 final class World {
 
     static final long REBUILD_AFTER_MILLIS = 40_000;

@@ -91,7 +91,7 @@ class DatabaseTroublesTest {
         return new Archive("shop", "red", "1f", 15, 0, 0, List.of(), 0, 0, failure, testFailure);
     }
 
-    private static List<Trouble> troubles(Health health, DiskPressure room, String... problems) {
-        return DatabaseTroubles.of("shop", new DatabaseStatus("1f", health, 1, 1, "a", 0, 3, room, List.of(), List.of(problems)));
+    private static List<Trouble> troubles(Health health, DiskPressure pressure, String... problems) {
+        return DatabaseTroubles.of("shop", new DatabaseStatus("1f", health, 1, 1, "a", 0, 3, pressure, List.of(), List.of(problems)));
     }
 }

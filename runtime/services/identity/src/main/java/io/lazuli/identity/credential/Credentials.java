@@ -26,8 +26,8 @@ public record Credentials(Keys keys, Tickets tickets, Passwords passwords) {
     /** What a check has found. */
     public sealed interface Verdict {}
 
-    /** @param standing as it was when the secret was read */
-    public record Right(User user, SessionValidity standing) implements Verdict {}
+    /** @param validity as it was when the secret was read */
+    public record Right(User user, SessionValidity validity) implements Verdict {}
 
     /** @param user if the name is somebody's */
     public record Wrong(Optional<User> user) implements Verdict {}
@@ -46,7 +46,7 @@ public record Credentials(Keys keys, Tickets tickets, Passwords passwords) {
     public Verdict checkPassword(String name, String password, Function<User, String> browser) {
         Directory directory = lease().now().directory();
         Optional<User> user = directory.named(User.class, name).filter(found -> found.provider().equals(Principal.LOCAL));
-        String counter = user.map(found -> "password " + found.id() + " " + directory.standingOf(found.id()).epoch() + " "
+        String counter = user.map(found -> "password " + found.id() + " " + directory.validityOf(found.id()).epoch() + " "
                 + browser.apply(found)).orElse("stranger " + IdentityNames.normal(name));
         return counted(counter, directory, user, () -> passwords.matches(password,
                 lease().rows().secret(Secret.PASSWORD, user.map(User::id).orElse("nobody"))));
@@ -56,7 +56,7 @@ public record Credentials(Keys keys, Tickets tickets, Passwords passwords) {
     public Verdict checkCode(User user, Optional<String> newSeed, String code) {
         Directory directory = lease().now().directory();
         long nowMillis = keys.clock().epochMillis();
-        String counter = "code " + user.id() + " " + directory.standingOf(user.id()).epoch();
+        String counter = "code " + user.id() + " " + directory.validityOf(user.id()).epoch();
         Optional<String> seed = newSeed.or(() -> lease().rows().secret(Secret.TOTP, user.id()));
         return counted(counter, directory, Optional.of(user), () -> seed.isPresent()
                 && Totp.stepOf(seed.get(), code, nowMillis).filter(step -> isUnused(user.id() + seed.get(), step)).isPresent());
@@ -82,7 +82,7 @@ public record Credentials(Keys keys, Tickets tickets, Passwords passwords) {
             return new Wrong(user);
         }
         tickets.take(Guesses.class, counter);
-        return new Right(user.get(), directory.standingOf(user.get().id()));
+        return new Right(user.get(), directory.validityOf(user.get().id()));
     }
 
     /** Makes the draft store a link's secret, and returns its token. */
@@ -96,12 +96,12 @@ public record Credentials(Keys keys, Tickets tickets, Passwords passwords) {
         Directory directory = lease().now().directory();
         String[] parts = linkToken.strip().split("\\.", 2);
         return directory.find(User.class, parts[0])
-                .filter(user -> parts.length == 2 && !directory.standingOf(user.id()).disabled()
+                .filter(user -> parts.length == 2 && !directory.validityOf(user.id()).disabled()
                 && StoredDigest.admits(lease().rows().secret(Secret.LINK, user.id()), parts[1], keys.clock().epochMillis()));
     }
 
     /**
-     * Sets a password, which ends the user's link and all sessions. It returns the new standing.
+     * Sets a password, which ends the user's link and all sessions. It returns the new session validity.
      *
      * @param allowed is asked in the same change, so of two that use one link only one succeeds
      */
@@ -134,8 +134,8 @@ public record Credentials(Keys keys, Tickets tickets, Passwords passwords) {
     }
 
     private SessionValidity renew(Draft draft, String userId) {
-        SessionValidity standing = draft.before().standingOf(userId);
-        return draft.put(standing.renewed(standing.disabled(), keys.randoms().number(), keys.clock().epochMillis()));
+        SessionValidity validity = draft.before().validityOf(userId);
+        return draft.put(validity.renewed(validity.disabled(), keys.randoms().number(), keys.clock().epochMillis()));
     }
 
     private DirectoryLease lease() {

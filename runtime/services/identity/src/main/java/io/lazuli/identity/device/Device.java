@@ -15,8 +15,8 @@ record Device(String name, String digest, long epoch, long createdAtMillis, Stri
 
     enum State { ACTIVE, EXPIRED, ENDED }
 
-    State state(SessionValidity standing, long nowMillis) {
-        return standing.disabled() || standing.epoch() != epoch ? State.ENDED
+    State state(SessionValidity validity, long nowMillis) {
+        return validity.disabled() || validity.epoch() != epoch ? State.ENDED
                 : nowMillis >= endMillis ? State.EXPIRED : State.ACTIVE;
     }
 }

@@ -53,7 +53,7 @@ public final class DeviceChecks implements DevicePasswords {
     private final DeviceRows rows;
     private final Supplier<AuditTrail> audit;
     private final Clock clock;
-    private final IdentityExecutor work = new IdentityExecutor("checks of device passwords", MAX_READS);
+    private final IdentityExecutor executor = new IdentityExecutor("checks of device passwords", MAX_READS);
     private final TokenBuckets guesses = new TokenBuckets(GUESSES, GUESS_INTERVAL_MILLIS, MAX_ADDRESSES);
     private final ClearingCache<OfUser> devices = new ClearingCache<>(MAX_CACHED_CHARACTERS);
     /** By the digest of address, user and password. */
@@ -157,7 +157,7 @@ public final class DeviceChecks implements DevicePasswords {
             Found last = found;
             return last != null && last.revision() == snapshot.directory().revision()
                     && clock.epochMillis() < last.device().endMillis()
-                    ? CompletableFuture.completedFuture(last.principal()) : work.run(() -> find(snapshot));
+                    ? CompletableFuture.completedFuture(last.principal()) : executor.run(() -> find(snapshot));
         }
 
         private Principal find(Snapshot snapshot) {
@@ -166,7 +166,7 @@ public final class DeviceChecks implements DevicePasswords {
                 for (Device device : devicesOf(candidate, revision)) {
                     if (digest.filter(given -> Randoms.same(given, device.digest())).isPresent()) {
                         Principal principal = snapshot.active(candidate.id());
-                        requireActive(device.state(snapshot.directory().standingOf(candidate.id()), clock.epochMillis()));
+                        requireActive(device.state(snapshot.directory().validityOf(candidate.id()), clock.epochMillis()));
                         found = new Found(revision, device, principal);
                         return principal;
                     }
@@ -192,7 +192,7 @@ public final class DeviceChecks implements DevicePasswords {
             }
             Found used = found;
             record(AuditEntry.Kind.DATA, used.principal().text(), client, "device " + used.device().name(), 200, "");
-            work.run(() -> {
+            executor.run(() -> {
                 rows.used(used.device(), nowMillis);
                 return null;
             }).exceptionally(failure -> {

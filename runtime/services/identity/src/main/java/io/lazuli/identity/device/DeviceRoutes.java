@@ -84,7 +84,7 @@ public record DeviceRoutes(
         return add(name, call, directory -> {
             User user = userOf(caller, directory).orElseThrow(DeviceRoutes::noUser);
             // The request was admitted by a copy of the directory, which may be seconds old.
-            if (caller.signIn().filter(signIn -> signIn.issuedAtMillis() < directory.standingOf(user.id()).epochAtMillis())
+            if (caller.signIn().filter(signIn -> signIn.issuedAtMillis() < directory.validityOf(user.id()).epochAtMillis())
                     .isPresent()) {
                 throw new ApiException(401, "Unauthorized", "this session has ended; sign in again");
             }
@@ -98,13 +98,13 @@ public record DeviceRoutes(
         long nowMillis = keys.clock().epochMillis();
         return keys.lease().change(draft -> {
             User user = whose.apply(draft.before());
-            SessionValidity standing = draft.before().standingOf(user.id());
-            if (standing.disabled()) {
+            SessionValidity validity = draft.before().validityOf(user.id());
+            if (validity.disabled()) {
                 throw new ApiException(409, "UserDisabled", "the user is disabled; enable it first");
             }
             // An earlier try of this change may have been stored.
             List<Device> others = rows.of(user.id()).stream()
-                    .filter(other -> other.state(standing, nowMillis) == Device.State.ACTIVE && !other.digest().equals(digest))
+                    .filter(other -> other.state(validity, nowMillis) == Device.State.ACTIVE && !other.digest().equals(digest))
                     .toList();
             if (others.stream().anyMatch(other -> other.name().equals(name))) {
                 throw new ApiException(409, "DeviceExists",
@@ -113,11 +113,11 @@ public record DeviceRoutes(
             if (others.size() >= MAX_OF_USER) {
                 throw Draft.limitReached(MAX_OF_USER, "device passwords of a user; revoke one first");
             }
-            Device device = new Device(name, digest, standing.epoch(), nowMillis, call.caller().principal(),
+            Device device = new Device(name, digest, validity.epoch(), nowMillis, call.caller().principal(),
                     DeviceUsers.isLocal(user) ? Device.NO_END : nowMillis + OUTSIDE_MILLIS);
             DeviceRows.put(draft, user.id(), Stream.concat(others.stream(), Stream.of(device)).toList());
             return added(new Principals(draft.before()).of(user.id()).orElseThrow(), DeviceUsers.nameOf(user), password,
-                    shown(device, standing, Optional.empty()));
+                    shown(device, validity, Optional.empty()));
         });
     }
 
@@ -151,12 +151,12 @@ public record DeviceRoutes(
     private DeviceApi.Devices list(Directory directory, User user) {
         return new DeviceApi.Devices(DeviceUsers.nameOf(user), drive.url(),
                 rows.of(user.id()).stream().sorted(Comparator.comparing(Device::name))
-                        .map(device -> shown(device, directory.standingOf(user.id()), rows.lastUse(device))).toList(),
+                        .map(device -> shown(device, directory.validityOf(user.id()), rows.lastUse(device))).toList(),
                 warnings());
     }
 
-    private DeviceApi.Device shown(Device device, SessionValidity standing, Optional<Long> lastUse) {
-        return new DeviceApi.Device(device.name(), ApiJson.word(device.state(standing, keys.clock().epochMillis())),
+    private DeviceApi.Device shown(Device device, SessionValidity validity, Optional<Long> lastUse) {
+        return new DeviceApi.Device(device.name(), ApiJson.word(device.state(validity, keys.clock().epochMillis())),
                 device.createdAtMillis(), device.createdBy(), lastUse.orElse(null),
                 device.endMillis() == Device.NO_END ? null : device.endMillis());
     }

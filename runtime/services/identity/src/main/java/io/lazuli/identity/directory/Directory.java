@@ -102,7 +102,7 @@ public final class Directory {
         return table(Grant.class).byId().subMap(holderId + " ", holderId + "!").values().stream().map(Grant.class::cast);
     }
 
-    public SessionValidity standingOf(String id) {
+    public SessionValidity validityOf(String id) {
         return find(SessionValidity.class, id).orElseGet(() -> SessionValidity.first(id, 0));
     }
 

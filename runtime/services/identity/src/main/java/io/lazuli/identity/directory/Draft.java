@@ -42,11 +42,11 @@ public final class Draft {
     }
 
     public <T extends Fact> T put(T fact) {
-        Directory.FactKey place = new Directory.FactKey(fact.getClass(), fact.id());
-        if (directory.find(place.kind(), place.id()).filter(fact::equals).isPresent()) {
-            facts.remove(place);
+        Directory.FactKey factKey = new Directory.FactKey(fact.getClass(), fact.id());
+        if (directory.find(factKey.kind(), factKey.id()).filter(fact::equals).isPresent()) {
+            facts.remove(factKey);
         } else {
-            facts.put(place, Optional.of(fact));
+            facts.put(factKey, Optional.of(fact));
         }
         return fact;
     }

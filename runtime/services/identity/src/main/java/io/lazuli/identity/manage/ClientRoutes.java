@@ -84,7 +84,7 @@ public record ClientRoutes(Management management, Keys keys, IssuerAddress addre
                 throw ApiException.invalid("a public client has no secret");
             }
             if (keepSeconds == 0) {
-                renew(draft, client, draft.before().standingOf(client.id()).disabled());
+                renew(draft, client, draft.before().validityOf(client.id()).disabled());
             }
             return withNewSecret(draft, client, StoredDigest.read(keys.lease().rows().secret(Secret.CLIENT, client.id())).stream()
                     .limit(keepSeconds == 0 ? 0 : 1).map(former -> new StoredDigest(former.digest(), endMillis)).toList());
@@ -110,7 +110,7 @@ public record ClientRoutes(Management management, Keys keys, IssuerAddress addre
                     resources(Objects.requireNonNullElse(change.resources(), old.resources())), old.createdAtMillis(),
                     change.allowedGroups() == null ? old.allowedGroups()
                             : allowedGroups(change.allowedGroups(), draft.before())));
-            if (change.disabled() != null && change.disabled() != draft.before().standingOf(client.id()).disabled()) {
+            if (change.disabled() != null && change.disabled() != draft.before().validityOf(client.id()).disabled()) {
                 renew(draft, client, change.disabled());
             }
             return shown(draft.after(), client);
@@ -118,7 +118,7 @@ public record ClientRoutes(Management management, Keys keys, IssuerAddress addre
     }
 
     private void renew(Draft draft, Client client, boolean disabled) {
-        draft.put(draft.before().standingOf(client.id()).renewed(disabled, keys.randoms().number(), keys.clock().epochMillis()));
+        draft.put(draft.before().validityOf(client.id()).renewed(disabled, keys.randoms().number(), keys.clock().epochMillis()));
     }
 
     /** A name that is mistyped would shut everybody out, so local groups and providers must exist. */
@@ -155,7 +155,7 @@ public record ClientRoutes(Management management, Keys keys, IssuerAddress addre
 
     private static IssuerApi.Client shown(Directory directory, Client client) {
         return new IssuerApi.Client(client.name(), client.id(), client.confidential() ? "confidential" : "public",
-                directory.standingOf(client.id()).disabled() ? "disabled" : "active", client.redirectUris(), client.resources(),
+                directory.validityOf(client.id()).disabled() ? "disabled" : "active", client.redirectUris(), client.resources(),
                 directory.groupsOf(client.id()).stream().map(Group::name).sorted().toList(), client.createdAtMillis(),
                 client.allowedGroups().isEmpty() ? null : client.allowedGroups());
     }

@@ -62,6 +62,6 @@ record Lookups(Directory directory) {
         }
         Principal found = new Principals(directory).of(fact.id()).orElseThrow();
         return new UserApi.Principal(found.text(), found.id(), found.displayName(), found.mail(),
-                directory.standingOf(found.id()).disabled(), found.groups());
+                directory.validityOf(found.id()).disabled(), found.groups());
     }
 }

@@ -17,10 +17,10 @@ public final class Management {
     /** The server of the management API limits its requests too. */
     private static final int MAX_AT_ONCE = 1_024;
 
-    private final IdentityExecutor work = new IdentityExecutor("requests of identities", MAX_AT_ONCE);
+    private final IdentityExecutor executor = new IdentityExecutor("requests of identities", MAX_AT_ONCE);
 
     public <T> CompletionStage<T> run(Supplier<T> blocking) {
-        return work.start(blocking).exceptionally(failure -> {
+        return executor.start(blocking).exceptionally(failure -> {
             throw switch (Failures.cause(failure)) {
                 case ApiException known -> known;
                 case ProviderException away -> new ApiException(400, "ProviderUnusable", away.getMessage());

@@ -48,7 +48,7 @@ public record UserRoutes(Management management, Holders holders, Credentials cre
         management.serve(routes, UserApi.RESET_USER, this::reset);
         management.serve(routes, UserApi.SIGN_OUT_USER, (request, call) -> lease().change(draft -> {
             User user = draft.before().require(User.class, request.name());
-            renew(draft, user, draft.before().standingOf(user.id()).disabled());
+            renew(draft, user, draft.before().validityOf(user.id()).disabled());
             return shown(draft.before(), user);
         }));
         management.serve(routes, UserApi.REMOVE_USER, (request, call) -> lease().change(draft -> {
@@ -113,7 +113,7 @@ public record UserRoutes(Management management, Holders holders, Credentials cre
         if (Urls.secure(address.url()).isEmpty()) {
             warnings.add("the issuer's address is plain HTTP, so passwords travel in clear; set lazuli.tls.identity = required");
         }
-        if (draft.before().standingOf(user.id()).disabled()) {
+        if (draft.before().validityOf(user.id()).disabled()) {
             warnings.add("the user is disabled, and cannot sign in until that changes");
         }
         return new UserApi.Invited(shown(draft.after(), user), link, withLink ? endMillis : null, warnings);
@@ -144,7 +144,7 @@ public record UserRoutes(Management management, Holders holders, Credentials cre
                 draft.put(new Factors(local(user, "a second factor").id(), factors.password(), factors.totp(),
                         change.requireTotp()));
             }
-            boolean wasDisabled = draft.before().standingOf(user.id()).disabled();
+            boolean wasDisabled = draft.before().validityOf(user.id()).disabled();
             boolean disabled = Objects.requireNonNullElse(change.disabled(), wasDisabled);
             // Sessions that were begun without a second factor end when one is required.
             boolean lacksFactor = Boolean.TRUE.equals(change.requireTotp()) && !factors.totp() && !factors.totpRequired();
@@ -156,7 +156,7 @@ public record UserRoutes(Management management, Holders holders, Credentials cre
     }
 
     private void renew(Draft draft, User user, boolean disabled) {
-        draft.put(draft.before().standingOf(user.id()).renewed(disabled, randoms().number(), nowMillis()));
+        draft.put(draft.before().validityOf(user.id()).renewed(disabled, randoms().number(), nowMillis()));
     }
 
     private static User local(User user, String what) {
@@ -176,7 +176,7 @@ public record UserRoutes(Management management, Holders holders, Credentials cre
 
     private static UserApi.User shown(Directory directory, User user) {
         Factors factors = directory.factorsOf(user.id());
-        String state = directory.standingOf(user.id()).disabled() ? "disabled"
+        String state = directory.validityOf(user.id()).disabled() ? "disabled"
                 : factors.password() || !user.provider().equals(Principal.LOCAL) ? "active" : "invited";
         return new UserApi.User(user.name(), user.id(), user.displayName(), user.mail(), user.provider(), state,
                 factors.totp() ? "on" : factors.totpRequired() ? "required" : "off",

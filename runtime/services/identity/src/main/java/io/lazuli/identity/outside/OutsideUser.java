@@ -109,18 +109,18 @@ public record OutsideUser(Provider provider, String subject, String displayName,
 
     /** Makes or updates the user. The groups that are stored stay, and keep their age. */
     SessionValidity storeWithoutGroups(Draft draft, Randoms randoms, long nowMillis) {
-        SessionValidity standing = enter(draft, randoms, nowMillis);
+        SessionValidity validity = enter(draft, randoms, nowMillis);
         draft.put(asUser(draft.before().find(User.class, id()).map(User::createdAtMillis).orElse(nowMillis)));
-        return standing;
+        return validity;
     }
 
     /** Makes or updates the user, with its groups. */
     public SessionValidity store(Draft draft, Randoms randoms, long nowMillis) {
-        SessionValidity standing = storeWithoutGroups(draft, randoms, nowMillis);
+        SessionValidity validity = storeWithoutGroups(draft, randoms, nowMillis);
         draft.put(draft.before().find(Asserted.class, id())
                 .filter(known -> known.groups().equals(groups) && Math.abs(nowMillis - known.atMillis()) < RENEW_MILLIS)
                 .orElseGet(() -> new Asserted(id(), groups, nowMillis)));
-        return standing;
+        return validity;
     }
 
     /** For a token of the provider, which may be old and may lack claims. It replaces nothing that is newer. */
@@ -144,7 +144,7 @@ public record OutsideUser(Provider provider, String subject, String displayName,
             throw IdentityException.refused("the provider '" + provider.name() + "' was removed");
         }
         if (directory.find(User.class, id()).isPresent()) {
-            return directory.standingOf(id());
+            return directory.validityOf(id());
         }
         List<User> outside = directory.all(User.class).filter(user -> !user.provider().equals(Principal.LOCAL)).toList();
         if (outside.size() >= MAX_STORED) {
@@ -159,7 +159,7 @@ public record OutsideUser(Provider provider, String subject, String displayName,
     }
 
     private static boolean isDispensable(Directory directory, String id) {
-        return !directory.standingOf(id).disabled() && directory.groupsOf(id).isEmpty()
+        return !directory.validityOf(id).disabled() && directory.groupsOf(id).isEmpty()
                 && directory.grantsOf(id).findAny().isEmpty();
     }
 }

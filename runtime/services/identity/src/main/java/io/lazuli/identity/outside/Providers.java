@@ -63,7 +63,7 @@ public final class Providers implements BearerTokens.Outside {
     private final SignInGroups groupsOfRoles;
     private final Randoms randoms;
     private final Clock clock;
-    private final IdentityExecutor work = new IdentityExecutor("checks of outside tokens", MAX_CHECKS);
+    private final IdentityExecutor executor = new IdentityExecutor("checks of outside tokens", MAX_CHECKS);
     private final Map<String, Fetch> fetches = new ConcurrentHashMap<>();
 
     public Providers(Keys keys, ProviderCalls calls, SignInGroups groupsOfRoles) {
@@ -79,7 +79,7 @@ public final class Providers implements BearerTokens.Outside {
         return lease.decide(snapshot -> snapshot.directory().all(Provider.class)
                 .filter(provider -> provider.acceptTokens() && provider.issuer().equals(unverified.getIssuer())).findAny()
                 .orElseThrow(() -> IdentityException.refused("the token is signed by no issuer that this cloud trusts")))
-                .thenCompose(provider -> work.run(() -> {
+                .thenCompose(provider -> executor.run(() -> {
                     JWTClaimsSet claims = checked(provider, token);
                     OutsideUser user = withinLimit(OutsideUser.of(provider, claims));
                     long issuedAtMillis = claims.getIssueTime() == null ? 0 : claims.getIssueTime().getTime();
@@ -95,8 +95,8 @@ public final class Providers implements BearerTokens.Outside {
         directory.find(Provider.class, user.provider().id()).filter(Provider::acceptTokens)
                 .orElseThrow(() -> IdentityException.refused("the token's issuer is not trusted any more"))
                 .requireAdmitted(addressed.mail(), addressed.mailVerified());
-        SessionValidity standing = directory.standingOf(user.id());
-        if (standing.disabled() || issuedAtMillis < Math.max(standing.epochAtMillis(), user.removedAtMillis(directory))) {
+        SessionValidity validity = directory.validityOf(user.id());
+        if (validity.disabled() || issuedAtMillis < Math.max(validity.epochAtMillis(), user.removedAtMillis(directory))) {
             throw IdentityException.refused("this user is disabled, or was signed out or removed");
         }
         return new Principals(directory).of(addressed.asUser(0), user.groups());
@@ -131,10 +131,10 @@ public final class Providers implements BearerTokens.Outside {
             provider.requireAdmitted(user.mail(), user.mailVerified());
         }
         long nowMillis = clock.epochMillis();
-        SessionValidity standing = lease.change(draft -> complete.isEmpty() && user.groups().isEmpty()
+        SessionValidity validity = lease.change(draft -> complete.isEmpty() && user.groups().isEmpty()
                 ? user.storeWithoutGroups(draft, randoms, nowMillis) : user.store(draft, randoms, nowMillis));
         provider.requireAdmitted(user.mail(), user.mailVerified());
-        return Session.begin(standing, nowMillis, randoms.number(), List.of("fed"));
+        return Session.begin(validity, nowMillis, randoms.number(), List.of("fed"));
     }
 
     /** It is empty if the endpoint fails. The id token has proved who it is, so the sign-in goes on. */

@@ -79,13 +79,13 @@ public final class NodeIdentity implements Service {
         Projects projects = node.require(Projects.class);
         DirectoryLease lease = new DirectoryLease(new DirectoryRows(node.rows(), keyring), node.clock());
         Keys keys = new Keys(lease, new Randoms(new SecureRandom()), node.clock());
-        TokenCipher seals = new TokenCipher(keys);
+        TokenCipher cipher = new TokenCipher(keys);
         Tickets tickets = new Tickets(node.rows(), node.clock());
         ProviderCalls calls = new ProviderCalls(node.require(OutsideClient.class).trust());
         node.own(calls::close);
         Providers providers = new Providers(keys, calls, () -> node.require(SignInGroups.class).ofAllRoles());
-        BearerTokens tokens = new BearerTokens(seals, address, providers);
-        SiteSignIn sites = new SiteSignIn(seals, address);
+        BearerTokens tokens = new BearerTokens(cipher, address, providers);
+        SiteSignIn sites = new SiteSignIn(cipher, address);
         Workloads workloads = new Workloads(keys, address, node.require(LivingDeployments.class), projects);
         Credentials credentials = new Credentials(keys, tickets, new Passwords(keys.randoms()));
         Management management = new Management();
@@ -103,7 +103,7 @@ public final class NodeIdentity implements Service {
         node.provide(IdentityGrants.class, grants);
         node.provide(ProjectData.class, grants);
         node.provide(Issuer.class, new Issuer(address, node.place().cloudName(), settings.cookieSuffix(node.place().cloudName()),
-                seals, tokens, sites, credentials, providers, trail));
+                cipher, tokens, sites, credentials, providers, trail));
         node.backup(ItemKind.IDENTITY, new DirectoryTransfer(lease, keyring, node.rows(), projects, workloads));
         node.routes(routes -> {
             new UserRoutes(management, holders, credentials, address).addTo(routes);
@@ -115,11 +115,11 @@ public final class NodeIdentity implements Service {
                     node.require(DriveAddress.class), node.formatLevel()).addTo(routes);
         });
 
-        IdentityMaintenance upkeep = new IdentityMaintenance(keys, tickets, workloads, providers, projects, keyring, settings.keyLifetimeMillis());
-        node.repeat(new Periodic.OnLeader("identity-owners", OWNERS_INTERVAL, FormatLevel.IDENTITIES, upkeep::followOwners));
-        node.repeat(new Periodic.OnLeader("identity-tidy", TIDY_INTERVAL, FormatLevel.IDENTITIES, upkeep::tidy));
+        IdentityMaintenance maintenance = new IdentityMaintenance(keys, tickets, workloads, providers, projects, keyring, settings.keyLifetimeMillis());
+        node.repeat(new Periodic.OnLeader("identity-owners", OWNERS_INTERVAL, FormatLevel.IDENTITIES, maintenance::followOwners));
+        node.repeat(new Periodic.OnLeader("identity-tidy", TIDY_INTERVAL, FormatLevel.IDENTITIES, maintenance::tidy));
         node.repeat(new Periodic.OnLeader(
-                "identity-providers", PROVIDERS_INTERVAL, FormatLevel.IDENTITIES, upkeep::refreshProviders));
+                "identity-providers", PROVIDERS_INTERVAL, FormatLevel.IDENTITIES, maintenance::refreshProviders));
         node.metrics("identity", samples -> {
             trail.addTo(samples);
             deviceChecks.addTo(samples);

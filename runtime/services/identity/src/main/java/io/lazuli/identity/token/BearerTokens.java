@@ -39,18 +39,18 @@ public final class BearerTokens implements Authenticator {
 
     private record Parsed(SignedJWT token, JWTClaimsSet claims) {}
 
-    private final TokenCipher seals;
+    private final TokenCipher cipher;
     private final IssuerAddress address;
     private final Outside outside;
     private final Clock clock;
-    private final IdentityExecutor work = new IdentityExecutor("checks of tokens", MAX_CHECKS);
+    private final IdentityExecutor executor = new IdentityExecutor("checks of tokens", MAX_CHECKS);
     private final ClearingCache<Genuine> genuine = new ClearingCache<>(MAX_CACHED_CHARACTERS);
 
-    public BearerTokens(TokenCipher seals, IssuerAddress address, Outside outside) {
-        this.seals = seals;
+    public BearerTokens(TokenCipher cipher, IssuerAddress address, Outside outside) {
+        this.cipher = cipher;
         this.address = address;
         this.outside = outside;
-        this.clock = seals.keys().clock();
+        this.clock = cipher.keys().clock();
     }
 
     @Override
@@ -58,7 +58,7 @@ public final class BearerTokens implements Authenticator {
         if (genuine.get(token) instanceof Genuine known) {
             return admit(known, audiences);
         }
-        return work.run(() -> check(token)).thenCompose(checked -> checked)
+        return executor.run(() -> check(token)).thenCompose(checked -> checked)
                 .thenCompose(checked -> admit(genuine.put(token, checked, token.length()), audiences));
     }
 
@@ -79,7 +79,7 @@ public final class BearerTokens implements Authenticator {
         JWTClaimsSet claims = parsed.claims();
         Set<String> audiences =
                 claims.getAudience().stream().filter(Objects::nonNull).map(Claims::audience).collect(Collectors.toSet());
-        CompletableFuture<Login> login = seals.find(parsed.token().getHeader().getKeyID()).isEmpty()
+        CompletableFuture<Login> login = cipher.find(parsed.token().getHeader().getKeyID()).isEmpty()
                 ? outside.verify(parsed.token(), claims)
                 : CompletableFuture.completedFuture(loginOf(own(parsed, Claims.Use.ACCESS)));
         return login.thenApply(found -> new Genuine(audiences, login, found.expiresAtMillis()));
@@ -90,7 +90,7 @@ public final class BearerTokens implements Authenticator {
         if (issuedAtMillis > clock.epochMillis() + Claims.MAX_SKEW_MILLIS) {
             throw IdentityException.refused("the token is not valid yet");
         }
-        return LeasedLogin.of(seals.keys().lease(), own.token().getHeader().getKeyID(), Claims.sessionOf(own.claims()),
+        return LeasedLogin.of(cipher.keys().lease(), own.token().getHeader().getKeyID(), Claims.sessionOf(own.claims()),
                 Revoked.idOf(own.claims().getSubject(), own.token().serialize()), issuedAtMillis,
                 own.claims().getExpirationTime().getTime());
     }
@@ -119,7 +119,7 @@ public final class BearerTokens implements Authenticator {
     }
 
     private Parsed own(Parsed parsed, Claims.Use use) {
-        if (seals.find(parsed.token().getHeader().getKeyID()).filter(key -> hasSigned(key, parsed.token())).isEmpty()) {
+        if (cipher.find(parsed.token().getHeader().getKeyID()).filter(key -> hasSigned(key, parsed.token())).isEmpty()) {
             throw IdentityException.refused("the signature of the token is wrong");
         }
         if (!address.isIssuer(parsed.claims().getIssuer()) || !address.tenant().equals(parsed.claims().getClaim("tid"))) {
@@ -159,7 +159,7 @@ public final class BearerTokens implements Authenticator {
 
     @Override
     public CompletableFuture<Principal> active(String principalId, long sinceMillis) {
-        return seals.keys().lease().decide(snapshot -> snapshot.activeSince(principalId, sinceMillis));
+        return cipher.keys().lease().decide(snapshot -> snapshot.activeSince(principalId, sinceMillis));
     }
 
     @Override

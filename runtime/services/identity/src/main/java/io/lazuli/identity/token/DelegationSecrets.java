@@ -32,7 +32,7 @@ public final class DelegationSecrets implements Delegations {
     private final Keys keys;
     private final DirectoryLease lease;
     private final Projects projects;
-    private final IdentityExecutor work = new IdentityExecutor("requests for delegation keys", MAX_AT_ONCE);
+    private final IdentityExecutor executor = new IdentityExecutor("requests for delegation keys", MAX_AT_ONCE);
     private final ClearingCache<Derived> derived = new ClearingCache<>(MAX_CACHED_CHARACTERS);
 
     public DelegationSecrets(Keys keys, Projects projects) {
@@ -44,7 +44,7 @@ public final class DelegationSecrets implements Delegations {
     @Override
     public CompletableFuture<Delegation> begin(String account, Login owner) {
         LeasedLogin login = (LeasedLogin) owner;
-        return work.run(() -> {
+        return executor.run(() -> {
             // The login must count in the very snapshot that gives the epoch. Else a key could outlast a reset.
             Snapshot snapshot = prepared(account, login.enrolment());
             return in(snapshot, account, login.in(snapshot).id());
@@ -53,7 +53,7 @@ public final class DelegationSecrets implements Delegations {
 
     @Override
     public CompletableFuture<Delegation> beginLink(String account, String makerId, long issuedAtMillis) {
-        return work.run(() -> {
+        return executor.run(() -> {
             Snapshot snapshot = prepared(account, draft -> { });
             return in(snapshot, account, makerId.equals(Principal.PLATFORM_ID) ? makerId
                     : withVersion(snapshot.activeSince(makerId, issuedAtMillis).id(), LINK_VERSION));
@@ -95,7 +95,7 @@ public final class DelegationSecrets implements Delegations {
         Principal owner = ownerId.equals(Principal.PLATFORM_ID) ? Principal.platform(account)
                 : ofLink ? linkOwner(ownerId, snapshot.active(principalId), salt) : snapshot.active(ownerId);
         SigningKey secret = new SigningKey(snapshot.keys().getLast()
-                .derive("delegation " + name + " " + salt.value() + " " + directory.standingOf(principalId).epoch()));
+                .derive("delegation " + name + " " + salt.value() + " " + directory.validityOf(principalId).epoch()));
         // Callers may compare secrets by identity.
         if (derived.get(name) instanceof Derived before && before.delegation().secret().matches("", secret.sign(""))) {
             secret = before.delegation().secret();

@@ -21,12 +21,12 @@ public final class IdentityExecutor {
     private static final Logger LOG = LoggerFactory.getLogger(IdentityExecutor.class);
 
     private final String what;
-    private final Semaphore places;
+    private final Semaphore permits;
 
     /** @param what in the plural, such as {@code checks of tokens} */
     public IdentityExecutor(String what, int maxAtOnce) {
         this.what = what;
-        this.places = new Semaphore(maxAtOnce);
+        this.permits = new Semaphore(maxAtOnce);
     }
 
     /** Fails with an {@link IdentityException}, after 10 s at the latest. */
@@ -38,14 +38,14 @@ public final class IdentityExecutor {
 
     /** Fails with what the work throws, or with an {@link IdentityException} if no permit is free. */
     public <T> CompletableFuture<T> start(Supplier<T> work) {
-        if (!places.tryAcquire()) {
+        if (!permits.tryAcquire()) {
             return CompletableFuture.failedFuture(IdentityException.unavailable("this node has too many " + what + " under way"));
         }
         return CompletableFuture.supplyAsync(() -> {
             try {
                 return work.get();
             } finally {
-                places.release();
+                permits.release();
             }
         }, Thread::startVirtualThread);
     }

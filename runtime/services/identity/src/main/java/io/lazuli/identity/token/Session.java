@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * @param number tells it from the principal's other sessions; later ones have higher numbers
  * @param methods how the person has signed in, as the claim {@code amr} says it
  * @param clientId of the registered client that acts for the person; empty for none
- * @param clientEpoch of that client's standing
+ * @param clientEpoch of that client's session validity
  */
 public record Session(String subjectId, long epoch, long number, long beganAtMillis, List<String> methods, String clientId,
         long clientEpoch) {
@@ -30,15 +30,15 @@ public record Session(String subjectId, long epoch, long number, long beganAtMil
         return new Session(subjectId, epoch, number, beganAtMillis, methods, client.id(), client.epoch());
     }
 
-    public static Session begin(SessionValidity standing, long nowMillis, long random, List<String> methods) {
-        long number = Math.max(nowMillis * NUMBERS_PER_MILLI, standing.endedUpTo() + 1)
+    public static Session begin(SessionValidity validity, long nowMillis, long random, List<String> methods) {
+        long number = Math.max(nowMillis * NUMBERS_PER_MILLI, validity.endedUpTo() + 1)
                 + Math.floorMod(random, NUMBERS_PER_MILLI);
-        return new Session(standing.id(), standing.epoch(), number, nowMillis, methods);
+        return new Session(validity.id(), validity.epoch(), number, nowMillis, methods);
     }
 
     /** That of a client or a deployment, which nobody signs out of. */
-    public static Session ofProgram(SessionValidity standing, long nowMillis) {
-        return new Session(standing.id(), standing.epoch(), Long.MAX_VALUE, nowMillis, List.of());
+    public static Session ofProgram(SessionValidity validity, long nowMillis) {
+        return new Session(validity.id(), validity.epoch(), Long.MAX_VALUE, nowMillis, List.of());
     }
 
     public long endMillis() {

@@ -43,20 +43,20 @@ public final class SiteSignIn implements BrowserSignIn {
 
     private record Signed(Principal principal, List<OpenKey> keys, long atMillis, CompletableFuture<String> text) {}
 
-    private final TokenCipher seals;
+    private final TokenCipher cipher;
     private final IssuerAddress address;
     private final DirectoryLease lease;
     private final Clock clock;
-    private final IdentityExecutor work = new IdentityExecutor("checks of cookies", MAX_AT_ONCE);
+    private final IdentityExecutor executor = new IdentityExecutor("checks of cookies", MAX_AT_ONCE);
     private final IdentityExecutor beginning = new IdentityExecutor("sign-ins", MAX_BEGINNING);
     private final ClearingCache<Resumed> cookies = new ClearingCache<>(MAX_CACHED_CHARACTERS);
     private final ClearingCache<Signed> assertions = new ClearingCache<>(MAX_CACHED_CHARACTERS);
 
-    public SiteSignIn(TokenCipher seals, IssuerAddress address) {
-        this.seals = seals;
+    public SiteSignIn(TokenCipher cipher, IssuerAddress address) {
+        this.cipher = cipher;
         this.address = address;
-        this.lease = seals.keys().lease();
-        this.clock = seals.keys().clock();
+        this.lease = cipher.keys().lease();
+        this.clock = cipher.keys().clock();
     }
 
     @Override
@@ -65,24 +65,24 @@ public final class SiteSignIn implements BrowserSignIn {
         Request bound = new Request(request.site(), request.callbackPath(), Randoms.digest(request.binding()), returnTo,
                 IdentityNames.cleaned(request.provider()), request.askAgain());
         return beginning.run(() ->
-                address.url() + PATH + "?request=" + seals.seal(new SiteRequest(bound, clock.epochMillis() + REQUEST_MILLIS)));
+                address.url() + PATH + "?request=" + cipher.seal(new SiteRequest(bound, clock.epochMillis() + REQUEST_MILLIS)));
     }
 
     /** Where the issuer sends a browser that has signed in. It blocks. */
     public String answer(Request request, Session session) {
         return request.site().origin() + request.callbackPath() + (request.callbackPath().contains("?") ? "&" : "?") + "code="
-                + seals.seal(new SiteCode(request, session, clock.epochMillis() + CODE_MILLIS));
+                + cipher.seal(new SiteCode(request, session, clock.epochMillis() + CODE_MILLIS));
     }
 
     @Override
     public CompletableFuture<Arrival> finish(Site site, String code, String binding) {
-        return work.run(() -> {
-            SiteCode opened = seals.open(SiteCode.class, code)
+        return executor.run(() -> {
+            SiteCode opened = cipher.open(SiteCode.class, code)
                     .orElseThrow(() -> IdentityException.refused("this sign-in has expired; begin it again"));
             if (!opened.request().site().equals(site) || !Randoms.same(opened.request().binding(), Randoms.digest(binding))) {
                 throw IdentityException.refused("this sign-in was begun in another browser or for another address");
             }
-            String cookie = seals.seal(new SiteCookie(digest(site), opened.session(), opened.session().endMillis()));
+            String cookie = cipher.seal(new SiteCookie(digest(site), opened.session(), opened.session().endMillis()));
             return new Arrival(cookie, opened.request().returnTo(), check(site, cookie));
         });
     }
@@ -93,11 +93,11 @@ public final class SiteSignIn implements BrowserSignIn {
                 && known.expiresAtMillis() > clock.epochMillis()) {
             return known.login();
         }
-        return work.run(() -> check(site, cookie));
+        return executor.run(() -> check(site, cookie));
     }
 
     private Login check(Site site, String cookie) {
-        TokenCipher.Opened<SiteCookie> opened = seals.openWithKey(SiteCookie.class, cookie)
+        TokenCipher.Opened<SiteCookie> opened = cipher.openWithKey(SiteCookie.class, cookie)
                 .filter(any -> any.value().site().equals(digest(site)))
                 .orElseThrow(() -> IdentityException.refused("this session has ended; sign in again"));
         Session session = opened.value().session();
@@ -112,7 +112,7 @@ public final class SiteSignIn implements BrowserSignIn {
 
     @Override
     public CompletableFuture<Void> signOut(Login login) {
-        return work.run(() -> {
+        return executor.run(() -> {
             ((LeasedLogin) login).session().ifPresent(this::end);
             return null;
         });
@@ -121,8 +121,8 @@ public final class SiteSignIn implements BrowserSignIn {
     /** Ends a session for good. It blocks. */
     public void end(Session session) {
         lease.apply(draft -> draft.before().find(User.class, session.subjectId())
-                .map(user -> draft.before().standingOf(user.id())).filter(standing -> standing.epoch() == session.epoch())
-                .ifPresent(standing -> draft.put(standing.ending(session.number()))));
+                .map(user -> draft.before().validityOf(user.id())).filter(validity -> validity.epoch() == session.epoch())
+                .ifPresent(validity -> draft.put(validity.ending(session.number()))));
     }
 
     @Override
@@ -134,7 +134,7 @@ public final class SiteSignIn implements BrowserSignIn {
                 && Math.abs(nowMillis - known.atMillis()) < ASSERTION_MILLIS / 5 && !known.text().isCompletedExceptionally()) {
             return known.text();
         }
-        CompletableFuture<String> text = work.run(() -> seals.keys().signer().sign(Claims.issued(
+        CompletableFuture<String> text = executor.run(() -> cipher.keys().signer().sign(Claims.issued(
                 Claims.of(principal, address.tenant()), Claims.Use.ASSERTION, address.issuer(),
                 audience.replace(Audiences.ofDeployment(""), Audiences.ASSERTION_PREFIX), nowMillis, nowMillis + ASSERTION_MILLIS)
                 .build()));

@@ -54,7 +54,7 @@ public final class Snapshot {
         if (principal == null) {
             throw IdentityException.refused("this identity does not exist any more");
         }
-        if (directory.standingOf(id).disabled()) {
+        if (directory.validityOf(id).disabled()) {
             throw IdentityException.refused(principal.text() + " is disabled");
         }
         if (principal.isOutside()) {
@@ -87,7 +87,7 @@ public final class Snapshot {
     /** @throws IdentityException also if all its sessions were ended after that date */
     Principal activeSince(String id, long sinceMillis) {
         Principal principal = active(id);
-        if (sinceMillis < directory.standingOf(id).epochAtMillis()) {
+        if (sinceMillis < directory.validityOf(id).epochAtMillis()) {
             throw IdentityException.refused("all that " + principal.text() + " had got until then was ended");
         }
         return principal;
@@ -96,8 +96,8 @@ public final class Snapshot {
     /** @throws IdentityException if the session has ended, or its principal is unknown or disabled */
     public Principal active(Session session) {
         Principal principal = active(session.subjectId());
-        SessionValidity standing = directory.standingOf(session.subjectId());
-        if (standing.epoch() != session.epoch() || standing.hasEnded(session.number())) {
+        SessionValidity validity = directory.validityOf(session.subjectId());
+        if (validity.epoch() != session.epoch() || validity.hasEnded(session.number())) {
             throw IdentityException.refused("this session has ended; sign in again");
         }
         if (!session.clientId().isEmpty() && directory.find(SessionValidity.class, session.clientId())

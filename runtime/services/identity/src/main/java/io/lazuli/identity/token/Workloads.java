@@ -38,7 +38,7 @@ public final class Workloads implements ManagedIdentities {
     private final IssuerAddress address;
     private final LivingDeployments deployments;
     private final Projects projects;
-    private final IdentityExecutor work = new IdentityExecutor("requests of managed identities", MAX_AT_ONCE);
+    private final IdentityExecutor executor = new IdentityExecutor("requests of managed identities", MAX_AT_ONCE);
     private final ClearingCache<Issued> tokens = new ClearingCache<>(MAX_CACHED_CHARACTERS);
 
     public Workloads(Keys keys, IssuerAddress address, LivingDeployments deployments, Projects projects) {
@@ -51,7 +51,7 @@ public final class Workloads implements ManagedIdentities {
 
     @Override
     public CompletableFuture<Token> token(Holder holder, String resource) {
-        return work.run(() -> {
+        return executor.run(() -> {
             if (resource.isBlank() || resource.length() > MAX_RESOURCE_LENGTH) {
                 throw IdentityException.refused("a resource has 1 to " + MAX_RESOURCE_LENGTH + " characters");
             }
@@ -81,7 +81,7 @@ public final class Workloads implements ManagedIdentities {
 
     @Override
     public CompletableFuture<String> roleSecret(Holder holder) {
-        return work.run(() -> {
+        return executor.run(() -> {
             Workload own = of(holder);
             Snapshot founded = keys.founded();
             // An instance that starts just after a roll must not get the former secret.
@@ -126,7 +126,7 @@ public final class Workloads implements ManagedIdentities {
 
     @Override
     public CompletableFuture<Void> remove(String deployment, long createdAtMillis) {
-        return work.run(() -> {
+        return executor.run(() -> {
             lease.apply(draft -> draft.before().named(Workload.class, deployment)
                     .filter(own -> own.createdAtMillis() == createdAtMillis).ifPresent(own -> draft.deleteAll(own.id())));
             return null;

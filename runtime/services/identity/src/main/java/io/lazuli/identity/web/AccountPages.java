@@ -62,7 +62,7 @@ record AccountPages(Issuer issuer, Authorizations visits) {
         Optional<Session> hinted = hint.map(Claims::sessionOf);
         if (person.isPresent() && hinted.filter(session -> session.subjectId().equals(person.get().user().id())
                 && session.number() == person.get().session().number()).isEmpty()) {
-            String farewell = issuer.seals().seal(new Farewell(url, issuer.clock().epochMillis() + Flow.LIFETIME_MILLIS));
+            String farewell = issuer.cipher().seal(new Farewell(url, issuer.clock().epochMillis() + Flow.LIFETIME_MILLIS));
             String whom = browser.signedIn().map(proven -> Authorizations.nameOf(proven.user())).orElse("you");
             return visits.page("Sign out?").text("This signs " + whom + " out of all applications here.")
                     .ownForm(SIGN_OUT, browser, Map.of("farewell", farewell))
@@ -74,7 +74,7 @@ record AccountPages(Issuer issuer, Authorizations visits) {
 
     WebReply signOut(Browser browser) {
         return signOut(browser, browser.namedByCookie(),
-                issuer.seals().open(Farewell.class, browser.request().get("farewell")).map(Farewell::url).orElse(""));
+                issuer.cipher().open(Farewell.class, browser.request().get("farewell")).map(Farewell::url).orElse(""));
     }
 
     private WebReply signOut(Browser browser, Optional<Browser.SignedIn> person, String url) {

@@ -92,7 +92,7 @@ final class Authorizations {
         if (browser.request().get("request").isEmpty()) {
             return WebReply.redirect(ACCOUNT);
         }
-        BrowserSignIn.Request asked = issuer.seals().open(SiteSignIn.SiteRequest.class, browser.request().get("request"))
+        BrowserSignIn.Request asked = issuer.cipher().open(SiteSignIn.SiteRequest.class, browser.request().get("request"))
                 .orElseThrow(Authorizations::expired).request();
         Flow flow = Flow.of(asked, nowMillis());
         return browser.signedIn().filter(known -> !asked.askAgain()
@@ -130,7 +130,7 @@ final class Authorizations {
         Session own = person.session();
         // It outlasts the browser's sign-out. It begins when the person has last proved who they are.
         Session ofDevice = new Session(own.subjectId(), own.epoch(), Session.begin(
-                issuer.lease().now().directory().standingOf(own.subjectId()), nowMillis(), issuer.randoms().number(), List.of())
+                issuer.lease().now().directory().validityOf(own.subjectId()), nowMillis(), issuer.randoms().number(), List.of())
                 .number(), own.beganAtMillis(), Stream.concat(own.methods().stream(), Stream.of(BY_DEVICE)).toList());
         if (!issuer.devices().decide(flow.deviceCode(), Optional.of(ofDevice).filter(any -> agreed))) {
             throw expired();
@@ -146,12 +146,12 @@ final class Authorizations {
     /** Shows the sign-in page, or goes straight to the provider that is named. */
     WebReply ask(Browser browser, Flow flow, String provider, String userName) {
         return Blocking.await(issuer.lease().newest()).directory().named(Provider.class, provider)
-                .map(outside -> WebReply.redirect(OutsideSignIn.linkTo(outside, issuer.seals().seal(flow))))
+                .map(outside -> WebReply.redirect(OutsideSignIn.linkTo(outside, issuer.cipher().seal(flow))))
                 .orElseGet(() -> signInPage(browser, flow, userName, "").reply(200));
     }
 
     Page signInPage(Browser browser, Flow flow, String userName, String problem) {
-        String sealed = issuer.seals().seal(flow);
+        String sealed = issuer.cipher().seal(flow);
         Page page = page("Sign in").text("to continue to " + flow.target()).problem(problem)
                 .ownForm(SiteSignIn.PATH, browser, Map.of("flow", sealed))
                 .field("User name", "username", "username", IdentityNames.cleaned(userName))
@@ -192,7 +192,7 @@ final class Authorizations {
                 return backTo(asking, notAdmitted(browser, person).fields());
             }
             Consent consent = new Consent(asking.clientId(), person.session(), asking.scopes(), asking.nonce());
-            return backTo(asking, Map.of("code", issuer.seals().seal(new TokenEndpoints.AuthorizationCode(
+            return backTo(asking, Map.of("code", issuer.cipher().seal(new TokenEndpoints.AuthorizationCode(
                     issuer.randoms().secret(), consent, asking.redirectUri(), asking.challenge(), nowMillis() + CODE_MILLIS))));
         }
         if (flow.deviceCode().isEmpty()) {
@@ -208,7 +208,7 @@ final class Authorizations {
         return page("Is this your device?").text("You are about to sign in to " + flow.target() + " as " + nameOf(person.user())
                         + ". It has asked from the address " + device.address() + ", and shows this code:")
                 .code(DeviceCodes.shown(flow.deviceCode()))
-                .ownForm(CONFIRM, browser, Map.of("flow", issuer.seals().seal(flow))).submitOrCancel("Sign in")
+                .ownForm(CONFIRM, browser, Map.of("flow", issuer.cipher().seal(flow))).submitOrCancel("Sign in")
                 .hint("Go on only if you have begun this yourself. Whoever has sent you a code would get your rights.")
                 .reply(200);
     }
@@ -230,7 +230,7 @@ final class Authorizations {
     }
 
     Flow flowOf(Browser browser) {
-        return issuer.seals().open(Flow.class, browser.request().get("flow")).orElseThrow(Authorizations::expired);
+        return issuer.cipher().open(Flow.class, browser.request().get("flow")).orElseThrow(Authorizations::expired);
     }
 
     Page page(String title) {

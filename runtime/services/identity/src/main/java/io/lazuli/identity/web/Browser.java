@@ -90,7 +90,7 @@ final class Browser {
     }
 
     private Optional<GuardedCookie> guardedCookie() {
-        return cookie("session").flatMap(text -> issuer.seals().open(GuardedCookie.class, text));
+        return cookie("session").flatMap(text -> issuer.cipher().open(GuardedCookie.class, text));
     }
 
     WebRequest request() {
@@ -133,7 +133,7 @@ final class Browser {
     private Optional<SignedIn> signedIn(Optional<GuardedCookie> guarded) {
         try {
             return guarded.map(GuardedCookie::session)
-                    .or(() -> cookie("session").flatMap(text -> issuer.seals().open(SessionCookie.class, text))
+                    .or(() -> cookie("session").flatMap(text -> issuer.cipher().open(SessionCookie.class, text))
                             .map(SessionCookie::session))
                     .map(session -> new SignedIn(session, issuer.active(session)));
         } catch (IdentityException e) {
@@ -147,8 +147,8 @@ final class Browser {
     void signIn(Session session) {
         Tickets.Ticket cookie = guardsSessions() ? new GuardedCookie(session, Randoms.digest(proof), session.endMillis())
                 : new SessionCookie(session, session.endMillis());
-        set("session", issuer.seals().seal(cookie), Session.LIFETIME_MILLIS);
-        set("known", issuer.seals().seal(new KnownCookie(session.subjectId(), issuer.randoms().guid(),
+        set("session", issuer.cipher().seal(cookie), Session.LIFETIME_MILLIS);
+        set("known", issuer.cipher().seal(new KnownCookie(session.subjectId(), issuer.randoms().guid(),
                 issuer.clock().epochMillis() + Keys.MAX_USE_MILLIS)), Keys.MAX_USE_MILLIS);
     }
 
@@ -158,7 +158,7 @@ final class Browser {
 
     /** Empty unless the user has signed in here before. */
     String idFor(User user) {
-        return cookie("known").flatMap(text -> issuer.seals().open(KnownCookie.class, text))
+        return cookie("known").flatMap(text -> issuer.cipher().open(KnownCookie.class, text))
                 .filter(known -> known.userId().equals(user.id())).map(KnownCookie::browserId).orElse("");
     }
 

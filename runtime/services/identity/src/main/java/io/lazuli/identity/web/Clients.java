@@ -22,8 +22,8 @@ record Clients(DirectoryLease lease, Clock clock) {
     static final Client COMMAND_LINE = new Client(IssuerApi.COMMAND_LINE_CLIENT, IssuerApi.COMMAND_LINE_CLIENT, false, List.of(),
             List.of(Audiences.MANAGEMENT, Audiences.STORAGE, Audiences.WORKFLOWS), 0, List.of());
 
-    /** @param standing as it was before the secret was read */
-    record Known(Client client, SessionValidity standing) {}
+    /** @param validity as it was before the secret was read */
+    record Known(Client client, SessionValidity validity) {}
 
     /** @throws OAuthException if there is none, or if it is disabled */
     Known find(String id) {
@@ -31,8 +31,8 @@ record Clients(DirectoryLease lease, Clock clock) {
             return new Known(COMMAND_LINE, SessionValidity.first(id, 0));
         }
         Directory directory = Blocking.await(lease.newest()).directory();
-        return directory.named(Client.class, id).map(client -> new Known(client, directory.standingOf(client.id())))
-                .filter(known -> !known.standing().disabled())
+        return directory.named(Client.class, id).map(client -> new Known(client, directory.validityOf(client.id())))
+                .filter(known -> !known.validity().disabled())
                 .orElseThrow(() -> unknown("there is no client with this id, or it is disabled"));
     }
 

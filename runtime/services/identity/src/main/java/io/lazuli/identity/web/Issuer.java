@@ -22,11 +22,11 @@ import io.lazuli.security.identity.Principal;
  * @param cloudName which the pages show
  * @param cookieSuffix keeps the cookies of clouds on one host apart
  */
-public record Issuer(IssuerAddress address, String cloudName, String cookieSuffix, TokenCipher seals, BearerTokens tokens,
+public record Issuer(IssuerAddress address, String cloudName, String cookieSuffix, TokenCipher cipher, BearerTokens tokens,
         SiteSignIn sites, Credentials credentials, Providers providers, Trail trail) {
 
     Keys keys() {
-        return seals.keys();
+        return cipher.keys();
     }
 
     DirectoryLease lease() {

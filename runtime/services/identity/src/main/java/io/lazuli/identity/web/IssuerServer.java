@@ -49,7 +49,7 @@ public final class IssuerServer {
     private final TrustedProxies proxies;
     private final ClientAcceptor acceptor;
     private final String owner;
-    private final IdentityExecutor work = new IdentityExecutor("sign-ins", MAX_REQUESTS);
+    private final IdentityExecutor executor = new IdentityExecutor("sign-ins", MAX_REQUESTS);
     private final List<HttpServer> servers = new CopyOnWriteArrayList<>();
     private IssuerRouter router;
 
@@ -130,7 +130,7 @@ public final class IssuerServer {
         WebRequest read = new WebRequest(method, path,
                 WebRequest.parse(post ? body.toString(StandardCharsets.UTF_8) : Objects.requireNonNullElse(request.query(), "")),
                 headers, (https ? "https://" : "http://") + host, proxies.clientOf(request));
-        return Future.fromCompletionStage(work.start(() -> router().handle(read)), vertx.getOrCreateContext());
+        return Future.fromCompletionStage(executor.start(() -> router().handle(read)), vertx.getOrCreateContext());
     }
 
     private Future<Void> fail(HttpServerRequest request, Throwable failure) {

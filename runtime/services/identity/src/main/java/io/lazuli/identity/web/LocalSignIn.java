@@ -57,44 +57,44 @@ final class LocalSignIn {
         String name = request.get("username");
         return judge(browser, () -> credentials.checkPassword(name, request.get("password"), browser::idFor),
                 "the user name or the password is wrong", problem -> visits.signInPage(browser, flow, name, problem),
-                right -> afterPassword(browser, flow, right.user(), right.standing()));
+                right -> afterPassword(browser, flow, right.user(), right.validity()));
     }
 
-    private WebReply afterPassword(Browser browser, Flow flow, User user, SessionValidity standing) {
+    private WebReply afterPassword(Browser browser, Flow flow, User user, SessionValidity validity) {
         Factors factors = issuer.lease().now().directory().factorsOf(user.id());
         if (factors.totp()) {
-            return codePage(browser, codeStep(flow, user, standing, ""), user, "").reply(200);
+            return codePage(browser, codeStep(flow, user, validity, ""), user, "").reply(200);
         }
-        return factors.totpRequired() || flow.task() == Flow.Task.TOTP ? setUpTotp(browser, flow, user, standing)
-                : proven(browser, flow, user, standing, List.of("pwd"));
+        return factors.totpRequired() || flow.task() == Flow.Task.TOTP ? setUpTotp(browser, flow, user, validity)
+                : proven(browser, flow, user, validity, List.of("pwd"));
     }
 
-    private WebReply setUpTotp(Browser browser, Flow flow, User user, SessionValidity standing) {
-        return codePage(browser, codeStep(flow, user, standing, Totp.newSeed(issuer.randoms())), user, "").reply(200);
+    private WebReply setUpTotp(Browser browser, Flow flow, User user, SessionValidity validity) {
+        return codePage(browser, codeStep(flow, user, validity, Totp.newSeed(issuer.randoms())), user, "").reply(200);
     }
 
-    private CodeStep codeStep(Flow flow, User user, SessionValidity standing, String newSeed) {
-        return new CodeStep(flow, user.id(), standing.epoch(), newSeed, nowMillis() + STEP_MILLIS);
+    private CodeStep codeStep(Flow flow, User user, SessionValidity validity, String newSeed) {
+        return new CodeStep(flow, user.id(), validity.epoch(), newSeed, nowMillis() + STEP_MILLIS);
     }
 
     WebReply code(Browser browser) {
-        CodeStep step = issuer.seals().open(CodeStep.class, browser.request().get("step")).orElseThrow(Authorizations::expired);
+        CodeStep step = issuer.cipher().open(CodeStep.class, browser.request().get("step")).orElseThrow(Authorizations::expired);
         User user = userOf(step.userId(), step.epoch());
         Optional<String> newSeed = Optional.of(step.newSeed()).filter(seed -> !seed.isEmpty());
         return judge(browser, () -> credentials.checkCode(user, newSeed, browser.request().get("code")),
                 "this code is wrong, or was used already", problem -> codePage(browser, step, user, problem), right -> {
-                    SessionValidity standing = right.standing();
-                    if (standing.epoch() != step.epoch()) {
+                    SessionValidity validity = right.validity();
+                    if (validity.epoch() != step.epoch()) {
                         throw Authorizations.expired();
                     }
                     if (newSeed.isPresent()) {
-                        standing = credentials.setTotp(user, newSeed.get(), stands(user.id(), step.epoch()))
+                        validity = credentials.setTotp(user, newSeed.get(), stands(user.id(), step.epoch()))
                                 .orElseThrow(Authorizations::expired);
                         issuer.trail().changed(browser.request(), "user/" + user.name(), "second factor set up");
                     } else if (step.flow().task() == Flow.Task.TOTP) {
-                        return setUpTotp(browser, step.flow(), user, standing);
+                        return setUpTotp(browser, step.flow(), user, validity);
                     }
-                    return proven(browser, step.flow(), user, standing, List.of("pwd", "otp"));
+                    return proven(browser, step.flow(), user, validity, List.of("pwd", "otp"));
                 });
     }
 
@@ -107,7 +107,7 @@ final class LocalSignIn {
             page.text("Scan this with an authenticator app, or type the key into it. Then enter the six digits that it shows.")
                     .qrCode(uri).code(step.newSeed().replaceAll("(.{4})(?!$)", "$1 ")).link("Open an app on this device", uri);
         }
-        return page.problem(problem).ownForm(CODE, browser, Map.of("step", issuer.seals().seal(step)))
+        return page.problem(problem).ownForm(CODE, browser, Map.of("step", issuer.cipher().seal(step)))
                 .field("Code", "code", "one-time-code", "").submit("Continue");
     }
 
@@ -119,7 +119,7 @@ final class LocalSignIn {
             case Credentials.Wrong(Optional<User> user) -> refuse(request, user, 401, "WrongSecret", again.apply(whyWrong));
             case Credentials.TooEarly(Optional<User> user, long waitMillis) -> refuse(request, user, 429, "TooManyGuesses",
                     again.apply("there were too many wrong tries; wait " + Math.ceilDiv(waitMillis, 1_000) + " s and try again"));
-            case Credentials.Right right when right.standing().disabled() -> refuse(request, Optional.of(right.user()), 403,
+            case Credentials.Right right when right.validity().disabled() -> refuse(request, Optional.of(right.user()), 403,
                     "Disabled", again.apply("this account is disabled"));
             case Credentials.Right right -> {
                 failures.giveBack(request.client());
@@ -134,20 +134,20 @@ final class LocalSignIn {
         return page.reply(status == 401 ? 403 : status);
     }
 
-    private WebReply proven(Browser browser, Flow flow, User user, SessionValidity standing, List<String> methods) {
+    private WebReply proven(Browser browser, Flow flow, User user, SessionValidity validity, List<String> methods) {
         if (flow.task() != Flow.Task.PASSWORD) {
-            return visits.signIn(browser, flow, Session.begin(standing, nowMillis(), issuer.randoms().number(), methods));
+            return visits.signIn(browser, flow, Session.begin(validity, nowMillis(), issuer.randoms().number(), methods));
         }
-        String step = issuer.seals().seal(new PasswordStep(user.id(), standing.epoch(), methods, nowMillis() + STEP_MILLIS));
+        String step = issuer.cipher().seal(new PasswordStep(user.id(), validity.epoch(), methods, nowMillis() + STEP_MILLIS));
         return passwordPage(browser, user, NEW_PASSWORD, step, "").reply(200);
     }
 
     WebReply changePassword(Browser browser) {
         String token = browser.request().get("token");
-        PasswordStep step = issuer.seals().open(PasswordStep.class, token).orElseThrow(Authorizations::expired);
+        PasswordStep step = issuer.cipher().open(PasswordStep.class, token).orElseThrow(Authorizations::expired);
         User user = userOf(step.userId(), step.epoch());
         return setPassword(browser, user, NEW_PASSWORD, stands(user.id(), step.epoch()),
-                standing -> proven(browser, Flow.ofAccount(Flow.Task.NONE, nowMillis()), user, standing, step.methods()));
+                validity -> proven(browser, Flow.ofAccount(Flow.Task.NONE, nowMillis()), user, validity, step.methods()));
     }
 
     /** Mail scanners open links, so only the form uses it up. */
@@ -159,7 +159,7 @@ final class LocalSignIn {
         User user = invited(browser);
         return setPassword(browser, user, Credentials.LINK_PATH,
                 directory -> credentials.holderOf(browser.request().get("token")).isPresent(),
-                standing -> afterPassword(browser, Flow.ofAccount(Flow.Task.NONE, nowMillis()), user, standing));
+                validity -> afterPassword(browser, Flow.ofAccount(Flow.Task.NONE, nowMillis()), user, validity));
     }
 
     private User invited(Browser browser) {
@@ -181,9 +181,9 @@ final class LocalSignIn {
         if (objection.isPresent()) {
             return passwordPage(browser, user, action, request.get("token"), objection.get()).reply(400);
         }
-        SessionValidity standing = credentials.setPassword(user, request.get("password"), allowed).orElseThrow(Authorizations::expired);
+        SessionValidity validity = credentials.setPassword(user, request.get("password"), allowed).orElseThrow(Authorizations::expired);
         issuer.trail().changed(request, "user/" + user.name(), "password set");
-        return next.apply(standing);
+        return next.apply(validity);
     }
 
     private Page passwordPage(Browser browser, User user, String action, String token, String problem) {
@@ -202,7 +202,7 @@ final class LocalSignIn {
 
     /** A step ends with a reset, and when its user is disabled or removed. */
     private static Predicate<Directory> stands(String userId, long epoch) {
-        return directory -> directory.find(SessionValidity.class, userId).filter(standing -> standing.epoch() == epoch).isPresent();
+        return directory -> directory.find(SessionValidity.class, userId).filter(validity -> validity.epoch() == epoch).isPresent();
     }
 
     private long nowMillis() {

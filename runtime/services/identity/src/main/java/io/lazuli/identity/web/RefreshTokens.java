@@ -15,7 +15,7 @@ import java.util.function.UnaryOperator;
  * Refresh tokens. Each use gives the next of its chain. If an earlier one of a public client comes back, somebody has a copy, and
  * the chain ends. It blocks.
  */
-record RefreshTokens(TokenCipher seals, Tickets tickets) {
+record RefreshTokens(TokenCipher cipher, Tickets tickets) {
 
     static final long MAX_SESSION_MILLIS = TimeUnit.DAYS.toMillis(90);
     /** For so long the token before the newest still works, because an answer may have been lost. */
@@ -41,27 +41,27 @@ record RefreshTokens(TokenCipher seals, Tickets tickets) {
     String begin(String chain, Consent consent, Principal user) {
         long endMillis = endMillis(consent, user);
         tickets.add(Chain.class, chain, new Chain(0, 0, endMillis));
-        return seals.seal(new RefreshToken(chain, 0, consent, endMillis));
+        return cipher.seal(new RefreshToken(chain, 0, consent, endMillis));
     }
 
     Optional<RefreshToken> open(String text, Client client) {
-        return seals.open(RefreshToken.class, text).filter(token -> token.consent().clientId().equals(client.id()));
+        return cipher.open(RefreshToken.class, text).filter(token -> token.consent().clientId().equals(client.id()));
     }
 
     /** @throws OAuthException if its chain has ended */
     String next(RefreshToken token, Client client, Principal user) {
-        long nowMillis = seals.keys().clock().epochMillis();
+        long nowMillis = cipher.keys().clock().epochMillis();
         long endMillis = endMillis(token.consent(), user);
         UnaryOperator<Optional<Chain>> use =
                 known -> known.map(chain -> chain.usedBy(token.number(), client.confidential(), nowMillis, endMillis));
         Chain chain = use.apply(tickets.getAndUpdate(Chain.class, token.chain(), use)).filter(now -> now.number() >= 0)
                 .orElseThrow(() -> OAuthException.invalidGrant("this refresh token was revoked or used before; sign in again"));
-        return seals.seal(new RefreshToken(token.chain(), chain.number(), token.consent(), endMillis));
+        return cipher.seal(new RefreshToken(token.chain(), chain.number(), token.consent(), endMillis));
     }
 
     /** It also keeps a chain of that name from beginning. */
     void end(String chain) {
-        long endMillis = seals.keys().clock().epochMillis() + Keys.MAX_USE_MILLIS;
+        long endMillis = cipher.keys().clock().epochMillis() + Keys.MAX_USE_MILLIS;
         tickets.getAndUpdate(Chain.class, chain,
                 known -> known.filter(ended -> ended.number() < 0).or(() -> Optional.of(new Chain(-1, 0, endMillis))));
     }
@@ -69,7 +69,7 @@ record RefreshTokens(TokenCipher seals, Tickets tickets) {
     /** Only a new sign-in tells whether an outside user still has an account and groups. */
     private long endMillis(Consent consent, Principal user) {
         Session session = consent.session();
-        return Math.min(seals.keys().clock().epochMillis() + Keys.MAX_USE_MILLIS,
+        return Math.min(cipher.keys().clock().epochMillis() + Keys.MAX_USE_MILLIS,
                 user.isOutside() ? session.endMillis() : session.beganAtMillis() + MAX_SESSION_MILLIS);
     }
 }

@@ -48,7 +48,7 @@ final class TokenEndpoints {
     TokenEndpoints(Issuer issuer) {
         this.issuer = issuer;
         this.clients = issuer.clients();
-        this.refreshTokens = new RefreshTokens(issuer.seals(), issuer.tickets());
+        this.refreshTokens = new RefreshTokens(issuer.cipher(), issuer.tickets());
         this.deviceRequests = new RateLimit(30, 2_000, issuer.clock());
     }
 
@@ -173,14 +173,14 @@ final class TokenEndpoints {
         private final WebRequest request;
         private final String issuerName;
         private final Client client;
-        private final SessionValidity standing;
+        private final SessionValidity validity;
         private final long nowMillis = issuer.clock().epochMillis();
 
         Issue(WebRequest request, String issuerName, Clients.Known known) {
             this.request = request;
             this.issuerName = issuerName;
             this.client = known.client();
-            this.standing = known.standing();
+            this.validity = known.validity();
         }
 
         Map<String, Object> toClient() {
@@ -191,12 +191,12 @@ final class TokenEndpoints {
             if (scopes.audience().equals(Scopes.USERINFO)) {
                 throw Scopes.invalid("name a resource in the scope, such as " + Audiences.STORAGE + "/.default");
             }
-            Session session = Session.ofProgram(standing, nowMillis);
+            Session session = Session.ofProgram(validity, nowMillis);
             return access(issuer.active(session), session, scopes);
         }
 
         Map<String, Object> byCode() {
-            AuthorizationCode code = issuer.seals().open(AuthorizationCode.class, request.get("code"))
+            AuthorizationCode code = issuer.cipher().open(AuthorizationCode.class, request.get("code"))
                     .filter(opened -> opened.consent().clientId().equals(client.id()))
                     .orElseThrow(() -> OAuthException.invalidGrant("this code has expired, or is another client's"));
             if (!code.redirectUri().equals(request.get("redirect_uri"))) {
@@ -216,7 +216,7 @@ final class TokenEndpoints {
         }
 
         Map<String, Object> first(String chain, Consent given) {
-            Session session = client.equals(Clients.COMMAND_LINE) ? given.session() : given.session().through(standing);
+            Session session = client.equals(Clients.COMMAND_LINE) ? given.session() : given.session().through(validity);
             Consent consent = new Consent(client.id(), session, given.scopes(), given.nonce());
             Principal user = issuer.active(consent.session());
             Map<String, Object> answer = toUser(user, consent, Clients.allowed(client, consent.scopes()));

@@ -67,13 +67,13 @@ class DirectoryRowsTest {
 
     @Test
     void noSignOutIsForgottenWhenThereAreTooMany() {
-        SessionValidity standing = SessionValidity.first("id", 0);
+        SessionValidity validity = SessionValidity.first("id", 0);
         for (long session = 200; session > 0; session -= 2) {
-            standing = standing.ending(session);
+            validity = validity.ending(session);
         }
         for (long session = 200; session > 0; session -= 2) {
-            assertTrue(standing.hasEnded(session));
+            assertTrue(validity.hasEnded(session));
         }
-        assertFalse(standing.hasEnded(199));
+        assertFalse(validity.hasEnded(199));
     }
 }

@@ -23,8 +23,8 @@ public record BudgetStatus(
         List<Integer> warnAt, int reachedPercent, String webhookHost, boolean stop, boolean stopping, boolean resumed,
         String text, String project) {
 
-    static List<BudgetStatus> of(BudgetCatalog book, Charges charges, Payers payers) {
-        return book.budgets().entrySet().stream()
+    static List<BudgetStatus> of(BudgetCatalog catalog, Charges charges, Payers payers) {
+        return catalog.budgets().entrySet().stream()
                 .map(named -> of(named.getKey(), named.getValue().in(charges.month()), charges, payers)).toList();
     }
 

@@ -37,16 +37,16 @@ public final class BudgetWatch {
         this.deployments = deployments;
         this.warnings = warnings;
         this.inCharge = inCharge;
-        this.webhooks = new Webhooks(budgets.book(), client, clock);
+        this.webhooks = new Webhooks(budgets.catalog(), client, clock);
     }
 
     /** Without budgets it reads one row, and now and then the list of deployments. */
     public void check() {
-        BudgetCatalog book = inCharge.getAsBoolean() ? budgets.book().read() : BudgetCatalog.empty();
+        BudgetCatalog catalog = inCharge.getAsBoolean() ? budgets.catalog().read() : BudgetCatalog.empty();
         if (++checks % CHECKS_PER_HOLD_SWEEP == 0) {
             releaseStrayHolds();
         }
-        if (book.budgets().isEmpty() && book.stopped().isEmpty()) {
+        if (catalog.budgets().isEmpty() && catalog.stopped().isEmpty()) {
             show(List.of());
             return;
         }
@@ -58,21 +58,21 @@ public final class BudgetWatch {
         } catch (RuntimeException e) {
             // Usage needs every group of the store. Starting what a person has released does not.
             List<String> problems = new ArrayList<>(List.of("budgets cannot read the usage now"));
-            budgets.released(book).forEach(name ->
-                    attempt("deployment '" + name + "'", problems, () -> start(name, book, deployments.all())));
+            budgets.released(catalog).forEach(name ->
+                    attempt("deployment '" + name + "'", problems, () -> start(name, catalog, deployments.all())));
             show(problems);
             throw e;
         }
-        List<BudgetStatus> statuses = BudgetStatus.of(book, charges, payers);
+        List<BudgetStatus> statuses = BudgetStatus.of(catalog, charges, payers);
         List<String> texts = new ArrayList<>(statuses.stream().map(BudgetStatus::text).filter(text -> !text.isEmpty()).toList());
         List<Budget> exhausted =
-                statuses.stream().filter(BudgetStatus::stopping).map(status -> book.require(status.name()).budget()).toList();
-        if (!exhausted.isEmpty() || !book.stopped().isEmpty()) {
+                statuses.stream().filter(BudgetStatus::stopping).map(status -> catalog.require(status.name()).budget()).toList();
+        if (!exhausted.isEmpty() || !catalog.stopped().isEmpty()) {
             Predicate<String> mustStop = name -> exhausted.stream().anyMatch(budget ->
                     charges.covers(budget.audience(payers), budget.scope(), payers.holdingOf(Owner.deployment(name).toString())));
-            attempt("the deployments", texts, () -> reconcile(book, mustStop, texts));
+            attempt("the deployments", texts, () -> reconcile(catalog, mustStop, texts));
         }
-        attempt("their webhooks", texts, () -> texts.addAll(webhooks.deliver(book, statuses)));
+        attempt("their webhooks", texts, () -> texts.addAll(webhooks.deliver(catalog, statuses)));
         show(texts);
     }
 
@@ -80,14 +80,14 @@ public final class BudgetWatch {
     private void releaseStrayHolds() {
         List<String> problems = new ArrayList<>();
         attempt("the holds of deployments", problems, () -> deployments.holds().forEach((name, held) -> {
-            if (held && !budgets.book().read().stopped().containsKey(name)) {
+            if (held && !budgets.catalog().read().stopped().containsKey(name)) {
                 deployments.hold(name, false);
             }
         }));
         problems.forEach(LOG::warn);
     }
 
-    private void reconcile(BudgetCatalog book, Predicate<String> mustStop, List<String> problems) {
+    private void reconcile(BudgetCatalog catalog, Predicate<String> mustStop, List<String> problems) {
         Map<String, Deployments.Scale> all = deployments.all();
         Map<String, Boolean> holds = deployments.holds();
         all.forEach((name, now) -> {
@@ -95,9 +95,9 @@ public final class BudgetWatch {
                 attempt("deployment '" + name + "'", problems, () -> stop(name, now, !holds.getOrDefault(name, true), problems));
             }
         });
-        book.stopped().keySet().forEach(name -> {
+        catalog.stopped().keySet().forEach(name -> {
             if (!mustStop.test(name)) {
-                attempt("deployment '" + name + "'", problems, () -> start(name, book, all));
+                attempt("deployment '" + name + "'", problems, () -> start(name, catalog, all));
             }
         });
     }
@@ -111,7 +111,7 @@ public final class BudgetWatch {
         if (needsHold || !seen.zeroed().isEmpty()) {
             // An update may have ended since the counts were read.
             Deployments.Scale now = deployments.all().getOrDefault(name, seen);
-            budgets.book().update(book -> book.stopping(name, now));
+            budgets.catalog().update(catalog -> catalog.stopping(name, now));
             if (needsHold) {
                 deployments.hold(name, true);
             }
@@ -131,7 +131,7 @@ public final class BudgetWatch {
             deployments.hold(name, false);
             LOG.info("no budget stops deployment '{}' any more; its roles follow their scale rules again", name);
         }
-        budgets.book().update(book -> book.started(name));
+        budgets.catalog().update(catalog -> catalog.started(name));
     }
 
     /** One failure holds up nothing else. */

@@ -17,16 +17,16 @@ import java.util.function.Function;
 /** Shows and changes budgets; {@link BudgetWatch} acts on them. Any thread that may block. */
 public final class Budgets {
     private final Billing billing;
-    private final JsonDocument<BudgetCatalog> book;
+    private final JsonDocument<BudgetCatalog> catalog;
 
     public Budgets(Billing billing, Documents documents) {
         this.billing = billing;
-        this.book = new JsonDocument<>(documents, "budgets", BudgetCatalog.class, BudgetCatalog::empty);
+        this.catalog = new JsonDocument<>(documents, "budgets", BudgetCatalog.class, BudgetCatalog::empty);
     }
 
     public List<BudgetStatus> list() {
         Payers payers = payers();
-        return BudgetStatus.of(book.read(), charges(payers), payers);
+        return BudgetStatus.of(catalog.read(), charges(payers), payers);
     }
 
     /** Of the open month. */
@@ -36,22 +36,22 @@ public final class Budgets {
 
     /** Replaces the budget of that name by what {@code change} makes of it, or creates it. */
     public void set(String name, Function<Optional<Budget>, Budget> change) {
-        book.update(all -> all.with(name,
+        catalog.update(all -> all.with(name,
                 change.apply(Optional.ofNullable(all.budgets().get(name)).map(BudgetCatalog.Entry::budget))));
     }
 
     public Optional<Budget> find(String name) {
-        return Optional.ofNullable(book.read().budgets().get(name)).map(BudgetCatalog.Entry::budget);
+        return Optional.ofNullable(catalog.read().budgets().get(name)).map(BudgetCatalog.Entry::budget);
     }
 
     public boolean hasWebhook(String name, String webhook) {
-        BudgetCatalog.Entry entry = book.read().budgets().get(name);
+        BudgetCatalog.Entry entry = catalog.read().budgets().get(name);
         return entry != null && entry.budget().webhook().equals(webhook);
     }
 
     /** Whether other tags would take a holding into or out of a budget of the cloud. */
     public BiPredicate<Map<String, String>, Map<String, String>> crossesBudgetOfCloud() {
-        List<Scope> scopes = book.read().budgets().values().stream().map(BudgetCatalog.Entry::budget)
+        List<Scope> scopes = catalog.read().budgets().values().stream().map(BudgetCatalog.Entry::budget)
                 .filter(budget -> budget.project() == null).map(Budget::scope).toList();
         return (before, after) -> scopes.stream().anyMatch(scope -> scope.covers("", "", before) != scope.covers("", "", after));
     }
@@ -62,7 +62,7 @@ public final class Budgets {
 
     /** @param check may refuse by an exception */
     public void remove(String name, Consumer<Budget> check) {
-        book.update(all -> {
+        catalog.update(all -> {
             check.accept(all.require(name).budget());
             return all.without(name);
         });
@@ -70,9 +70,9 @@ public final class Budgets {
 
     /** Removes the budgets that go with a project, or with what leaves its project. It writes nothing if there are none. */
     public void forget(Scope gone) {
-        BudgetCatalog present = book.read();
+        BudgetCatalog present = catalog.read();
         if (!present.forgetting(gone).equals(present)) {
-            book.update(all -> all.forgetting(gone));
+            catalog.update(all -> all.forgetting(gone));
         }
     }
 
@@ -83,14 +83,14 @@ public final class Budgets {
 
     /** @param check may refuse by an exception */
     public void resume(String name, Consumer<Budget> check) {
-        book.update(all -> {
+        catalog.update(all -> {
             check.accept(all.require(name).budget());
             return all.resumed(name, billing.openMonth().toString());
         });
     }
 
-    JsonDocument<BudgetCatalog> book() {
-        return book;
+    JsonDocument<BudgetCatalog> catalog() {
+        return catalog;
     }
 
     /** The stopped deployments that no budget would stop, whatever is spent. Reads no usage. */

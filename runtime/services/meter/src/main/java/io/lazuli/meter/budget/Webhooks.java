@@ -32,11 +32,11 @@ final class Webhooks {
     }
 
     /** Returns a warning for each notice that is not delivered yet. */
-    List<String> deliver(BudgetCatalog book, List<BudgetStatus> statuses) {
+    List<String> deliver(BudgetCatalog catalog, List<BudgetStatus> statuses) {
         Map<BudgetStatus, Budget> due = new HashMap<>();
         Set<String> undelivered = new HashSet<>();
         for (BudgetStatus status : statuses) {
-            BudgetCatalog.Entry entry = book.budgets().get(status.name()).in(status.month());
+            BudgetCatalog.Entry entry = catalog.budgets().get(status.name()).in(status.month());
             if (!entry.budget().webhook().isEmpty() && status.reachedPercent() > entry.notifiedPercent()) {
                 undelivered.add(status.name());
                 Failure last = failures.get(status.name());
@@ -62,7 +62,7 @@ final class Webhooks {
     private void note(BudgetStatus status, Budget budget, String problem) {
         if (problem.isEmpty()) {
             failures.remove(status.name());
-            document.update(book -> book.notified(status.name(), budget, status.month(), status.reachedPercent()));
+            document.update(catalog -> catalog.notified(status.name(), budget, status.month(), status.reachedPercent()));
         } else {
             failures.put(status.name(), new Failure(budget, clock.nanos(), "the webhook of budget '" + status.name() + "' at "
                     + budget.webhookHost() + " has failed (" + problem + "); it is tried again"));

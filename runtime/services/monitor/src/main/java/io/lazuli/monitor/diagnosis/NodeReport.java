@@ -37,7 +37,7 @@ public final class NodeReport {
     private final Function<Path, LoadCounters> load;
     private final Map<String, Supplier<Object>> topics = new ConcurrentHashMap<>();
     private final LogFiles logs;
-    private final FreeSpaceHistory room = new FreeSpaceHistory();
+    private final FreeSpaceHistory freeSpace = new FreeSpaceHistory();
     private final Snapshots snapshots;
     private CompletableFuture<List<DiskProbe.Disk>> diskProbe = CompletableFuture.completedFuture(List.of());
     private Optional<String> build = Optional.empty();
@@ -70,7 +70,7 @@ public final class NodeReport {
     void sample() {
         build();
         snapshots.expire();
-        room.sample(DiskProbe.places(data), machineClock.nanos());
+        freeSpace.sample(DiskProbe.places(data), machineClock.nanos());
     }
 
     /** A JSON object; empty if the topic is not known. */
@@ -99,7 +99,7 @@ public final class NodeReport {
         List<PeerProbe.Result> peers = PeerProbe.connect(peerAddresses.get());
         boolean edge = config.getStringList("lazuli.node.roles").contains(MemberFacts.EDGE);
         return Map.of(
-                "build", build(), "jvm", jvm, "disks", DiskProbe.await(disks, data), "room", room.samples(machineClock.nanos()),
+                "build", build(), "jvm", jvm, "disks", DiskProbe.await(disks, data), "room", freeSpace.samples(machineClock.nanos()),
                 "peers", peers, "settings", AgreedSetting.valuesOf(config, edge, salt));
     }
 

@@ -51,36 +51,36 @@ final class TroubleRules {
 
     private TroubleRules() {}
 
-    static Trouble of(String deployment, Work.Problem setback) {
-        String job = deployment + "/" + setback.role();
-        String run = job + "/" + setback.number();
-        String version = "version " + setback.number() + " of " + deployment;
+    static Trouble of(String deployment, Work.Problem workProblem) {
+        String job = deployment + "/" + workProblem.role();
+        String run = job + "/" + workProblem.number();
+        String version = "version " + workProblem.number() + " of " + deployment;
         String findCause = "read why with 'lazuli history " + deployment + "' and 'lazuli logs " + deployment + "', then ";
-        return switch (setback.kind()) {
-            case JOB_FAILS -> of(Kind.JOB, deployment, setback,
-                    setback.count() == 1 ? "the last scheduled run of " + job + " has failed"
-                            : "the last " + setback.count() + " scheduled runs of " + job + " have failed",
+        return switch (workProblem.kind()) {
+            case JOB_FAILS -> of(Kind.JOB, deployment, workProblem,
+                    workProblem.count() == 1 ? "the last scheduled run of " + job + " has failed"
+                            : "the last " + workProblem.count() + " scheduled runs of " + job + " have failed",
                     "the work of this job is not done",
                     "read 'lazuli jobs logs " + run + "', mend the job, and try it with 'lazuli run " + job + "'");
-            case JOB_LATE -> of(Kind.SCHEDULE, deployment, setback,
+            case JOB_LATE -> of(Kind.SCHEDULE, deployment, workProblem,
                     "the job " + job + " is more than an hour behind its schedule", "its scheduled times pass without a run",
-                    "see 'lazuli jobs " + deployment + "'" + (setback.number() == 0 ? ""
+                    "see 'lazuli jobs " + deployment + "'" + (workProblem.number() == 0 ? ""
                             : ". If the run hangs, end it with 'lazuli jobs stop " + run + "', and give the job a timeout"));
-            case UPDATE_UNDONE -> of(Kind.UPDATE, deployment, setback, "the update to " + version + " has failed",
+            case UPDATE_UNDONE -> of(Kind.UPDATE, deployment, workProblem, "the update to " + version + " has failed",
                     "the version before it goes on; this is shown for a day, or until the next update",
                     findCause + "deploy a mended version");
-            case UPDATE_HALTED -> of(Kind.UPDATE, deployment, setback,
+            case UPDATE_HALTED -> of(Kind.UPDATE, deployment, workProblem,
                     "the update to " + version + " has failed and cannot be undone", "old and new instances run side by side",
                     findCause + "deploy a mended version, or go on with 'lazuli resume " + deployment + "'");
-            case NEVER_STARTED -> of(Kind.UPDATE, deployment, setback, version + " has failed before it started",
+            case NEVER_STARTED -> of(Kind.UPDATE, deployment, workProblem, version + " has failed before it started",
                     "nothing of the deployment runs", findCause + "deploy a mended version");
         };
     }
 
     private static Trouble of(
-            Kind kind, String deployment, Work.Problem setback, String problem, String consequence, String remedy) {
-        return new Trouble(ApiJson.word(kind), deployment, setback.role().isEmpty() ? null : setback.role(), null, null,
-                setback.count(), setback.sinceMillis(), problem, setback.error(), consequence, remedy);
+            Kind kind, String deployment, Work.Problem workProblem, String problem, String consequence, String remedy) {
+        return new Trouble(ApiJson.word(kind), deployment, workProblem.role().isEmpty() ? null : workProblem.role(), null, null,
+                workProblem.count(), workProblem.sinceMillis(), problem, workProblem.error(), consequence, remedy);
     }
 
     /** No remedy is to set a count, because that pauses the rule. */

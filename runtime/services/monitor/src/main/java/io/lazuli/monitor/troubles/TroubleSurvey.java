@@ -93,7 +93,7 @@ public record TroubleSurvey(
         Map<String, List<Taker>> byAccount = new TreeMap<>();
         for (Work work : all) {
             work.scalings().forEach(scaling -> TroubleRules.of(work.deployment(), scaling, nowMillis).ifPresent(found::add));
-            work.setbacks().forEach(setback -> found.add(TroubleRules.of(work.deployment(), setback)));
+            work.setbacks().forEach(workProblem -> found.add(TroubleRules.of(work.deployment(), workProblem)));
             work.receivers().forEach(receiver -> byAccount
                     .computeIfAbsent(work.account().isEmpty() ? homeAccount : work.account(), account -> new ArrayList<>())
                     .add(new Taker(work.deployment(), receiver,

@@ -21,7 +21,7 @@ import java.util.function.Predicate;
 /** The secrets of projects. */
 public final class NodeSecrets implements Service {
 
-    private static final Duration UPKEEP_INTERVAL = Duration.ofSeconds(3);
+    private static final Duration ROLLOUT_INTERVAL = Duration.ofSeconds(3);
 
     @Override
     public Descriptor describe() {
@@ -44,8 +44,8 @@ public final class NodeSecrets implements Service {
                 : CompletableFuture.completedStage(null));
         node.backup(ItemKind.SECRET, new SecretTransfer(writer, projectExists, node.clock()));
         node.routes(new SecretRoutes(new ProjectSecrets(writer, users, projectExists, node.clock()), waiting)::addTo);
-        SecretRollout upkeep = new SecretRollout(writer, project -> users.follow(users.deployments(project)));
-        node.repeat(new Periodic.OnLeader("follow-secrets", UPKEEP_INTERVAL, FormatLevel.TEAMS, upkeep, upkeep::resign));
-        node.metrics("secrets", upkeep::sample);
+        SecretRollout rollout = new SecretRollout(writer, project -> users.follow(users.deployments(project)));
+        node.repeat(new Periodic.OnLeader("follow-secrets", ROLLOUT_INTERVAL, FormatLevel.TEAMS, rollout, rollout::resign));
+        node.metrics("secrets", rollout::sample);
     }
 }

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 final class SecretRollout implements Runnable {
 
     /** A swap or a rollback can make an update due although no secret has changed. A periodic full scan finds those. */
-    static final int ROUNDS_PER_FULL_LOOK = 6;
+    static final int ROUNDS_PER_FULL_SCAN = 6;
     private static final Logger LOG = LoggerFactory.getLogger(SecretRollout.class);
 
     private final SecretWriter writer;
@@ -41,7 +41,7 @@ final class SecretRollout implements Runnable {
 
     @Override
     public void run() {
-        if (rounds++ % ROUNDS_PER_FULL_LOOK == 0) {
+        if (rounds++ % ROUNDS_PER_FULL_SCAN == 0) {
             settled.clear();
         }
         indexes = writer.rows().projects().stream()

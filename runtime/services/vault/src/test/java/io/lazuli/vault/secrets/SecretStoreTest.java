@@ -163,11 +163,11 @@ class SecretStoreTest {
         set("db", "a");
         set("db", "b");
         List<Roll.State> answers = new ArrayList<>(List.of(Roll.State.WAITING, Roll.State.UPDATING, Roll.State.UPDATING));
-        SecretRollout upkeep = new SecretRollout(writer, project -> Map.of("cart", new Roll(answers.removeFirst(), 0, "")));
-        IntStream.range(0, 3).forEach(round -> upkeep.run());
+        SecretRollout rollout = new SecretRollout(writer, project -> Map.of("cart", new Roll(answers.removeFirst(), 0, "")));
+        IntStream.range(0, 3).forEach(round -> rollout.run());
         assertEquals(1, answers.size());
         set("db", "c");
-        upkeep.run();
+        rollout.run();
         assertEquals(List.of(), answers);
     }
 
@@ -176,20 +176,20 @@ class SecretStoreTest {
         set("db", "a");
         set("db", "b");
         List<Roll.State> answers = new ArrayList<>(List.of(Roll.State.HELD, Roll.State.UPDATING));
-        SecretRollout upkeep = new SecretRollout(writer, project -> Map.of("cart", new Roll(answers.removeFirst(), 0, "")));
-        upkeep.run();
-        upkeep.run();
-        assertEquals(List.of("lazuli.secrets shop 1.0", "lazuli.secrets.outdated cart 1.0"), sampled(upkeep));
+        SecretRollout rollout = new SecretRollout(writer, project -> Map.of("cart", new Roll(answers.removeFirst(), 0, "")));
+        rollout.run();
+        rollout.run();
+        assertEquals(List.of("lazuli.secrets shop 1.0", "lazuli.secrets.outdated cart 1.0"), sampled(rollout));
         set("db", "c");
-        upkeep.run();
-        assertEquals(List.of("lazuli.secrets shop 1.0"), sampled(upkeep));
-        upkeep.resign();
-        assertEquals(List.of(), sampled(upkeep));
+        rollout.run();
+        assertEquals(List.of("lazuli.secrets shop 1.0"), sampled(rollout));
+        rollout.resign();
+        assertEquals(List.of(), sampled(rollout));
     }
 
-    private static List<String> sampled(SecretRollout upkeep) {
+    private static List<String> sampled(SecretRollout rollout) {
         List<String> seen = new ArrayList<>();
-        upkeep.sample(new Samples() {
+        rollout.sample(new Samples() {
             @Override
             public void gauge(String name, String help, double value, String... labels) {
                 seen.add(name + " " + labels[1] + " " + value);

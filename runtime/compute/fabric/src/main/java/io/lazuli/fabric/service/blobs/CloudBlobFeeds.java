@@ -43,27 +43,27 @@ public final class CloudBlobFeeds implements BlobFeeds {
     private static final Logger LOG = LoggerFactory.getLogger(CloudBlobFeeds.class);
 
     private final ServiceContext node;
-    private final FeedContext needs;
+    private final FeedContext feedContext;
 
     public CloudBlobFeeds(ServiceContext node) {
         Partitions.Services storage = node.require(Partitions.Services.class);
         this.node = node;
-        this.needs = new FeedContext(FeedSettings.of(node.config()), node.rows(), storage.blobs(), storage.queues(),
+        this.feedContext = new FeedContext(FeedSettings.of(node.config()), node.rows(), storage.blobs(), storage.queues(),
                 node.require(ConfiguredAccounts.class).home().account(), node.clock());
     }
 
     @Override
     public Behavior<Wanted> keeper() {
-        return FeedSupervisor.create(new FeedSweep(needs, this::feedsOf), new PeriodicActor.Needs(
+        return FeedSupervisor.create(new FeedSweep(feedContext, this::feedsOf), new PeriodicActor.Needs(
                 node::leadsStore, node.formatLevel(), Executors.newVirtualThreadPerTaskExecutor(), node.clock()));
     }
 
     @Override
     public CompletionStage<Blobs> status(BlobFeed feed) {
-        FeedId id = FeedId.of(feed, needs.homeAccount());
-        return needs.queueOf(id).length(needs.clock().epochMillis()).thenCombine(FeedRows.status(needs.store(), id),
+        FeedId id = FeedId.of(feed, feedContext.homeAccount());
+        return feedContext.queueOf(id).length(feedContext.clock().epochMillis()).thenCombine(FeedRows.status(feedContext.store(), id),
                 (backlog, stored) -> new Blobs(feed.source(), feed.queue(), backlog,
-                        backlog >= needs.settings().maxBacklog() || !feed.reading()
+                        backlog >= feedContext.settings().maxBacklog() || !feed.reading()
                                 || stored.map(status -> status.listing() > 0).orElse(true),
                         stored.map(FeedRows.Status::containers).orElse(null),
                         stored.map(FeedRows.Status::problem).filter(text -> feed.reading() && !text.isEmpty()).orElse(null)))

@@ -22,7 +22,7 @@ final class FeedReader implements Runnable {
     private static final Duration PAUSE_WHILE_FULL = Duration.ofMillis(100);
     private static final Logger LOG = LoggerFactory.getLogger(FeedReader.class);
 
-    private final FeedContext needs;
+    private final FeedContext feedContext;
     private final BlobFeed feed;
     private final FeedId id;
     private final FeedQueue queue;
@@ -37,12 +37,12 @@ final class FeedReader implements Runnable {
     private FeedRows rows;
     private String mark;
 
-    FeedReader(FeedContext needs, BlobFeed feed) {
-        this.needs = needs;
+    FeedReader(FeedContext feedContext, BlobFeed feed) {
+        this.feedContext = feedContext;
         this.feed = feed;
-        this.id = FeedId.of(feed, needs.homeAccount());
-        this.queue = needs.queueOf(id);
-        this.steps = new ContainerSteps(needs.blobs(), id.account(), WatchedBlobs.parse(feed.source()));
+        this.id = FeedId.of(feed, feedContext.homeAccount());
+        this.queue = feedContext.queueOf(id);
+        this.steps = new ContainerSteps(feedContext.blobs(), id.account(), WatchedBlobs.parse(feed.source()));
     }
 
     @Override
@@ -71,10 +71,10 @@ final class FeedReader implements Runnable {
         }
         rows.forget(followers.follow(steps.containers()));
         report(followers.status().or(lastingFailure()));
-        long endNanos = needs.clock().nanos() + TimeUnit.MILLISECONDS.toNanos(needs.settings().roundMillis());
+        long endNanos = feedContext.clock().nanos() + TimeUnit.MILLISECONDS.toNanos(feedContext.settings().roundMillis());
         long room = 0;
         do {
-            Optional<Followers.Answer> answer = followers.next(endNanos - needs.clock().nanos());
+            Optional<Followers.Answer> answer = followers.next(endNanos - feedContext.clock().nanos());
             if (answer.isPresent() && !answer.get().step().messages().isEmpty() && room <= 0) {
                 room = awaitRoom(endNanos);
                 if (room <= 0) {
@@ -83,31 +83,31 @@ final class FeedReader implements Runnable {
                 }
             }
             room -= answer.map(this::move).orElse(0);
-        } while (needs.clock().nanos() - endNanos < 0);
+        } while (feedContext.clock().nanos() - endNanos < 0);
     }
 
     /** The mark is read before any message is put. So all messages of stored positions have gone to a queue with that mark. */
     private void open() {
-        rows = FeedRows.claim(needs.store(), id);
+        rows = FeedRows.claim(feedContext.store(), id);
         mark = queue.mark().orElseGet(() -> {
             String fresh = UUID.randomUUID().toString();
             rows.register();
             queue.createWith(fresh);
             return fresh;
         });
-        followers = new Followers(steps::after, needs.settings().maxContainers(), needs.clock(),
+        followers = new Followers(steps::after, feedContext.settings().maxContainers(), feedContext.clock(),
                 rows.positions(mark + " " + feed.createdAtMillis() + " " + steps.watched().prefix()));
     }
 
     /** The next round may not come as far as its report, so a failure that lasts is stored here. */
     private void note(RuntimeException cause) {
         if (failure.isEmpty()) {
-            failingSinceNanos = needs.clock().nanos();
+            failingSinceNanos = feedContext.clock().nanos();
         }
         failure = "they cannot be moved into its queue: " + cause.toString().lines().findFirst().orElse("?");
         if (!lastingFailure().isEmpty()) {
             try {
-                rows = FeedRows.claim(needs.store(), id);
+                rows = FeedRows.claim(feedContext.store(), id);
                 report(Objects.requireNonNullElse(status, new FeedRows.Status(0, 0, "")).or(failure));
             } catch (RuntimeException unstored) {
                 cause.addSuppressed(unstored);
@@ -116,7 +116,7 @@ final class FeedReader implements Runnable {
     }
 
     private String lastingFailure() {
-        return needs.clock().nanos() - failingSinceNanos >= Followers.PROBLEM_AFTER_NANOS ? failure : "";
+        return feedContext.clock().nanos() - failingSinceNanos >= Followers.PROBLEM_AFTER_NANOS ? failure : "";
     }
 
     private void report(FeedRows.Status now) {
@@ -139,8 +139,8 @@ final class FeedReader implements Runnable {
     /** How many more messages the queue may take; none if it is full until the round ends. */
     private long awaitRoom(long endNanos) throws InterruptedException {
         while (true) {
-            long room = needs.settings().maxBacklog() - Blocking.await(queue.length(needs.clock().epochMillis()));
-            if (room > 0 || needs.clock().nanos() - endNanos >= 0) {
+            long room = feedContext.settings().maxBacklog() - Blocking.await(queue.length(feedContext.clock().epochMillis()));
+            if (room > 0 || feedContext.clock().nanos() - endNanos >= 0) {
                 return room;
             }
             Thread.sleep(PAUSE_WHILE_FULL);

@@ -43,8 +43,8 @@ final class FeedSupervisor {
 
     static Behavior<Wanted> create(FeedSweep sweep, PeriodicActor.Needs periodic) {
         return Behaviors.supervise(Behaviors.<Wanted>setup(context -> {
-            FeedSupervisor keeper = new FeedSupervisor(context, sweep, periodic);
-            return Behaviors.receiveMessage(keeper::onWanted);
+            FeedSupervisor supervisor = new FeedSupervisor(context, sweep, periodic);
+            return Behaviors.receiveMessage(supervisor::onWanted);
         })).onFailure(SupervisorStrategy.restart());
     }
 
@@ -56,7 +56,7 @@ final class FeedSupervisor {
             toKeep.set(null);
         } else if (!wanted.feeds().isEmpty() || periodic.level().hasReached(FormatLevel.SYNC)) {
             Map<FeedId, BlobFeed> next = wanted.feeds().stream()
-                    .collect(Collectors.toUnmodifiableMap(feed -> FeedId.of(feed, sweep.needs().homeAccount()), feed -> feed));
+                    .collect(Collectors.toUnmodifiableMap(feed -> FeedId.of(feed, sweep.feedContext().homeAccount()), feed -> feed));
             if (!next.equals(feeds)) {
                 change(next);
             }
@@ -74,7 +74,7 @@ final class FeedSupervisor {
                 .forEach(feed -> context.stop(readers.remove(feed)));
         next.values().stream().filter(BlobFeed::reading).forEach(one -> readers.computeIfAbsent(one, feed -> repeat(
                 "reading the blobs of " + feed.deployment() + "/" + feed.role(), BETWEEN_ROUNDS,
-                new FeedReader(sweep.needs(), feed))));
+                new FeedReader(sweep.feedContext(), feed))));
         if (sweeper != null) {
             context.stop(sweeper);
         }

@@ -19,7 +19,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param entities asks a deployment itself for its feeds, because the controller may have missed a change
  */
-record FeedSweep(FeedContext needs, Function<String, CompletionStage<List<BlobFeed>>> entities) {
+record FeedSweep(FeedContext feedContext, Function<String, CompletionStage<List<BlobFeed>>> entities) {
 
     private static final Logger LOG = LoggerFactory.getLogger(FeedSweep.class);
 
@@ -29,14 +29,14 @@ record FeedSweep(FeedContext needs, Function<String, CompletionStage<List<BlobFe
         // A restore brings a stopped deployment with its queue, but without rows.
         wanted.forEach((id, feed) -> {
             if (!feed.reading() && !stored.contains(id)) {
-                FeedRows.claim(needs.store(), id).register();
+                FeedRows.claim(feedContext.store(), id).register();
             }
         });
         for (FeedId id : stored) {
             if (!wanted.containsKey(id) && Blocking.await(entities.apply(id.deployment())).stream()
-                    .noneMatch(feed -> FeedId.of(feed, needs.homeAccount()).equals(id))) {
-                FeedRows rows = FeedRows.claim(needs.store(), id);
-                needs.queueOf(id).delete();
+                    .noneMatch(feed -> FeedId.of(feed, feedContext.homeAccount()).equals(id))) {
+                FeedRows rows = FeedRows.claim(feedContext.store(), id);
+                feedContext.queueOf(id).delete();
                 rows.deleteAll();
                 LOG.info("{}/{} takes no blobs of {} any more; its queue is deleted", id.deployment(), id.role(), id.account());
             }
@@ -46,7 +46,7 @@ record FeedSweep(FeedContext needs, Function<String, CompletionStage<List<BlobFe
     private Set<FeedId> stored() {
         Set<FeedId> found = new HashSet<>();
         for (String after = CloudBlobFeeds.ROWS.prefix(); ;) {
-            List<PartitionId> page = Blocking.await(needs.store().partitions(
+            List<PartitionId> page = Blocking.await(feedContext.store().partitions(
                     0, PartitionKind.MAP, after, StoreLimits.MAX_PAGE_PARTITIONS)).stream()
                     .takeWhile(CloudBlobFeeds.ROWS::covers).toList();
             page.forEach(rows -> found.add(FeedId.of(rows)));

@@ -86,8 +86,8 @@ record Inventory(ProjectTable table, List<Holding> holdings, Map<String, String>
                 + (things.size() > MAX_NAMED ? " and " + (things.size() - MAX_NAMED) + " more" : "");
     }
 
-    private Stream<String> deployments(String project, ClaimState standing) {
-        return holdingsOf(project).filter(holding -> holding.standing() == standing).map(Holding::name);
+    private Stream<String> deployments(String project, ClaimState claimState) {
+        return holdingsOf(project).filter(holding -> holding.standing() == claimState).map(Holding::name);
     }
 
     private static List<String> seen(Stream<String> names, Function<String, Resource> kind, String project, View view) {

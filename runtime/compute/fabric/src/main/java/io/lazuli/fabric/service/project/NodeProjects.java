@@ -44,12 +44,12 @@ public final class NodeProjects implements Service {
                 node.require(DatabaseOwners.class), node.require(ConfiguredAccounts.class).home().account());
         ProjectChanges changes = new ProjectChanges(projects, new ComputeNodes(node.system()), new AccountContents(node),
                 IsolationGaps.of(node));
-        ProjectReconciler upkeep = new ProjectReconciler(changes);
+        ProjectReconciler reconciler = new ProjectReconciler(changes);
         node.provide(Projects.class, projects);
         node.provide(DeploymentAccounts.class, new EntityAccounts(fabric));
         node.provide(LivingDeployments.class, fabric::living);
-        node.repeat(new Periodic.OnLeader("project-upkeep", UPKEEP_INTERVAL, FormatLevel.TEAMS, upkeep::run, upkeep::resign));
-        node.metrics("projects", upkeep::sample);
+        node.repeat(new Periodic.OnLeader("project-upkeep", UPKEEP_INTERVAL, FormatLevel.TEAMS, reconciler::run, reconciler::resign));
+        node.metrics("projects", reconciler::sample);
         node.backup(ItemKind.PROJECT, new ProjectTransfer(projects));
         node.routes(routes -> {
             routes.findOwnersBy(() -> projects.ownership().thenApply(Ownership::projects));

@@ -46,7 +46,7 @@ public final class PartitionCaller {
 
     private final ActorSystem<?> system;
     private final FormatLevel level;
-    private final PlacementStability places = new PlacementStability();
+    private final PlacementStability stability = new PlacementStability();
     private final AtomicLong nextCall;
     private final Set<Asked<?, ?>> underWay = ConcurrentHashMap.newKeySet();
     private final Semaphore repeatable = new Semaphore(MAX_REPEATED);
@@ -72,10 +72,10 @@ public final class PartitionCaller {
             underWay.forEach(Asked::giveUp);
             return CompletableFuture.completedFuture(Done.getInstance());
         });
-        ProcessPauseDetector standstill = new ProcessPauseDetector(System.nanoTime());
+        ProcessPauseDetector pauseDetector = new ProcessPauseDetector(System.nanoTime());
         system.scheduler().scheduleWithFixedDelay(Duration.ZERO, LOOK_INTERVAL, () -> {
-            boolean observed = succeeds(() -> places.observe(leaders.get(), storageNodes.get(), System.nanoTime()));
-            boolean sent = standstill.isCatchingUp(System.nanoTime()) || succeeds(() -> underWay.forEach(Asked::look));
+            boolean observed = succeeds(() -> stability.observe(leaders.get(), storageNodes.get(), System.nanoTime()));
+            boolean sent = pauseDetector.isCatchingUp(System.nanoTime()) || succeeds(() -> underWay.forEach(Asked::look));
             lookFailed = !observed || !sent;
         }, system.executionContext());
     }
@@ -139,7 +139,7 @@ public final class PartitionCaller {
         /** What was sent last; null while it pauses. */
         private C sent;
         private final int group;
-        private final ResendPolicy repetition;
+        private final ResendPolicy resendPolicy;
         /** Whether silence means anything. */
         private final boolean counts;
         /** Whether it is one of those that are {@link #repeatable}. */
@@ -153,7 +153,7 @@ public final class PartitionCaller {
             C sample = request.apply(system.deadLetters());
             String entityId = sample.entityId();
             this.group = Integer.parseInt(entityId, 0, entityId.indexOf('.'), 10);
-            this.repetition = new ResendPolicy(sample.repeatable(), sample.waits(), sample.changes());
+            this.resendPolicy = new ResendPolicy(sample.repeatable(), sample.waits(), sample.changes());
             this.counts = !sample.waits();
         }
 
@@ -173,7 +173,7 @@ public final class PartitionCaller {
         private synchronized C sending(ActorRef<A> replyTo) {
             sent = request.apply(replyTo);
             long now = System.nanoTime();
-            repetition.sent(places.of(group, now), now);
+            resendPolicy.sent(stability.of(group, now), now);
             return sent;
         }
 
@@ -181,11 +181,11 @@ public final class PartitionCaller {
             C again;
             synchronized (this) {
                 long now = System.nanoTime();
-                PlacementStability.Place place = places.of(group, now);
-                if (sent == null || !repetition.isOverdue(place, now) || !mayRepeat()) {
+                PlacementStability.Place place = stability.of(group, now);
+                if (sent == null || !resendPolicy.isOverdue(place, now) || !mayRepeat()) {
                     return;
                 }
-                repetition.sentAgain(place, now);
+                resendPolicy.sentAgain(place, now);
                 again = sent;
             }
             target.tell(again);
@@ -219,13 +219,13 @@ public final class PartitionCaller {
 
         private synchronized Next next(Refusal refusal) {
             sent = null;
-            Duration pause = Duration.ofMillis(repetition.pauseMillis());
-            boolean again = repetition.refused(refusal.error(), refusal.askAgain(), System.nanoTime());
+            Duration pause = Duration.ofMillis(resendPolicy.pauseMillis());
+            boolean again = resendPolicy.refused(refusal.error(), refusal.askAgain(), System.nanoTime());
             if (again && System.nanoTime() + pause.toNanos() < deadlineNanos && mayRepeat()) {
                 system.scheduler().scheduleOnce(pause, this::ask, system.executionContext());
                 return Next.PAUSE;
             }
-            boolean unknown = refusal.error() == StorageErrorCode.SERVER_BUSY && repetition.maybeDone(refusal.askAgain());
+            boolean unknown = refusal.error() == StorageErrorCode.SERVER_BUSY && resendPolicy.maybeDone(refusal.askAgain());
             return unknown ? Next.UNKNOWN : Next.ANSWER;
         }
     }

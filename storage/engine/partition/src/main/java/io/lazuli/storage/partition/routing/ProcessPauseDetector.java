@@ -13,20 +13,20 @@ final class ProcessPauseDetector {
     /** Time to read what has arrived. */
     static final long CATCH_UP_MILLIS = 1_000;
 
-    private long lookedAtNanos;
+    private long lastTickNanos;
     private long catchingUpUntilNanos;
 
     ProcessPauseDetector(long nowNanos) {
-        this.lookedAtNanos = nowNanos;
+        this.lastTickNanos = nowNanos;
         this.catchingUpUntilNanos = nowNanos;
     }
 
     /** Records a tick of the timer. Returns true while answers may still wait to be read. */
     boolean isCatchingUp(long nowNanos) {
-        if (nowNanos - lookedAtNanos > TimeUnit.MILLISECONDS.toNanos(MIN_GAP_MILLIS)) {
+        if (nowNanos - lastTickNanos > TimeUnit.MILLISECONDS.toNanos(MIN_GAP_MILLIS)) {
             catchingUpUntilNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(CATCH_UP_MILLIS);
         }
-        lookedAtNanos = nowNanos;
+        lastTickNanos = nowNanos;
         return nowNanos - catchingUpUntilNanos < 0;
     }
 }

@@ -2,7 +2,7 @@ package io.lazuli.storage.partition.routing;
 
 import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.storage.model.StorageErrorCode;
-import io.lazuli.storage.partition.routing.PlacementStability.Place;
+import io.lazuli.storage.partition.routing.PlacementStability.Status;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.lazuli.storage.partition.routing.PlacementStability.Place;
+import io.lazuli.storage.partition.routing.PlacementStability.Status;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -19,50 +19,50 @@ class PlacementStabilityTest {
     private static final UniqueAddress C = node("c");
     private static final long SETTLED_NANOS = TimeUnit.MILLISECONDS.toNanos(PlacementStability.SETTLING_MILLIS);
 
-    private final PlacementStability places = new PlacementStability();
+    private final PlacementStability stability = new PlacementStability();
 
     @Test
     void aPlaceIsSettledWhileNothingHappens() {
-        places.observe(Map.of(), nodes(A, B, C), 0);
-        assertFalse(places.of(1, 0).unsettled());
-        places.observe(Map.of(1, A), nodes(A, B, C), 0);
-        assertEquals(new Place(0, false), places.of(1, 0));
+        stability.observe(Map.of(), nodes(A, B, C), 0);
+        assertFalse(stability.of(1, 0).unsettled());
+        stability.observe(Map.of(1, A), nodes(A, B, C), 0);
+        assertEquals(new Place(0, false), stability.of(1, 0));
     }
 
     @Test
     void aNewLeaderUnsettlesItsGroupForAWhile() {
-        places.observe(Map.of(1, A, 2, B), nodes(A, B, C), 0);
-        places.observe(Map.of(1, C, 2, B), nodes(A, B, C), 5);
-        assertEquals(new Place(1, true), places.of(1, 5));
-        assertEquals(new Place(0, false), places.of(2, 5));
-        assertFalse(places.of(1, 5 + SETTLED_NANOS).unsettled());
+        stability.observe(Map.of(1, A, 2, B), nodes(A, B, C), 0);
+        stability.observe(Map.of(1, C, 2, B), nodes(A, B, C), 5);
+        assertEquals(new Place(1, true), stability.of(1, 5));
+        assertEquals(new Place(0, false), stability.of(2, 5));
+        assertFalse(stability.of(1, 5 + SETTLED_NANOS).unsettled());
     }
 
     @Test
     void aLostNodeUnsettlesAllForAWhileAndThoseThatItLeadsUntilAnotherLeads() {
-        places.observe(Map.of(1, A, 2, B), nodes(A, B, C), 0);
-        places.observe(Map.of(1, A, 2, B), nodes(B, C), 5);
-        assertEquals(new Place(1, true), places.of(1, 5));
-        assertEquals(new Place(1, true), places.of(2, 5));
-        assertTrue(places.of(1, 5 + SETTLED_NANOS).unsettled());
-        assertFalse(places.of(2, 5 + SETTLED_NANOS).unsettled());
+        stability.observe(Map.of(1, A, 2, B), nodes(A, B, C), 0);
+        stability.observe(Map.of(1, A, 2, B), nodes(B, C), 5);
+        assertEquals(new Place(1, true), stability.of(1, 5));
+        assertEquals(new Place(1, true), stability.of(2, 5));
+        assertTrue(stability.of(1, 5 + SETTLED_NANOS).unsettled());
+        assertFalse(stability.of(2, 5 + SETTLED_NANOS).unsettled());
     }
 
     @Test
     void aNodeThatJoinsChangesNothing() {
-        places.observe(Map.of(1, A), nodes(A), 0);
-        places.observe(Map.of(1, A), nodes(A, B), 5);
-        assertEquals(new Place(0, false), places.of(1, 5));
+        stability.observe(Map.of(1, A), nodes(A), 0);
+        stability.observe(Map.of(1, A), nodes(A, B), 5);
+        assertEquals(new Place(0, false), stability.of(1, 5));
     }
 
     @Test
     void aRemovalUnsettlesThePlacesOnceMore() {
         StorageNodes lost = new StorageNodes(Set.of(A, B), Set.of(B));
-        places.observe(Map.of(1, B), nodes(A, B), 0);
-        places.observe(Map.of(1, B), lost, 5);
-        assertEquals(new Place(1, false), places.of(1, 5 + SETTLED_NANOS));
-        places.observe(Map.of(1, B), nodes(B), 5 + SETTLED_NANOS);
-        assertEquals(new Place(2, true), places.of(1, 5 + SETTLED_NANOS));
+        stability.observe(Map.of(1, B), nodes(A, B), 0);
+        stability.observe(Map.of(1, B), lost, 5);
+        assertEquals(new Place(1, false), stability.of(1, 5 + SETTLED_NANOS));
+        stability.observe(Map.of(1, B), nodes(B), 5 + SETTLED_NANOS);
+        assertEquals(new Place(2, true), stability.of(1, 5 + SETTLED_NANOS));
     }
 
     private static StorageNodes nodes(UniqueAddress... nodes) {

@@ -11,19 +11,19 @@ class ProcessPauseDetectorTest {
     private static final long GAP_NANOS = TimeUnit.MILLISECONDS.toNanos(ProcessPauseDetector.MIN_GAP_MILLIS);
     private static final long CATCH_UP_NANOS = TimeUnit.MILLISECONDS.toNanos(ProcessPauseDetector.CATCH_UP_MILLIS);
 
-    private final ProcessPauseDetector standstill = new ProcessPauseDetector(5);
+    private final ProcessPauseDetector pauseDetector = new ProcessPauseDetector(5);
 
     @Test
     void aTimerThatComesInTimeFindsNothingToCatchUpWith() {
-        assertFalse(standstill.isCatchingUp(5 + GAP_NANOS));
-        assertFalse(standstill.isCatchingUp(5 + 2 * GAP_NANOS));
+        assertFalse(pauseDetector.isCatchingUp(5 + GAP_NANOS));
+        assertFalse(pauseDetector.isCatchingUp(5 + 2 * GAP_NANOS));
     }
 
     @Test
     void afterAStandstillThereIsTimeToReadWhatHasArrived() {
         long woken = 6 + GAP_NANOS;
-        assertTrue(standstill.isCatchingUp(woken));
-        assertTrue(standstill.isCatchingUp(woken + GAP_NANOS));
-        assertFalse(standstill.isCatchingUp(woken + CATCH_UP_NANOS));
+        assertTrue(pauseDetector.isCatchingUp(woken));
+        assertTrue(pauseDetector.isCatchingUp(woken + GAP_NANOS));
+        assertFalse(pauseDetector.isCatchingUp(woken + CATCH_UP_NANOS));
     }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.storage.model.StorageErrorCode;
-import io.lazuli.storage.partition.routing.PlacementStability.Place;
+import io.lazuli.storage.partition.routing.PlacementStability.Status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -18,48 +18,48 @@ class ResendPolicyTest {
     private static final Place CHANGED = new Place(1, true);
     private static final long HOUR_MILLIS = 3_600_000;
 
-    private final ResendPolicy repetition = new ResendPolicy(true, false, true);
+    private final ResendPolicy resendPolicy = new ResendPolicy(true, false, true);
 
     @Test
     void silenceInASettledPlaceIsBorne() {
-        repetition.sent(SETTLED, 0);
-        assertFalse(repetition.isOverdue(SETTLED, nanos(HOUR_MILLIS)));
+        resendPolicy.sent(SETTLED, 0);
+        assertFalse(resendPolicy.isOverdue(SETTLED, nanos(HOUR_MILLIS)));
     }
 
     @Test
     void silenceInAnUnsettledPlaceIsBrokenAFewTimesAfterPausesThatGrow() {
-        repetition.sent(UNSETTLED, 0);
+        resendPolicy.sent(UNSETTLED, 0);
         long now = 0;
         for (long pause : List.of(400L, 800L, 1_600L)) {
-            assertFalse(repetition.isOverdue(UNSETTLED, nanos(now + pause) - 1));
+            assertFalse(resendPolicy.isOverdue(UNSETTLED, nanos(now + pause) - 1));
             now += pause;
-            assertTrue(repetition.isOverdue(UNSETTLED, nanos(now)));
-            repetition.sentAgain(UNSETTLED, nanos(now));
+            assertTrue(resendPolicy.isOverdue(UNSETTLED, nanos(now)));
+            resendPolicy.sentAgain(UNSETTLED, nanos(now));
         }
-        assertFalse(repetition.isOverdue(UNSETTLED, nanos(HOUR_MILLIS)));
-        repetition.sentAgain(CHANGED, nanos(now));
-        assertTrue(repetition.isOverdue(CHANGED, nanos(now + 400)));
+        assertFalse(resendPolicy.isOverdue(UNSETTLED, nanos(HOUR_MILLIS)));
+        resendPolicy.sentAgain(CHANGED, nanos(now));
+        assertTrue(resendPolicy.isOverdue(CHANGED, nanos(now + 400)));
     }
 
     @Test
     void pausesAfterRefusalsGrow() {
         List<Long> pauses = new ArrayList<>();
         while (pauses.size() < 5) {
-            repetition.sent(UNSETTLED, 0);
-            pauses.add(repetition.pauseMillis());
+            resendPolicy.sent(UNSETTLED, 0);
+            pauses.add(resendPolicy.pauseMillis());
         }
         assertEquals(List.of(50L, 100L, 200L, 400L, 400L), pauses);
     }
 
     @Test
     void aChangeOfPlaceIsFollowedAtOnce() {
-        repetition.sent(UNSETTLED, 0);
-        repetition.sent(UNSETTLED, 0);
-        repetition.sent(UNSETTLED, 0);
-        assertTrue(repetition.isOverdue(CHANGED, 1));
-        repetition.sentAgain(CHANGED, 1);
-        assertFalse(repetition.isOverdue(CHANGED, 2));
-        assertEquals(ResendPolicy.MIN_PAUSE_MILLIS, repetition.pauseMillis());
+        resendPolicy.sent(UNSETTLED, 0);
+        resendPolicy.sent(UNSETTLED, 0);
+        resendPolicy.sent(UNSETTLED, 0);
+        assertTrue(resendPolicy.isOverdue(CHANGED, 1));
+        resendPolicy.sentAgain(CHANGED, 1);
+        assertFalse(resendPolicy.isOverdue(CHANGED, 2));
+        assertEquals(ResendPolicy.MIN_PAUSE_MILLIS, resendPolicy.pauseMillis());
     }
 
     @Test
@@ -81,24 +81,24 @@ class ResendPolicyTest {
 
     @Test
     void anOverloadedPartitionIsLeftAloneUnlessAFormerCopyMayHaveBeenDone() {
-        repetition.sent(UNSETTLED, 0);
-        assertFalse(repetition.refused(StorageErrorCode.SERVER_BUSY, false, 0));
-        repetition.sentAgain(UNSETTLED, 0);
-        assertTrue(repetition.refused(StorageErrorCode.SERVER_BUSY, false, 5));
-        assertTrue(repetition.refused(StorageErrorCode.SERVER_BUSY, false, 4 + nanos(ResendPolicy.MAX_OVERLOAD_MILLIS)));
-        assertFalse(repetition.refused(StorageErrorCode.SERVER_BUSY, false, 5 + nanos(ResendPolicy.MAX_OVERLOAD_MILLIS)));
-        assertFalse(repetition.refused(StorageErrorCode.MESSAGE_NOT_FOUND, false, 5));
+        resendPolicy.sent(UNSETTLED, 0);
+        assertFalse(resendPolicy.refused(StorageErrorCode.SERVER_BUSY, false, 0));
+        resendPolicy.sentAgain(UNSETTLED, 0);
+        assertTrue(resendPolicy.refused(StorageErrorCode.SERVER_BUSY, false, 5));
+        assertTrue(resendPolicy.refused(StorageErrorCode.SERVER_BUSY, false, 4 + nanos(ResendPolicy.MAX_OVERLOAD_MILLIS)));
+        assertFalse(resendPolicy.refused(StorageErrorCode.SERVER_BUSY, false, 5 + nanos(ResendPolicy.MAX_OVERLOAD_MILLIS)));
+        assertFalse(resendPolicy.refused(StorageErrorCode.MESSAGE_NOT_FOUND, false, 5));
     }
 
     @Test
     void onlyAPartitionThatServesKnowsThatNoCopyWasDone() {
-        repetition.sent(UNSETTLED, 0);
-        assertFalse(repetition.maybeDone(true));
-        repetition.sentAgain(UNSETTLED, 0);
-        assertTrue(repetition.maybeDone(true));
-        assertFalse(repetition.maybeDone(false));
-        repetition.refused(StorageErrorCode.OPERATION_TIMED_OUT, true, 0);
-        assertTrue(repetition.maybeDone(false));
+        resendPolicy.sent(UNSETTLED, 0);
+        assertFalse(resendPolicy.maybeDone(true));
+        resendPolicy.sentAgain(UNSETTLED, 0);
+        assertTrue(resendPolicy.maybeDone(true));
+        assertFalse(resendPolicy.maybeDone(false));
+        resendPolicy.refused(StorageErrorCode.OPERATION_TIMED_OUT, true, 0);
+        assertTrue(resendPolicy.maybeDone(false));
     }
 
     @Test
@@ -114,10 +114,10 @@ class ResendPolicyTest {
     @Test
     void itEndsAfterSoManyTimes() {
         for (int i = 0; i < ResendPolicy.MAX_SENDS; i++) {
-            repetition.sent(UNSETTLED, 0);
+            resendPolicy.sent(UNSETTLED, 0);
         }
-        assertFalse(repetition.isOverdue(CHANGED, nanos(HOUR_MILLIS)));
-        assertFalse(repetition.refused(StorageErrorCode.SERVER_BUSY, true, 0));
+        assertFalse(resendPolicy.isOverdue(CHANGED, nanos(HOUR_MILLIS)));
+        assertFalse(resendPolicy.refused(StorageErrorCode.SERVER_BUSY, true, 0));
     }
 
     private static long nanos(long millis) {

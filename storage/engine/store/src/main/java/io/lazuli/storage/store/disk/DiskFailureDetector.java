@@ -4,26 +4,26 @@ import java.util.Optional;
 
 /**
  * Detects a failing disk from small probe writes, one at a time. The disk is unhealthy when a write fails or takes
- * {@link #LATE_LOOKS}, and healthy again after {@link #WELL_LOOKS} without either. Time is counted in polls, so a paused or
+ * {@link #LATE_POLLS}, and healthy again after {@link #RECOVERY_POLLS} without either. Time is counted in polls, so a paused or
  * starved machine, whose polls are late too, raises no false alarm. Pure, not thread-safe.
  */
 final class DiskFailureDetector {
 
     /** The interval between polls. */
-    static final long LOOK_MILLIS = 250;
+    static final long POLL_MILLIS = 250;
     /** Two seconds. */
-    static final int LATE_LOOKS = 8;
+    static final int LATE_POLLS = 8;
     /** Half a minute. */
-    static final int WELL_LOOKS = 120;
+    static final int RECOVERY_POLLS = 120;
 
     private boolean underWay;
-    private int looksUnderWay;
-    private int looksWithoutTrouble;
+    private int pollsUnderWay;
+    private int pollsWithoutTrouble;
     private Optional<DiskTrouble> trouble = Optional.empty();
 
     void begun() {
         underWay = true;
-        looksUnderWay = 0;
+        pollsUnderWay = 0;
     }
 
     void ended() {
@@ -36,11 +36,11 @@ final class DiskFailureDetector {
         troubled(new DiskTrouble("writes fail (" + reason + ")", nowMillis));
     }
 
-    /** To be called every {@link #LOOK_MILLIS}, also while a write hangs. */
+    /** To be called every {@link #POLL_MILLIS}, also while a write hangs. */
     void look(long nowMillis) {
-        if (underWay && ++looksUnderWay >= LATE_LOOKS) {
-            troubled(new DiskTrouble("writes take more than " + LATE_LOOKS * LOOK_MILLIS / 1_000 + " seconds", nowMillis));
-        } else if (trouble.isPresent() && ++looksWithoutTrouble >= WELL_LOOKS) {
+        if (underWay && ++pollsUnderWay >= LATE_POLLS) {
+            troubled(new DiskTrouble("writes take more than " + LATE_POLLS * POLL_MILLIS / 1_000 + " seconds", nowMillis));
+        } else if (trouble.isPresent() && ++pollsWithoutTrouble >= RECOVERY_POLLS) {
             trouble = Optional.empty();
         }
     }
@@ -51,7 +51,7 @@ final class DiskFailureDetector {
     }
 
     private void troubled(DiskTrouble now) {
-        looksWithoutTrouble = 0;
+        pollsWithoutTrouble = 0;
         if (trouble.isEmpty()) {
             trouble = Optional.of(now);
         }

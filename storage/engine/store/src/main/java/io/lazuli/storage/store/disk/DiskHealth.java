@@ -34,18 +34,18 @@ public final class DiskHealth implements AutoCloseable {
     }
 
     private final Probe probe;
-    private final DiskCapacity room;
+    private final DiskCapacity capacity;
     private final LeadershipBan ban;
     private final Clock clock;
-    private final DiskFailureDetector judge = new DiskFailureDetector();
+    private final DiskFailureDetector detector = new DiskFailureDetector();
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService writing = thread("lazuli-disk-probe");
     private final ScheduledExecutorService judging = thread("lazuli-disk-health");
     private volatile Optional<DiskTrouble> trouble = Optional.empty();
 
-    public DiskHealth(Probe probe, DiskCapacity room, LeadershipBan ban, Clock clock) {
+    public DiskHealth(Probe probe, DiskCapacity capacity, LeadershipBan ban, Clock clock) {
         this.probe = probe;
-        this.room = room;
+        this.capacity = capacity;
         this.ban = ban;
         this.clock = clock;
     }
@@ -67,7 +67,7 @@ public final class DiskHealth implements AutoCloseable {
 
     public void start() {
         writing.scheduleWithFixedDelay(this::write, 0, WRITE_MILLIS, TimeUnit.MILLISECONDS);
-        judging.scheduleWithFixedDelay(this::look, DiskFailureDetector.LOOK_MILLIS, DiskFailureDetector.LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        judging.scheduleWithFixedDelay(this::look, DiskFailureDetector.POLL_MILLIS, DiskFailureDetector.POLL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -87,21 +87,21 @@ public final class DiskHealth implements AutoCloseable {
     }
 
     private void write() {
-        synchronized (judge) {
-            judge.begun();
+        synchronized (detector) {
+            detector.begun();
         }
         try {
             probe.write();
-            synchronized (judge) {
-                judge.ended();
+            synchronized (detector) {
+                detector.ended();
             }
         } catch (IOException | RuntimeException e) {
-            synchronized (judge) {
+            synchronized (detector) {
                 // A full disk is not sick, and looked after by DiskSpaceMonitor.
-                if (room.level() == DiskCapacity.Level.FULL) {
-                    judge.ended();
+                if (capacity.level() == DiskCapacity.Level.FULL) {
+                    detector.ended();
                 } else {
-                    judge.failed(reason(e), clock.epochMillis());
+                    detector.failed(reason(e), clock.epochMillis());
                 }
             }
         }
@@ -113,9 +113,9 @@ public final class DiskHealth implements AutoCloseable {
 
     private void look() {
         Optional<DiskTrouble> now;
-        synchronized (judge) {
-            judge.look(clock.epochMillis());
-            now = judge.trouble();
+        synchronized (detector) {
+            detector.look(clock.epochMillis());
+            now = detector.trouble();
         }
         if (now.equals(trouble)) {
             return;

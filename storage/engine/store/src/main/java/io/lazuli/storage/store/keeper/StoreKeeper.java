@@ -98,7 +98,7 @@ public final class StoreKeeper extends AbstractBehavior<StoreKeeper.Command> {
     private final Clock clock;
     private final TimerScheduler<Command> timers;
     private final Surroundings surroundings;
-    private final StorePeerClient keepers;
+    private final StorePeerClient peerClient;
     private final OwnReplicas replicas;
     private final GroupTable table;
     private final CloudPlanner planner;
@@ -128,7 +128,7 @@ public final class StoreKeeper extends AbstractBehavior<StoreKeeper.Command> {
         this.clock = clock;
         this.timers = timers;
         this.surroundings = new Surroundings(node, board, settings, clock, Cluster.get(context.getSystem()));
-        this.keepers = new StorePeerClient(board, context.getSystem());
+        this.peerClient = new StorePeerClient(board, context.getSystem());
         this.replicas = new OwnReplicas(node, board, context.getSystem().dispatchers().lookup(DispatcherSelector.blocking()));
         this.table = new GroupTable(store, board);
         this.planner = new CloudPlanner(board, new Retirements(store), store.formatLevel());
@@ -195,7 +195,7 @@ public final class StoreKeeper extends AbstractBehavior<StoreKeeper.Command> {
     }
 
     private void askLeader(int group) {
-        keepers.askLeader(group).ifPresent(
+        peerClient.askLeader(group).ifPresent(
                 answer -> getContext().pipeToSelf(answer, (reply, failure) -> new LeaderAsked(group, reply)));
     }
 
@@ -276,7 +276,7 @@ public final class StoreKeeper extends AbstractBehavior<StoreKeeper.Command> {
             board.changeHere(changing);
         }
         switch (step) {
-            case KeeperPlan.AddReplica add -> finish(add, keepers.open(add.target().node(), add.group())
+            case KeeperPlan.AddReplica add -> finish(add, peerClient.open(add.target().node(), add.group())
                     .thenCompose(opened -> replicas.with(
                             add.group(), raft -> raft.addPeer(add.target().peer(), opened.incarnation()))));
             case KeeperPlan.RemoveReplica remove -> finish(remove,
@@ -302,7 +302,7 @@ public final class StoreKeeper extends AbstractBehavior<StoreKeeper.Command> {
     private void openEverywhere(KeeperPlan.OpenGroup open) {
         List<RaftPeer> voters = open.row().initialPeers();
         List<NodeId> nodes = surroundings.nodesOf(voters);
-        CompletionStage<Void> opened = keepers.openFirst(open.group(), voters, nodes);
+        CompletionStage<Void> opened = peerClient.openFirst(open.group(), voters, nodes);
         if (nodes.size() < voters.size()) {
             finish(open, CompletableFuture.failedStage(new IllegalStateException("not all of its nodes are here")));
         } else {

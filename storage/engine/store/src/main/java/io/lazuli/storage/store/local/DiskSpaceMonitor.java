@@ -21,7 +21,7 @@ final class DiskSpaceMonitor implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskSpaceMonitor.class);
     private static final String BAN_CAUSE = "disk";
-    private static final long LOOK_MILLIS = 250;
+    private static final long POLL_MILLIS = 250;
     private static final long MEND_MILLIS = 1_000;
     private static final long REOPEN_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
     /** A replica that stops within this time after the disk was low or unhealthy is assumed to have stopped for that. */
@@ -38,19 +38,19 @@ final class DiskSpaceMonitor implements AutoCloseable {
     private static final int BALLASTS_FREE_TO_MAKE_ONE = 3;
 
     private final StoreNode node;
-    private final DiskCapacity room;
+    private final DiskCapacity capacity;
     private final Ballast ballast;
     private final CompactionDelay compactionDelay = new CompactionDelay();
     private final Map<Integer, Long> reopenedAtNanos = new HashMap<>();
-    private final ScheduledExecutorService looking = Executors.newSingleThreadScheduledExecutor(
+    private final ScheduledExecutorService polling = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("lazuli-store-room").factory());
     private final ScheduledExecutorService mending = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().daemon().name("lazuli-store-mend").factory());
     private volatile long troubledAtNanos;
 
-    DiskSpaceMonitor(StoreNode node, DiskCapacity room, Ballast ballast) {
+    DiskSpaceMonitor(StoreNode node, DiskCapacity capacity, Ballast ballast) {
         this.node = node;
-        this.room = room;
+        this.capacity = capacity;
         this.ballast = ballast;
         this.troubledAtNanos = System.nanoTime() - TROUBLED_LATELY_NANOS;
     }
@@ -60,7 +60,7 @@ final class DiskSpaceMonitor implements AutoCloseable {
     }
 
     void start() {
-        looking.scheduleWithFixedDelay(() -> logged("looking at the disk", this::look), 0, LOOK_MILLIS, TimeUnit.MILLISECONDS);
+        polling.scheduleWithFixedDelay(() -> logged("looking at the disk", this::look), 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
         mending.scheduleWithFixedDelay(
                 () -> logged("looking after the disk", this::mend), MEND_MILLIS, MEND_MILLIS, TimeUnit.MILLISECONDS);
     }
@@ -72,7 +72,7 @@ final class DiskSpaceMonitor implements AutoCloseable {
     }
 
     private void startCompactionIfDue() {
-        if (compactionDelay.ends(room.level(), System.nanoTime()) && !node.startCompaction()) {
+        if (compactionDelay.ends(capacity.level(), System.nanoTime()) && !node.startCompaction()) {
             compactionDelay.opened(System.nanoTime());
         }
     }
@@ -91,23 +91,23 @@ final class DiskSpaceMonitor implements AutoCloseable {
     }
 
     void look() throws IOException {
-        room.look();
-        if (room.level() != Level.AMPLE || isSick()) {
+        capacity.look();
+        if (capacity.level() != Level.AMPLE || isSick()) {
             troubledAtNanos = System.nanoTime();
         }
-        if (room.level() == Level.FULL) {
+        if (capacity.level() == Level.FULL) {
             node.leadershipBan().impose(BAN_CAUSE, "its disk is full");
         } else {
             node.leadershipBan().lift(BAN_CAUSE);
         }
-        makeRoom(room, ballast);
+        makeRoom(capacity, ballast);
     }
 
     /** Releases the ballast if the last poll found the disk almost full. */
-    static void makeRoom(DiskCapacity room, Ballast ballast) throws IOException {
-        if (room.freeBytes() < ballast.bytes() / 2 && ballast.giveUp()) {
+    static void makeRoom(DiskCapacity capacity, Ballast ballast) throws IOException {
+        if (capacity.freeBytes() < ballast.bytes() / 2 && ballast.giveUp()) {
             LOG.warn("the disk is all but full: the ballast is given up");
-            room.look();
+            capacity.look();
         }
     }
 
@@ -117,15 +117,15 @@ final class DiskSpaceMonitor implements AutoCloseable {
             return;
         }
         boolean troubledLately = System.nanoTime() - troubledAtNanos < TROUBLED_LATELY_NANOS;
-        if (troubledLately && room.hasRoomFor(REOPENING_BYTES)) {
+        if (troubledLately && capacity.hasRoomFor(REOPENING_BYTES)) {
             reopenStopped();
         }
         startCompactionIfDue();
-        if (room.level() == Level.FULL) {
+        if (capacity.level() == Level.FULL) {
             node.reclaim();
         }
-        if (room.freeBytes() < BALLAST_WANTED_BELOW_RESERVES * room.reserveBytes()
-                && room.freeBytes() >= BALLASTS_FREE_TO_MAKE_ONE * ballast.bytes() && !ballast.isWhole()) {
+        if (capacity.freeBytes() < BALLAST_WANTED_BELOW_RESERVES * capacity.reserveBytes()
+                && capacity.freeBytes() >= BALLASTS_FREE_TO_MAKE_ONE * ballast.bytes() && !ballast.isWhole()) {
             ballast.make();
         }
     }
@@ -148,7 +148,7 @@ final class DiskSpaceMonitor implements AutoCloseable {
     /** Waits for a running repair. */
     @Override
     public void close() {
-        looking.shutdown();
+        polling.shutdown();
         mending.shutdown();
         try {
             if (!mending.awaitTermination(STOP_SECONDS, TimeUnit.SECONDS)) {

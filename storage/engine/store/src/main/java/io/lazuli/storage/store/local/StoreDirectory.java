@@ -39,12 +39,12 @@ public record StoreDirectory(Path path) {
      * store is an older copy, and ended before its replicas were out of use. Then they are taken out of use now.
      * Call it before the Raft port and {@link StoreNode#start} open anything.
      *
-     * @param room of the disk that the directory lies on
+     * @param capacity of the disk that the directory lies on
      * @param alone whether this node knows no other that could have a copy. If it knows one, damage to the file of starts sets
      *     all replicas aside, because they may be an older copy
      */
-    public Starts countStart(DiskCapacity room, FormatLevel level, boolean alone) throws IOException {
-        DiskSpaceMonitor.makeRoom(room, ballast(room));
+    public Starts countStart(DiskCapacity capacity, FormatLevel level, boolean alone) throws IOException {
+        DiskSpaceMonitor.makeRoom(capacity, ballast(capacity));
         Path file = path.resolve(Starts.FILE);
         SetAsideReplicas aside = new SetAsideReplicas(path, new StoreDamage());
         Starts starts;
@@ -97,8 +97,8 @@ public record StoreDirectory(Path path) {
                 .map(name -> Integer.parseInt(name.substring(GROUP.length()))).toList();
     }
 
-    Ballast ballast(DiskCapacity room) {
-        return new Ballast(path, DiskSpaceMonitor.ballastBytes(room.reserveBytes()));
+    Ballast ballast(DiskCapacity capacity) {
+        return new Ballast(path, DiskSpaceMonitor.ballastBytes(capacity.reserveBytes()));
     }
 
     /** Takes all replicas out of use, and makes the store another one to its peers. */

@@ -72,12 +72,12 @@ public final class StoreNode implements AutoCloseable {
     private final RaftPeer self;
     private final StoreDirectory directory;
     private final ReplicaOpener opener;
-    private final DiskCapacity room;
+    private final DiskCapacity capacity;
     private final DiskHealth diskHealth;
     private final StoreDamage damage = new StoreDamage();
     private final SetAsideReplicas setAside;
     private final Map<Integer, Witness> witnesses = new ConcurrentHashMap<>();
-    private final DiskSpaceMonitor roomKeeper;
+    private final DiskSpaceMonitor spaceMonitor;
     private final RocksResources resources;
     private final ReadPool readPool;
     private final Map<Integer, Replica> replicas = new ConcurrentHashMap<>();
@@ -92,18 +92,18 @@ public final class StoreNode implements AutoCloseable {
     private boolean refusesDamage;
     private volatile boolean closed;
 
-    private StoreNode(StoreSettings settings, NodeId node, RaftPeer self, Path directory, ReplicaOpener opener, DiskCapacity room) {
+    private StoreNode(StoreSettings settings, NodeId node, RaftPeer self, Path directory, ReplicaOpener opener, DiskCapacity capacity) {
         this.settings = settings;
         this.node = node;
         this.self = self;
         this.directory = new StoreDirectory(directory);
         this.leaderships = new Leaderships(self);
         this.opener = opener;
-        this.room = room;
+        this.capacity = capacity;
         this.setAside = new SetAsideReplicas(directory, damage);
-        this.diskHealth = new DiskHealth(DiskHealth.fileIn(directory), room, leadershipBan, Clock.system());
-        this.roomKeeper = new DiskSpaceMonitor(this, room, this.directory.ballast(room));
-        this.resources = new RocksResources(settings, room.reserveBytes());
+        this.diskHealth = new DiskHealth(DiskHealth.fileIn(directory), capacity, leadershipBan, Clock.system());
+        this.spaceMonitor = new DiskSpaceMonitor(this, capacity, this.directory.ballast(capacity));
+        this.resources = new RocksResources(settings, capacity.reserveBytes());
         this.readPool = new ReadPool(settings.readThreads(), settings.maxPendingReads());
         leadershipBan.onChange(() -> LOG.info("this node {}", leadershipBan.isImposed()
                 ? "should lead nothing: " + String.join("; ", leadershipBan.reasons())
@@ -126,17 +126,17 @@ public final class StoreNode implements AutoCloseable {
     }
 
     /**
-     * @param room of the disk that {@code directory} lies on; it is looked at from now on until this is closed
+     * @param capacity of the disk that {@code directory} lies on; it is looked at from now on until this is closed
      * @param alone whether this node knows no other that could have a copy
      * @throws DamagedFileException if it is alone and a replica cannot be used. Else such a replica is set aside or repaired
      */
     public static StoreNode start(
             StoreSettings settings, NodeId node, String raftAddress, Path directory, boolean founds, ReplicaOpener opener,
-            DiskCapacity room, boolean alone) throws IOException {
+            DiskCapacity capacity, boolean alone) throws IOException {
         DurableFiles.ensureDirectory(directory);
-        StoreNode started = new StoreNode(settings, node, new RaftPeer(raftAddress), directory, opener, room);
+        StoreNode started = new StoreNode(settings, node, new RaftPeer(raftAddress), directory, opener, capacity);
         try {
-            started.roomKeeper.look();
+            started.spaceMonitor.look();
             started.setAside.find();
             started.refusesDamage = alone;
             started.directory.adoptRecovered(started.self);
@@ -146,7 +146,7 @@ public final class StoreNode implements AutoCloseable {
                     started.openUncompacted(group, Opening.USUAL);
                 }
             }
-            started.roomKeeper.opened();
+            started.spaceMonitor.opened();
             started.refusesDamage = false;
             if (alone && !started.setAside.groups(Cause.DAMAGED).isEmpty()) {
                 throw new DamagedFileException(directory, started.damage.findings().getFirst().what());
@@ -154,7 +154,7 @@ public final class StoreNode implements AutoCloseable {
             if (founds && started.kept().isEmpty() && started.setAside.isEmpty()) {
                 started.open(0, List.of(started.self));
             }
-            started.roomKeeper.start();
+            started.spaceMonitor.start();
             started.diskHealth.start();
             return started;
         } catch (IOException | RuntimeException e) {
@@ -181,7 +181,7 @@ public final class StoreNode implements AutoCloseable {
     @Override
     public void close() {
         diskHealth.close();
-        roomKeeper.close();
+        spaceMonitor.close();
         closeReplicas();
     }
 
@@ -202,7 +202,7 @@ public final class StoreNode implements AutoCloseable {
 
     /** How much room the store's disk has. */
     public DiskCapacity room() {
-        return room;
+        return capacity;
     }
 
     /** Replicas here that are out of use. */
@@ -356,7 +356,7 @@ public final class StoreNode implements AutoCloseable {
 
     private synchronized void openKept(int group, Opening opening) throws IOException {
         openUncompacted(group, opening);
-        roomKeeper.opened();
+        spaceMonitor.opened();
     }
 
     /** Sets the replica aside if it may have forgotten something. */
@@ -383,7 +383,7 @@ public final class StoreNode implements AutoCloseable {
         ReplicaHome.Rows rows = home.openRows(resources, opening == Opening.SNAPSHOT_IS_SOUND);
         Optional<String> unusable = opening == Opening.AS_WITNESS
                 ? rows.damage().or(() -> rows.database().flatMap(RowDatabase::damage)) : rows.damage();
-        room.look();
+        capacity.look();
         DurableFiles.ensureDirectory(home.raft());
         if (unusable.isPresent()) {
             rows.database().ifPresent(RowDatabase::close);
@@ -483,7 +483,7 @@ public final class StoreNode implements AutoCloseable {
     void reclaim() {
         replicas.forEach((group, replica) -> {
             try {
-                replica.reclaim(room.freeBytes() / 2);
+                replica.reclaim(capacity.freeBytes() / 2);
             } catch (IOException | RuntimeException e) {
                 LOG.warn("the room of deleted rows of group {} is not free yet: {}", group, Failures.cause(e).toString());
             }

@@ -28,7 +28,7 @@ final class Snapshots {
     private final VerifiedSnapshots stored;
     private final LongSupplier leastNextIndex;
     private final RaftSettings settings;
-    private final LogSpaceGuard room;
+    private final LogSpaceGuard spaceGuard;
     private final AtomicBoolean underWay = new AtomicBoolean();
     private volatile long lastNanos = System.nanoTime();
     private volatile long notBeforeNanos = System.nanoTime();
@@ -36,7 +36,7 @@ final class Snapshots {
     /** @param leastNextIndex the first entry that a follower of this replica needs; {@link Long#MAX_VALUE} without one */
     Snapshots(
             int group, NodeImpl node, GroupMachine machine, RaftStateMachine state, VerifiedSnapshots stored,
-            LongSupplier leastNextIndex, RaftSettings settings, LogSpaceGuard room) {
+            LongSupplier leastNextIndex, RaftSettings settings, LogSpaceGuard spaceGuard) {
         this.group = group;
         this.node = node;
         this.machine = machine;
@@ -44,12 +44,12 @@ final class Snapshots {
         this.stored = stored;
         this.leastNextIndex = leastNextIndex;
         this.settings = settings;
-        this.room = room;
+        this.spaceGuard = spaceGuard;
     }
 
     /** See {@link RaftGroup#snapshot}. */
     CompletionStage<Void> take() {
-        if (!room.hasRoomFor(OWN_BYTES)) {
+        if (!spaceGuard.hasRoomFor(OWN_BYTES)) {
             return CompletableFuture.failedFuture(new RaftException("group " + group + ": the disk has no room for a snapshot"));
         }
         if (state.isDamaged()) {
@@ -101,7 +101,7 @@ final class Snapshots {
     private boolean isLogNeeded(long retainedBytes) {
         long lastIndex = stored.getLastSnapshotIndex();
         return lastIndex > 0 && leastNextIndex.getAsLong() <= lastIndex + 1
-                && retainedBytes < settings.maxRetainedLogBytes() && room.hasRoomFor(retainedBytes / ENTRY_ROOM_FACTOR);
+                && retainedBytes < settings.maxRetainedLogBytes() && spaceGuard.hasRoomFor(retainedBytes / ENTRY_ROOM_FACTOR);
     }
 
     /** 0 if the replica has stopped. */

@@ -19,24 +19,24 @@ class DiskCapacityTest {
 
     @Test
     void aDiskThatFillsUpIsLowBeforeItIsFull() throws IOException {
-        DiskCapacity room = new DiskCapacity(disk(100_000 * MIB), 800 * MIB);
+        DiskCapacity capacity = new DiskCapacity(disk(100_000 * MIB), 800 * MIB);
         List<Level> told = new ArrayList<>();
-        room.onChange(() -> told.add(room.level()));
+        capacity.onChange(() -> told.add(capacity.level()));
         for (long mib : new long[] {2_000, 1_599, 1_000, 799, 10}) {
             freeBytes = mib * MIB;
-            room.look();
+            capacity.look();
         }
         assertEquals(List.of(Level.LOW, Level.FULL), told);
     }
 
     @Test
     void aLevelIsLeftOnlyWithRoomToSpare() throws IOException {
-        DiskCapacity room = new DiskCapacity(disk(100_000 * MIB), 800 * MIB);
-        assertEquals(Level.FULL, levelAt(room, 700));
-        assertEquals(Level.FULL, levelAt(room, 850));
-        assertEquals(Level.LOW, levelAt(room, 900));
-        assertEquals(Level.LOW, levelAt(room, 1_650));
-        assertEquals(Level.AMPLE, levelAt(room, 1_700));
+        DiskCapacity capacity = new DiskCapacity(disk(100_000 * MIB), 800 * MIB);
+        assertEquals(Level.FULL, levelAt(capacity, 700));
+        assertEquals(Level.FULL, levelAt(capacity, 850));
+        assertEquals(Level.LOW, levelAt(capacity, 900));
+        assertEquals(Level.LOW, levelAt(capacity, 1_650));
+        assertEquals(Level.AMPLE, levelAt(capacity, 1_700));
     }
 
     @Test
@@ -46,23 +46,23 @@ class DiskCapacityTest {
 
     @Test
     void anEntryThatMayNotFitIsRefusedBeforeTheLogFails() throws IOException {
-        DiskCapacity room = new DiskCapacity(disk(400 * MIB), 800 * MIB);
-        levelAt(room, 1);
-        assertTrue(room.hasRoomFor(100));
-        assertFalse(room.hasRoomFor(MIB));
+        DiskCapacity capacity = new DiskCapacity(disk(400 * MIB), 800 * MIB);
+        levelAt(capacity, 1);
+        assertTrue(capacity.hasRoomFor(100));
+        assertFalse(capacity.hasRoomFor(MIB));
     }
 
     @Test
     void whatIsSwitchedOffNeverRefuses() throws IOException {
-        DiskCapacity room = new DiskCapacity(disk(400 * MIB), 0);
-        assertEquals(Level.AMPLE, levelAt(room, 0));
-        assertTrue(room.hasRoomFor(MIB));
+        DiskCapacity capacity = new DiskCapacity(disk(400 * MIB), 0);
+        assertEquals(Level.AMPLE, levelAt(capacity, 0));
+        assertTrue(capacity.hasRoomFor(MIB));
     }
 
-    private Level levelAt(DiskCapacity room, long freeMib) {
+    private Level levelAt(DiskCapacity capacity, long freeMib) {
         freeBytes = freeMib * MIB;
-        room.look();
-        return room.level();
+        capacity.look();
+        return capacity.level();
     }
 
     private DataDisk disk(long totalBytes) {

@@ -8,50 +8,50 @@ import org.junit.jupiter.api.Test;
 
 class DiskFailureDetectorTest {
 
-    private final DiskFailureDetector judge = new DiskFailureDetector();
+    private final DiskFailureDetector detector = new DiskFailureDetector();
 
     @Test
     void aDiskWhoseWritesEndSoonIsWell() {
         for (int i = 0; i < 10; i++) {
-            judge.begun();
-            look(DiskFailureDetector.LATE_LOOKS - 1);
-            judge.ended();
+            detector.begun();
+            look(DiskFailureDetector.LATE_POLLS - 1);
+            detector.ended();
             look(3);
         }
-        assertTrue(judge.trouble().isEmpty());
+        assertTrue(detector.trouble().isEmpty());
     }
 
     @Test
     void aWriteThatHangsMakesTheDiskSickBeforeItEnds() {
-        judge.begun();
-        look(DiskFailureDetector.LATE_LOOKS);
-        assertEquals(Optional.of(new DiskTrouble("writes take more than 2 seconds", 7)), judge.trouble());
+        detector.begun();
+        look(DiskFailureDetector.LATE_POLLS);
+        assertEquals(Optional.of(new DiskTrouble("writes take more than 2 seconds", 7)), detector.trouble());
     }
 
     @Test
     void aFailedWriteMakesTheDiskSickAtOnce() {
-        judge.begun();
-        judge.failed("I/O error", 5);
-        assertEquals(Optional.of(new DiskTrouble("writes fail (I/O error)", 5)), judge.trouble());
+        detector.begun();
+        detector.failed("I/O error", 5);
+        assertEquals(Optional.of(new DiskTrouble("writes fail (I/O error)", 5)), detector.trouble());
     }
 
     @Test
     void aDiskIsWellOnlyAfterAWhileWithoutTrouble() {
-        judge.begun();
+        detector.begun();
         look(1_000);
-        judge.ended();
-        look(DiskFailureDetector.WELL_LOOKS - 1);
-        judge.begun();
-        judge.failed("I/O error", 5);
-        look(DiskFailureDetector.WELL_LOOKS - 1);
-        assertTrue(judge.trouble().isPresent());
+        detector.ended();
+        look(DiskFailureDetector.RECOVERY_POLLS - 1);
+        detector.begun();
+        detector.failed("I/O error", 5);
+        look(DiskFailureDetector.RECOVERY_POLLS - 1);
+        assertTrue(detector.trouble().isPresent());
         look(1);
-        assertTrue(judge.trouble().isEmpty());
+        assertTrue(detector.trouble().isEmpty());
     }
 
     private void look(int times) {
         for (int i = 0; i < times; i++) {
-            judge.look(7);
+            detector.look(7);
         }
     }
 }

@@ -22,8 +22,8 @@ class UnopenedLogTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void anOpeningFailsWithoutHangingAndTheNextOneWorks(boolean diskIsAllButFull, @TempDir Path dir) throws Exception {
-        LogSpaceGuard room = bytes -> !diskIsAllButFull || bytes < SMALL_ENTRY_BYTES;
-        try (RaftHost host = RaftHost.start(RaftCluster.settings(0, ""), room)) {
+        LogSpaceGuard spaceGuard = bytes -> !diskIsAllButFull || bytes < SMALL_ENTRY_BYTES;
+        try (RaftHost host = RaftHost.start(RaftCluster.settings(0, ""), spaceGuard)) {
             leadAndClose(host, dir);
             Path lock = dir.resolve("raft/log/LOCK");
             Files.delete(lock);

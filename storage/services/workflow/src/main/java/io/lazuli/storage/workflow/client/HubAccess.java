@@ -41,8 +41,8 @@ record HubAccess(Hubs hubs, HubName name, BooleanSupplier creates) {
 
     /** @param isNothing whether a result is what the rows of a deleted hub would give */
     <T> CompletionStage<T> read(Function<HubReader, CompletionStage<T>> read, Predicate<T> isNothing) {
-        return atPlace(place -> read.apply(hubs.rows(place)).thenCompose(result -> !isNothing.test(result)
-                ? CompletableFuture.completedStage(result) : confirmed(place).thenApply(same -> result)));
+        return atPlace(location -> read.apply(hubs.rows(location)).thenCompose(result -> !isNothing.test(result)
+                ? CompletableFuture.completedStage(result) : confirmed(location).thenApply(same -> result)));
     }
 
     /** A search that has to scan wakes the hub, which then builds its index of terms. */
@@ -51,7 +51,7 @@ record HubAccess(Hubs hubs, HubName name, BooleanSupplier creates) {
         return read(rows -> Listing.heads(rows, selection, newestFirst, max, cursor, () -> scanned.set(true)),
                 page -> page.values().isEmpty()).thenApply(page -> {
                     if (scanned.get() && hubs.hasRewindLevel()) {
-                        atPlace(place -> ask(place, HubReply.Overview.class, HubRequest.Describe::new)).exceptionally(failure -> {
+                        atPlace(location -> ask(location, HubReply.Overview.class, HubRequest.Describe::new)).exceptionally(failure -> {
                             LOG.debug("the hub {} was not woken to build its index: {}", name, failure.toString());
                             return null;
                         });
@@ -61,10 +61,10 @@ record HubAccess(Hubs hubs, HubName name, BooleanSupplier creates) {
     }
 
     /** Fails so that {@link #atPlace} looks again, unless the directory names this place. */
-    CompletionStage<Void> confirmed(HubLocation place) {
-        return hubs.directory().names(place).thenAccept(named -> {
+    CompletionStage<Void> confirmed(HubLocation location) {
+        return hubs.directory().names(location).thenAccept(named -> {
             if (!named) {
-                throw gone(place);
+                throw gone(location);
             }
         });
     }
@@ -73,28 +73,28 @@ record HubAccess(Hubs hubs, HubName name, BooleanSupplier creates) {
     CompletionStage<Boolean> change(Command.Builder command) {
         long call = hubs.needs.caller().newCall();
         byte[] bytes = command.build().toByteArray();
-        return atPlace(place -> change(place, call, bytes));
+        return atPlace(location -> change(location, call, bytes));
     }
 
-    CompletionStage<Boolean> change(HubLocation place, long call, byte[] command) {
-        return ask(place, HubReply.Done.class, (entity, replyTo) -> new HubRequest.Change(entity, call, command, replyTo))
+    CompletionStage<Boolean> change(HubLocation location, long call, byte[] command) {
+        return ask(location, HubReply.Done.class, (entity, replyTo) -> new HubRequest.Change(entity, call, command, replyTo))
                 .thenApply(HubReply.Done::changed);
     }
 
     <R extends HubReply> CompletionStage<R> ask(
-            HubLocation place, Class<R> expected, BiFunction<String, ActorRef<HubReply>, HubRequest> request) {
-        return ask(place, expected, ATTEMPT_TIMEOUT, request);
+            HubLocation location, Class<R> expected, BiFunction<String, ActorRef<HubReply>, HubRequest> request) {
+        return ask(location, expected, ATTEMPT_TIMEOUT, request);
     }
 
     <R extends HubReply> CompletionStage<R> ask(
-            HubLocation place, Class<R> expected, Duration timeout, BiFunction<String, ActorRef<HubReply>, HubRequest> request) {
+            HubLocation location, Class<R> expected, Duration timeout, BiFunction<String, ActorRef<HubReply>, HubRequest> request) {
         ActorRef<HubRequest> region = hubs.needs.region().ref()
                 .orElseThrow(() -> new Retries.Passing("this node starts or stops"));
-        String entity = place.partition().toString();
+        String entity = location.partition().toString();
         return hubs.needs.caller().<HubRequest, HubReply>ask(region, replyTo -> request.apply(entity, replyTo), timeout)
                 .thenApply(reply -> switch (reply) {
                     case HubReply.Rejected rejected -> throw new WorkflowException(rejected.reason(), rejected.message());
-                    case HubReply.Gone gone -> throw gone(place);
+                    case HubReply.Gone gone -> throw gone(location);
                     case HubReply.Refused refused when refused.error() != StorageErrorCode.SERVER_BUSY ->
                             throw new CompletionException(new TimeoutException());
                     case HubReply.Refused refused when refused.askAgain() -> throw new Retries.Passing("the hub is moving");
@@ -103,8 +103,8 @@ record HubAccess(Hubs hubs, HubName name, BooleanSupplier creates) {
                 });
     }
 
-    private RuntimeException gone(HubLocation place) {
-        hubs.forget(place);
+    private RuntimeException gone(HubLocation location) {
+        hubs.forget(location);
         return new Retries.Passing("the hub was deleted or replaced");
     }
 }

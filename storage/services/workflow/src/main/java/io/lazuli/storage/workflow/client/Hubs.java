@@ -101,8 +101,8 @@ public final class Hubs {
     }
 
     /** The counts of the hub at that place. One that is gone has none. */
-    public CompletionStage<Header> readHeader(HubLocation place) {
-        return retries.patiently(() -> rows(place).header()).thenApply(header -> header.orElse(Header.getDefaultInstance()));
+    public CompletionStage<Header> readHeader(HubLocation location) {
+        return retries.patiently(() -> rows(location).header()).thenApply(header -> header.orElse(Header.getDefaultInstance()));
     }
 
     public HubDirectory directory() {
@@ -110,8 +110,8 @@ public final class Hubs {
     }
 
     /** Reads all that was acknowledged before. It wakes no actor. */
-    public HubReader rows(HubLocation place) {
-        return new HubReader(needs.store(), place.partition(), ReadPoint.latest(), needs.executor());
+    public HubReader rows(HubLocation location) {
+        return new HubReader(needs.store(), location.partition(), ReadPoint.latest(), needs.executor());
     }
 
     /** An entry that no directory has yet, in the group that has the fewest hubs of the account. */
@@ -147,13 +147,13 @@ public final class Hubs {
             if (routes.size() >= MAX_ROUTES) {
                 routes.clear();
             }
-            HubLocation place = HubLocation.of(hub.account(), entry);
-            routes.put(hub, place);
-            return place;
+            HubLocation location = HubLocation.of(hub.account(), entry);
+            routes.put(hub, location);
+            return location;
         });
     }
 
-    void forget(HubLocation place) {
-        routes.remove(place.name(), place);
+    void forget(HubLocation location) {
+        routes.remove(location.name(), location);
     }
 }

@@ -85,36 +85,36 @@ public final class Hub implements PartitionOpening.Kind<HubCommand, HubRequest, 
     public record Needs(RowStore store, HubDirectory directory, Clock clock, IntPredicate takesGrowth, Executor executor,
             Supplier<RandomGenerator> random, Function<String, CompletionStage<List<String>>> roles) {}
 
-    private final HubLocation place;
+    private final HubLocation location;
     private final Needs needs;
     private final Consumer<ActorRef<HubCommand>> passivate;
 
-    private Hub(HubLocation place, Needs needs, Consumer<ActorRef<HubCommand>> passivate) {
-        this.place = place;
+    private Hub(HubLocation location, Needs needs, Consumer<ActorRef<HubCommand>> passivate) {
+        this.location = location;
         this.needs = needs;
         this.passivate = passivate;
     }
 
     /** @param passivate has {@link HubCommand.Stop} sent to the actor */
-    public static Behavior<HubCommand> create(HubLocation place, Needs needs, Consumer<ActorRef<HubCommand>> passivate) {
-        return PartitionOpening.create(place.partition(), LIMITS, MESSAGES, new Hub(place, needs, passivate));
+    public static Behavior<HubCommand> create(HubLocation location, Needs needs, Consumer<ActorRef<HubCommand>> passivate) {
+        return PartitionOpening.create(location.partition(), LIMITS, MESSAGES, new Hub(location, needs, passivate));
     }
 
     /** The first look at the directory only keeps a deleted hub from being claimed. The second one counts. */
     @Override
     public CompletionStage<Opened> open() {
-        return ifNamed(() -> needs.store().claim(place.partition()).thenCompose(claim -> ifNamed(() -> read(claim))));
+        return ifNamed(() -> needs.store().claim(location.partition()).thenCompose(claim -> ifNamed(() -> read(claim))));
     }
 
     private CompletionStage<Opened> ifNamed(Supplier<CompletionStage<Opened>> next) {
-        return needs.directory().names(place)
+        return needs.directory().names(location)
                 .thenCompose(named -> named ? next.get() : CompletableFuture.completedStage(new Opened(null, null, null, null)));
     }
 
     private CompletionStage<Opened> read(Claim claim) {
-        HubReader rows = new HubReader(needs.store(), place.partition(), claim.at(), needs.executor());
-        return HubState.read(rows, new Backlog(place.number(), claim.epoch()), needs.random().get()).thenCombine(
-                Calls.read(needs.store(), place.partition(), HubRows.CALLS, claim.at()),
+        HubReader rows = new HubReader(needs.store(), location.partition(), claim.at(), needs.executor());
+        return HubState.read(rows, new Backlog(location.number(), claim.epoch()), needs.random().get()).thenCombine(
+                Calls.read(needs.store(), location.partition(), HubRows.CALLS, claim.at()),
                 (state, calls) -> new Opened(claim, state, calls, null));
     }
 
@@ -143,7 +143,7 @@ public final class Hub implements PartitionOpening.Kind<HubCommand, HubRequest, 
         }
         return Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(Tick.TICK, Duration.ofMillis(Backlog.TICK_MILLIS));
-            return new ServingHub(context, place, needs, () -> passivate.accept(context.getSelf()), opened).behavior();
+            return new ServingHub(context, location, needs, () -> passivate.accept(context.getSelf()), opened).behavior();
         });
     }
 
@@ -152,7 +152,7 @@ public final class Hub implements PartitionOpening.Kind<HubCommand, HubRequest, 
             if (command instanceof HubRequest.Asked asked) {
                 asked.replyTo().tell(new HubReply.Gone());
             } else if (command instanceof HubRequest.Sync sync) {
-                sync.session().tell(new SessionNews.Dismissed(Reason.NO_HUB, "the hub " + place.name() + " was deleted"));
+                sync.session().tell(new SessionNews.Dismissed(Reason.NO_HUB, "the hub " + location.name() + " was deleted"));
             }
             return command == HubCommand.Stop.STOP ? Behaviors.stopped() : Behaviors.same();
         });

@@ -36,7 +36,7 @@ final class PastActions {
         int retries;
     }
 
-    private record Unanswered(long number, RetryableFailures setback) {}
+    private record Unanswered(long number, RetryableFailures failedCalls) {}
 
     /** In their order, by their ids. */
     final SequencedMap<Integer, RewindPlan.Taken> all = new LinkedHashMap<>();
@@ -65,21 +65,21 @@ final class PastActions {
         lastActionAt = seenTo;
         lastDecisionAt = seenTo;
         lastEffectAt = seenTo;
-        List<RetryableFailures> setbacks = new ArrayList<>();
+        List<RetryableFailures> failedEpisodes = new ArrayList<>();
         for (int number = 0; number < history.episodes().size(); number++) {
             EpisodeRow row = history.episodes().get(number);
             if (row.getStartedMillis() != 0) {
-                setbacks.add(take(seenTo, row.getTakenTo()));
+                failedEpisodes.add(take(seenTo, row.getTakenTo()));
                 seenTo = row.getTakenTo();
             }
             for (Event event : row.getEventsList().stream().filter(Events::isAction).toList()) {
                 add(new RewindPlan.Taken(event, number, seenTo), !event.hasTimerCreated() ? repeats(event)
-                        : ++setbacks.getLast().timers <= setbacks.getLast().failures.size());
+                        : ++failedEpisodes.getLast().timers <= failedEpisodes.getLast().failures.size());
             }
         }
         // A timer whose retry has not come yet may be for any failure of its episode.
-        setbacks.stream().filter(setback -> setback.timers > setback.retries)
-                .forEach(setback -> retried.addAll(setback.failures));
+        failedEpisodes.stream().filter(failedCalls -> failedCalls.timers > failedCalls.retries)
+                .forEach(failedCalls -> retried.addAll(failedCalls.failures));
     }
 
     /**
@@ -108,17 +108,17 @@ final class PastActions {
 
     /** Notes the incoming events of one episode. */
     private RetryableFailures take(long from, long to) {
-        RetryableFailures setback = new RetryableFailures();
+        RetryableFailures failedCalls = new RetryableFailures();
         history.incoming().subMap(from, to).forEach((number, event) -> {
             if (event.hasSignal()) {
                 signals.add(number);
             } else if (fails(event) && !(ofRole && isFinal(event)) && all.containsKey(Events.stepOf(event))) {
-                setback.failures.add(number);
+                failedCalls.failures.add(number);
                 unanswered.computeIfAbsent(callOf(all.get(Events.stepOf(event)).event()), first -> new ArrayDeque<>())
-                        .add(new Unanswered(number, setback));
+                        .add(new Unanswered(number, failedCalls));
             }
         });
-        return setback;
+        return failedCalls;
     }
 
     /** Notes the failure that the action answers. A call that an SDK repeats after other effects is no mere retry. */
@@ -127,10 +127,10 @@ final class PastActions {
         if (failures == null || failures.isEmpty()) {
             return false;
         }
-        Unanswered failure = failures.stream().filter(one -> one.setback.timers > one.setback.retries).findFirst()
+        Unanswered failure = failures.stream().filter(one -> one.failedCalls.timers > one.failedCalls.retries).findFirst()
                 .orElse(failures.getLast());
         failures.remove(failure);
-        failure.setback.retries++;
+        failure.failedCalls.retries++;
         retried.add(failure.number);
         firstAttemptAt.put(action.getId(), firstAttemptAt.get(Events.stepOf(history.incoming().get(failure.number))));
         return ofRole || failure.number >= lastEffectAt;

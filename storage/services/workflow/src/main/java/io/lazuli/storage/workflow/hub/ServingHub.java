@@ -51,7 +51,7 @@ final class ServingHub {
     private static final int MAX_IDLE_TICKS = 1_800;
 
     private final ActorContext<HubCommand> context;
-    private final HubLocation place;
+    private final HubLocation location;
     private final PartitionId partition;
     private final Hub.Needs needs;
     private final Runnable passivate;
@@ -73,10 +73,10 @@ final class ServingHub {
     private int idleTicks;
     private boolean stopping;
 
-    ServingHub(ActorContext<HubCommand> context, HubLocation place, Hub.Needs needs, Runnable passivate, Hub.Opened opened) {
+    ServingHub(ActorContext<HubCommand> context, HubLocation location, Hub.Needs needs, Runnable passivate, Hub.Opened opened) {
         this.context = context;
-        this.place = place;
-        this.partition = place.partition();
+        this.location = location;
+        this.partition = location.partition();
         this.needs = needs;
         this.passivate = passivate;
         this.epoch = opened.claim().epoch();
@@ -84,7 +84,7 @@ final class ServingHub {
         this.rows = new HubReader(needs.store(), partition, opened.claim().at(), needs.executor());
         this.calls = new Calls<>(new HubAnswers(), HubRows.CALLS, opened.calls(), needs.clock()::nanos);
         this.turns = new Turns<>(MAX_TURNS_IN_FLIGHT, MAX_TURN_ANSWERS, Hub.ENDING, TIMED_OUT, calls);
-        state.backlog.reserve(place.name().deployment().isPresent() ? Reserved.ALL : Reserved.NOTHING);
+        state.backlog.reserve(location.name().deployment().isPresent() ? Reserved.ALL : Reserved.NOTHING);
     }
 
     Behavior<HubCommand> behavior() {
@@ -192,7 +192,7 @@ final class ServingHub {
             afterTurn(() -> sync.session().tell(new SessionNews.Obsolete(obsolete)));
         }
         if (sync.profile().filters().isEmpty() && ticks >= rolesTick) {
-            place.name().deployment().ifPresent(this::readRoles);
+            location.name().deployment().ifPresent(this::readRoles);
         }
     }
 
@@ -206,7 +206,7 @@ final class ServingHub {
         if (read.error() == null) {
             state.backlog.reserve(new Reserved(false, read.roles()));
         } else {
-            context.getLog().debug("the hub {} has not learned the roles: {}", place.name(), read.error().toString());
+            context.getLog().debug("the hub {} has not learned the roles: {}", location.name(), read.error().toString());
         }
         return work();
     }
@@ -267,7 +267,7 @@ final class ServingHub {
         Lookups.Job job = lookups.next();
         if (job != null) {
             boolean indexed = state.header.getIndexed();
-            afterTurn(() -> context.pipeToSelf(Lookup.read(rows, place.name(), job.command, job.head, indexed),
+            afterTurn(() -> context.pipeToSelf(Lookup.read(rows, location.name(), job.command, job.head, indexed),
                     (found, error) -> new Hub.LookedUp(epoch, job, found, error)));
         }
         return job != null;
@@ -320,7 +320,7 @@ final class ServingHub {
         if (turns.isEmpty()) {
             afterTurn(() -> { });
         }
-        context.pipeToSelf(needs.directory().names(place), (named, error) -> new Hub.Checked(epoch, error != null || named));
+        context.pipeToSelf(needs.directory().names(location), (named, error) -> new Hub.Checked(epoch, error != null || named));
     }
 
     private Behavior<HubCommand> leave() {
@@ -372,7 +372,7 @@ final class ServingHub {
                 lookups.endStart(start);
                 state.deleteMail(mail.key());
                 if (apply(workflow, mail.command(), true) instanceof HubReply.Rejected rejected && !mail.command().hasStart()) {
-                    context.getLog().info("hub {} drops what a workflow has sent: {}", place.name(), rejected.message());
+                    context.getLog().info("hub {} drops what a workflow has sent: {}", location.name(), rejected.message());
                 }
             });
         }
@@ -466,7 +466,7 @@ final class ServingHub {
         Turns.Turn<HubReply> turn = turns.begin(changed ? Optional.of(state.seal()) : Optional.empty());
         CompletionStage<ReadPoint> settling = turn.changes()
                 .map(batch -> needs.store().commit(new RowBatch(
-                        partition, epoch, batch.ops(), state.takeUsage(place.name().account(), needs.clock().epochMillis()))))
+                        partition, epoch, batch.ops(), state.takeUsage(location.name().account(), needs.clock().epochMillis()))))
                 .orElseGet(() -> needs.store().confirm(partition, epoch));
         context.pipeToSelf(settling, (at, error) -> new Hub.TurnSettled(epoch, turn, at, error));
         return true;

@@ -78,23 +78,23 @@ record HubCleanup(Hubs hubs, Supplier<? extends Collection<Integer>> groups, lon
 
     private void endRestoresAndDeletions(String account) {
         for (HubEntry staged : Blocking.await(hubs.directory().list(account, HubLifecycle.STAGED))) {
-            HubLocation place = HubLocation.of(account, staged);
-            long writtenMillis = Blocking.await(hubs.rows(place).values(List.of(HubRows.restoredUntil()))).getFirst()
+            HubLocation location = HubLocation.of(account, staged);
+            long writtenMillis = Blocking.await(hubs.rows(location).values(List.of(HubRows.restoredUntil()))).getFirst()
                     .map(value -> ByteBuffer.wrap(value).getLong()).orElse(staged.getCreatedMillis());
             if (clock.settledMillis() - writtenMillis > ABANDONED_AFTER.toMillis()) {
-                LOG.info("the restore of the hub {} was abandoned; its rows are removed", place.name());
-                Blocking.await(hubs.directory().discard(place));
+                LOG.info("the restore of the hub {} was abandoned; its rows are removed", location.name());
+                Blocking.await(hubs.directory().discard(location));
             }
         }
         Blocking.await(hubs.directory().finishDeletions(account));
     }
 
     /** The header of a paused hub lacks the present pause, and the hub may be resumed before the purge arrives. */
-    private void purge(HubLocation place, HubEntry entry) {
+    private void purge(HubLocation location, HubEntry entry) {
         long keptMillis = entry.getRetentionMillis() > 0 ? entry.getRetentionMillis() : retentionMillis;
-        Blocking.await(hubs.rows(place).header()).filter(header -> !header.getPaused())
+        Blocking.await(hubs.rows(location).header()).filter(header -> !header.getPaused())
                 .map(header -> lastExpiredEnd(header, keptMillis, clock.settledMillis())).filter(endMillis -> endMillis > 0)
-                .ifPresent(endMillis -> awaitPatiently(hubs.client(place.name()).purgeEndedBy(endMillis)));
+                .ifPresent(endMillis -> awaitPatiently(hubs.client(location.name()).purgeEndedBy(endMillis)));
     }
 
     /** Each page of a purge has a time limit, but their number has none. */
@@ -114,16 +114,16 @@ record HubCleanup(Hubs hubs, Supplier<? extends Collection<Integer>> groups, lon
      */
     private void sweep(int group) {
         Map<String, List<HubLocation>> found = Blocking.await(hubs.directory().placesIn(group)).stream()
-                .collect(Collectors.groupingBy(place -> place.name().account()));
+                .collect(Collectors.groupingBy(location -> location.name().account()));
         found.forEach((account, places) -> {
             Set<HubLocation> unnamed = new HashSet<>(places);
             for (HubLifecycle standing : HubLifecycle.values()) {
                 Blocking.await(hubs.directory().list(account, standing))
                         .forEach(entry -> unnamed.remove(HubLocation.of(account, entry)));
             }
-            for (HubLocation place : unnamed) {
-                LOG.info("no directory names {}; its rows are removed", place.partition());
-                Blocking.await(hubs.directory().clear(place));
+            for (HubLocation location : unnamed) {
+                LOG.info("no directory names {}; its rows are removed", location.partition());
+                Blocking.await(hubs.directory().clear(location));
             }
         });
     }

@@ -37,13 +37,13 @@ record HubDiagnosis(HubSurvey survey, Hooks.ScaledRoles scaledRoles) implements 
     @Override
     public HubFacts get() {
         HubSurvey.Result result = survey.take();
-        Map<String, List<String>> scaled = result.looks().stream().allMatch(look -> look.unserved().isEmpty())
+        Map<String, List<String>> scaled = result.observations().stream().allMatch(observation -> observation.unserved().isEmpty())
                 ? Map.of() : scaled();
         long nowMillis = survey.clock().epochMillis();
-        List<HubSurvey.HubObservation> notable = result.looks().stream().map(look -> withoutWaking(look, scaled, nowMillis))
-                .filter(look -> look.header().getPaused()
-                || look.count(Phase.HELD) > 0 || !look.unserved().isEmpty() || !longHistories(look).isEmpty()).toList();
-        return new HubFacts(result.hubs(), result.hubs() - result.looks().size(), notable.size(),
+        List<HubSurvey.HubObservation> notable = result.observations().stream().map(observation -> withoutWaking(observation, scaled, nowMillis))
+                .filter(observation -> observation.header().getPaused()
+                || observation.count(Phase.HELD) > 0 || !observation.unserved().isEmpty() || !longHistories(observation).isEmpty()).toList();
+        return new HubFacts(result.hubs(), result.hubs() - result.observations().size(), notable.size(),
                 notable.stream().limit(MAX_HUBS).map(this::describe).toList());
     }
 
@@ -55,35 +55,35 @@ record HubDiagnosis(HubSurvey survey, Hooks.ScaledRoles scaledRoles) implements 
                 }).join();
     }
 
-    /** Young work of a role with a rule is about to get a worker. */
-    static HubSurvey.HubObservation withoutWaking(HubSurvey.HubObservation look, Map<String, List<String>> scaled, long nowMillis) {
-        List<String> roles = look.place().name().deployment().map(scaled::get).orElse(List.of());
-        HubReply.Overview work = look.work();
+    /** Omits the recent backlog of autoscaled roles, whose instance is still starting. */
+    static HubSurvey.HubObservation withoutWaking(HubSurvey.HubObservation observation, Map<String, List<String>> scaled, long nowMillis) {
+        List<String> roles = observation.place().name().deployment().map(scaled::get).orElse(List.of());
+        HubReply.Overview work = observation.work();
         List<HubReply.LaneView> lanes = work.lanes().stream()
                 .filter(lane -> (lane.oldestMillis() > 0 && nowMillis - lane.oldestMillis() >= WAKING_MILLIS)
                         || roles.stream().noneMatch(role -> RoleBacklogs.belongs(lane.episodes(), lane.name(), role))).toList();
-        return new HubSurvey.HubObservation(look.place(), look.header(),
+        return new HubSurvey.HubObservation(observation.place(), observation.header(),
                 new HubReply.Overview(work.paused(), work.workers(), work.openEpisodes(), work.openTasks(), lanes),
-                look.timerLagMillis());
+                observation.timerLagMillis());
     }
 
-    private HubFacts.Hub describe(HubSurvey.HubObservation look) {
-        HubName name = look.place().name();
-        List<Snapshot> held = look.count(Phase.HELD) == 0 ? List.of()
+    private HubFacts.Hub describe(HubSurvey.HubObservation observation) {
+        HubName name = observation.place().name();
+        List<Snapshot> held = observation.count(Phase.HELD) == 0 ? List.of()
                 : Blocking.await(survey.hubs().client(name).list(HELD, false, MAX_EXAMPLES, "", false)).values();
-        return new HubFacts.Hub(name.account(), name.name(), look.header().getPaused(), look.count(Phase.HELD),
+        return new HubFacts.Hub(name.account(), name.name(), observation.header().getPaused(), observation.count(Phase.HELD),
                 held.stream().map(Snapshot::head).map(head ->
                         new HubFacts.Held(head.getId(), Events.shortened(head.getHold().getReason(), MAX_REASON_CHARS))).toList(),
-                look.unserved().stream().limit(MAX_NAMES).map(lane ->
+                observation.unserved().stream().limit(MAX_NAMES).map(lane ->
                         new HubFacts.Unserved(lane.episodes(), lane.name(), lane.version(), lane.large(), lane.open())).toList(),
-                longHistories(look));
+                longHistories(observation));
     }
 
-    private List<HubFacts.LongHistory> longHistories(HubSurvey.HubObservation look) {
-        if (look.header().getBytes() == 0) {
+    private List<HubFacts.LongHistory> longHistories(HubSurvey.HubObservation observation) {
+        if (observation.header().getBytes() == 0) {
             return List.of();
         }
-        HubReader rows = survey.hubs().rows(look.place());
+        HubReader rows = survey.hubs().rows(observation.place());
         RowRange first = RowRange.ascending(HubRows.first(HubRows.LONG_HISTORY), HubRows.end(HubRows.LONG_HISTORY), MAX_EXAMPLES);
         return Blocking.await(rows.page(first)).rows().stream()
                 .flatMap(row -> Blocking.await(rows.head(HubRows.idOf(row.key()))).stream())

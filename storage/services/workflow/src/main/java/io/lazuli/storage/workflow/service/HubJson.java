@@ -66,8 +66,8 @@ final class HubJson {
         return json;
     }
 
-    static HubEntry entry(HubLocation place, ObjectNode properties) {
-        return HubEntry.newBuilder().setName(place.name().name()).setGroup(place.group()).setNumber(place.number())
+    static HubEntry entry(HubLocation location, ObjectNode properties) {
+        return HubEntry.newBuilder().setName(location.name().name()).setGroup(location.group()).setNumber(location.number())
                 .setCreatedMillis(millis(properties, "createdAt")).setRetentionMillis(number(properties, "retentionMillis"))
                 .setOfAccountOnly(properties.path("ofAccountOnly").asBoolean()).build();
     }

@@ -59,8 +59,8 @@ final class HubRepair {
             if (name.startsWith(HubDirectory.PREFIX)) {
                 found.putIfAbsent(name.substring(HubDirectory.PREFIX.length()), new LinkedHashSet<>());
             } else if (name.startsWith(HubLocation.PREFIX)) {
-                HubLocation place = HubLocation.of(new PartitionId(group, PartitionKind.MAP, name));
-                found.computeIfAbsent(place.name().account(), account -> new LinkedHashSet<>()).add(place);
+                HubLocation location = HubLocation.of(new PartitionId(group, PartitionKind.MAP, name));
+                found.computeIfAbsent(location.name().account(), account -> new LinkedHashSet<>()).add(location);
             }
         }));
         found.forEach((account, places) -> new HubRepair(salvage, account, random).repair(places));
@@ -75,16 +75,16 @@ final class HubRepair {
         // A restore that was staged then may have been finished since. Its partition tells.
         entries(HubLifecycle.STAGED).forEach(entry -> store.write(directory, List.of(HubLifecycle.STAGED.delete(entry))));
         List<HubLocation> halfRestored = unnamed.stream().filter(this::isHalfRestored).toList();
-        for (HubLocation place : halfRestored) {
-            store.write(place.partition(), List.of(ALL_ROWS));
-            unnamed.remove(place);
+        for (HubLocation location : halfRestored) {
+            store.write(location.partition(), List.of(ALL_ROWS));
+            unnamed.remove(location);
         }
         for (HubEntry entry : entries(HubLifecycle.LIVE)) {
-            HubLocation place = HubLocation.of(account, entry);
+            HubLocation location = HubLocation.of(account, entry);
             names.add(entry.getName());
-            List<HubLocation> namesakes = unnamed.stream().filter(other -> other.name().equals(place.name())).toList();
-            if (unnamed.remove(place)) {
-                goOn(place, place, false);
+            List<HubLocation> namesakes = unnamed.stream().filter(other -> other.name().equals(location.name())).toList();
+            if (unnamed.remove(location)) {
+                goOn(location, location, false);
             } else if (namesakes.size() == 1) {
                 HubLocation found = namesakes.getFirst();
                 unnamed.remove(found);
@@ -93,8 +93,8 @@ final class HubRepair {
                 // With a new number it takes no answer to what the lost one has handed out.
                 store.write(directory, List.of(HubLifecycle.LIVE.put(
                         entry.toBuilder().setNumber(random.nextLong(1, Long.MAX_VALUE)).build())));
-                tell(place, halfRestored.contains(place) ? "only a part of its restore is left; it will be empty"
-                        : salvage.lostGroups().contains(place.group()) ? "its content is lost; it will be empty"
+                tell(location, halfRestored.contains(location) ? "only a part of its restore is left; it will be empty"
+                        : salvage.lostGroups().contains(location.group()) ? "its content is lost; it will be empty"
                         : "is empty; if it had workflows, they are lost");
             }
         }
@@ -109,35 +109,35 @@ final class HubRepair {
     }
 
     /** Damage can bring the mark back to a hub that has served for long. */
-    private boolean isHalfRestored(HubLocation place) {
-        return store.get(place.partition(), HubRows.restoredUntil()).isPresent() && !store.isHit(place.partition(), KeyRange.ALL);
+    private boolean isHalfRestored(HubLocation location) {
+        return store.get(location.partition(), HubRows.restoredUntil()).isPresent() && !store.isHit(location.partition(), KeyRange.ALL);
     }
 
     /**
      * The hub is newer than the directory, or its deletion is newer than its group. Nothing tells which. Its retention was in its
      * own entry, and any guess but the longest could purge what was to be kept.
      */
-    private void adopt(HubLocation found, HubLocation place, String finding) {
-        store.write(directory, List.of(HubLifecycle.LIVE.put(HubEntry.newBuilder().setName(place.name().name())
-                .setGroup(place.group()).setNumber(place.number()).setCreatedMillis(salvage.nowMillis())
+    private void adopt(HubLocation found, HubLocation location, String finding) {
+        store.write(directory, List.of(HubLifecycle.LIVE.put(HubEntry.newBuilder().setName(location.name().name())
+                .setGroup(location.group()).setNumber(location.number()).setCreatedMillis(salvage.nowMillis())
                 .setRetentionMillis(NodeWorkflows.MAX_RETENTION.toMillis()).build())));
-        tell(place, finding + "; it will be paused, and keeps finished workflows until you set its retention");
-        goOn(found, place, true);
+        tell(location, finding + "; it will be paused, and keeps finished workflows until you set its retention");
+        goOn(found, location, true);
     }
 
-    private static HubLocation renamed(HubLocation place) {
+    private static HubLocation renamed(HubLocation location) {
         return new HubLocation(
-                new HubName(place.name().account(), Repair.ADOPTED_PREFIX + place.number()), place.group(), place.number());
+                new HubName(location.name().account(), Repair.ADOPTED_PREFIX + location.number()), location.group(), location.number());
     }
 
-    /** @param place where the hub is to serve; if that is not where it was found, its rows move */
-    private void goOn(HubLocation found, HubLocation place, boolean adopted) {
+    /** @param location where the hub is to serve; if that is not where it was found, its rows move */
+    private void goOn(HubLocation found, HubLocation location, boolean adopted) {
         PartitionId partition = found.partition();
         Header header = store.get(partition, HubRows.header()).map(value -> HubRows.parse(Header.parser(), value))
                 .orElse(Header.getDefaultInstance());
         boolean damaged = store.isHit(partition, KeyRange.ALL);
         if (damaged) {
-            tell(place, "damaged; workflows and timers may be missing, be older, or be back; it will be paused");
+            tell(location, "damaged; workflows and timers may be missing, be older, or be back; it will be paused");
             AtomicLong hit = new AtomicLong();
             header = HubMending.run(store, partition, header, id -> {
                 if (hit.incrementAndGet() <= MAX_NAMED_WORKFLOWS) {
@@ -154,9 +154,9 @@ final class HubRepair {
         }
         store.write(partition, List.of(new RowOp.Put(HubRows.header(), next.build().toByteArray()), HubRows.CALLS.removal(),
                 new RowOp.Delete(HubRows.restoredUntil())));
-        if (!place.equals(found)) {
+        if (!location.equals(found)) {
             store.scan(partition, new byte[0], null,
-                    row -> store.write(place.partition(), List.of(new RowOp.Put(row.key(), row.value()))));
+                    row -> store.write(location.partition(), List.of(new RowOp.Put(row.key(), row.value()))));
             store.write(partition, List.of(ALL_ROWS));
         }
     }
@@ -168,7 +168,7 @@ final class HubRepair {
         return entries;
     }
 
-    private void tell(HubLocation place, String text) {
-        salvage.findings().item("hub " + place.name() + ": " + text + " (group " + place.group() + ")");
+    private void tell(HubLocation location, String text) {
+        salvage.findings().item("hub " + location.name() + ": " + text + " (group " + location.group() + ")");
     }
 }

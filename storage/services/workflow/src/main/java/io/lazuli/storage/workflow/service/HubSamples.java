@@ -40,34 +40,34 @@ record HubSamples(HubSurvey survey, BooleanSupplier responsible, int maxNames) i
         if (responsible.getAsBoolean()) {
             HubSurvey.Result result = survey.take();
             samples.gauge("lazuli.workflow.hubs", "Hubs of the cloud", result.hubs());
-            named(result.looks(), WEIGHT, look -> look.place().name()).forEach((hub, looks) -> add(samples, hub, looks));
+            named(result.observations(), WEIGHT, look -> look.place().name()).forEach((hub, observations) -> add(samples, hub, observations));
         }
     }
 
-    private void add(Samples samples, HubName hub, List<HubSurvey.HubObservation> looks) {
+    private void add(Samples samples, HubName hub, List<HubSurvey.HubObservation> observations) {
         for (Phase phase : Phase.values()) {
-            samples.gauge("lazuli.workflows", "Workflows that are stored", sum(looks, look -> look.count(phase)),
+            samples.gauge("lazuli.workflows", "Workflows that are stored", sum(observations, look -> look.count(phase)),
                     labels(hub, "status", phase.word()));
         }
         samples.flag("lazuli.workflow.hub.paused", "Whether the hub waits to be resumed",
-                looks.stream().anyMatch(look -> look.header().getPaused()), labels(hub));
-        samples.gauge("lazuli.workflow.stored.bytes", "Events and custom statuses", sum(looks, look -> look.header().getBytes()),
+                observations.stream().anyMatch(look -> look.header().getPaused()), labels(hub));
+        samples.gauge("lazuli.workflow.stored.bytes", "Events and custom statuses", sum(observations, look -> look.header().getBytes()),
                 labels(hub));
         String open = "Work that waits for a worker or is out";
-        samples.gauge("lazuli.workflow.open.work", open, sum(looks, look -> look.work().openEpisodes()),
+        samples.gauge("lazuli.workflow.open.work", open, sum(observations, look -> look.work().openEpisodes()),
                 labels(hub, "kind", "episode"));
-        samples.gauge("lazuli.workflow.open.work", open, sum(looks, look -> look.work().openTasks()),
+        samples.gauge("lazuli.workflow.open.work", open, sum(observations, look -> look.work().openTasks()),
                 labels(hub, "kind", "activity"));
         samples.gauge("lazuli.workflow.unserved.work", "Open work that no connected worker can take",
-                sum(looks, look -> sum(look.unserved(), HubReply.LaneView::open)), labels(hub));
+                sum(observations, look -> sum(look.unserved(), HubReply.LaneView::open)), labels(hub));
         long nowMillis = survey.clock().epochMillis();
-        long oldestMillis = looks.stream().flatMap(look -> look.work().lanes().stream())
+        long oldestMillis = observations.stream().flatMap(look -> look.work().lanes().stream())
                 .filter(lane -> !lane.held() && lane.oldestMillis() > 0).mapToLong(HubReply.LaneView::oldestMillis)
                 .reduce(nowMillis, Math::min);
         samples.gauge("lazuli.workflow.oldest.work.age.seconds", "0 if none waits for a worker",
                 (nowMillis - oldestMillis) / MILLIS_PER_SECOND, labels(hub));
         samples.gauge("lazuli.workflow.timer.lag.seconds", "For how long the earliest timer has been due",
-                looks.stream().mapToLong(HubSurvey.HubObservation::timerLagMillis).max().orElse(0) / MILLIS_PER_SECOND, labels(hub));
+                observations.stream().mapToLong(HubSurvey.HubObservation::timerLagMillis).max().orElse(0) / MILLIS_PER_SECOND, labels(hub));
     }
 
     private <T> Map<HubName, List<T>> named(Collection<T> values, Comparator<T> weight, Function<T, HubName> name) {

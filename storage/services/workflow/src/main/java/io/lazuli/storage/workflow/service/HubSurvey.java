@@ -57,28 +57,28 @@ record HubSurvey(Hubs hubs, Clock clock) {
     }
 
     /** @param hubs all that exist, also those without a look */
-    record Result(int hubs, List<HubObservation> looks) {}
+    record Result(int hubs, List<HubObservation> observations) {}
 
     /** A group that has failed is not asked again, because each round would wait for its time-out. */
     Result take() {
         int count = 0;
-        List<HubLocation> places = new ArrayList<>();
+        List<HubLocation> locations = new ArrayList<>();
         for (String account : Blocking.await(hubs.directory().accounts())) {
             List<HubEntry> entries = Blocking.await(hubs.list(account));
             count += entries.size();
-            entries.stream().limit(MAX_HUBS - places.size()).forEach(entry -> places.add(HubLocation.of(account, entry)));
+            entries.stream().limit(MAX_HUBS - locations.size()).forEach(entry -> locations.add(HubLocation.of(account, entry)));
         }
-        List<HubObservation> looks = new ArrayList<>();
+        List<HubObservation> observations = new ArrayList<>();
         Set<Integer> failedGroups = new HashSet<>();
-        for (int from = 0; from < places.size(); from += HUBS_AT_ONCE) {
+        for (int from = 0; from < locations.size(); from += HUBS_AT_ONCE) {
             Map<HubLocation, CompletableFuture<HubObservation>> round = new LinkedHashMap<>();
-            places.subList(from, Math.min(places.size(), from + HUBS_AT_ONCE)).stream()
+            locations.subList(from, Math.min(locations.size(), from + HUBS_AT_ONCE)).stream()
                     .filter(place -> !failedGroups.contains(place.group()))
                     .forEach(place ->
                     round.put(place, look(place).toCompletableFuture().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)));
-            round.forEach((place, look) -> {
+            round.forEach((place, observation) -> {
                 try {
-                    looks.add(look.join());
+                    observations.add(observation.join());
                 } catch (CompletionException e) {
                     LOG.debug("the hub {} cannot be surveyed now: {}", place.name(), e.toString());
                     if (!(e.getCause() instanceof WorkflowException)) {
@@ -87,7 +87,7 @@ record HubSurvey(Hubs hubs, Clock clock) {
                 }
             });
         }
-        return new Result(count, looks);
+        return new Result(count, observations);
     }
 
     private CompletionStage<HubObservation> look(HubLocation place) {

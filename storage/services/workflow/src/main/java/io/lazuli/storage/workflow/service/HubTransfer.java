@@ -88,7 +88,7 @@ final class HubTransfer implements ItemTransfer {
     @Override
     public boolean isWhole(FrozenRows rows, String account) {
         return Blocking.await(directoryOf(rows).list(account)).stream().map(entry -> HubLocation.of(account, entry))
-                .allMatch(place -> headerOf(rows, place).isPresent() || Blocking.await(hubs.directory().names(place)));
+                .allMatch(location -> headerOf(rows, location).isPresent() || Blocking.await(hubs.directory().names(location)));
     }
 
     @Override
@@ -143,27 +143,27 @@ final class HubTransfer implements ItemTransfer {
 
     @Override
     public void write(String handle, List<Entry> entries) {
-        HubLocation place = placeOf(handle);
-        if (!takesGrowth.test(place.group())) {
+        HubLocation location = placeOf(handle);
+        if (!takesGrowth.test(location.group())) {
             throw new StorageException(StorageErrorCode.INSUFFICIENT_STORAGE);
         }
         RowOp written =
                 new RowOp.Put(HubRows.restoredUntil(), ByteBuffer.allocate(Long.BYTES).putLong(clock.epochMillis()).array());
-        fill(place, Stream.concat(entries.stream().map(HubJson::row), Stream.of(written)).toList());
+        fill(location, Stream.concat(entries.stream().map(HubJson::row), Stream.of(written)).toList());
     }
 
     @Override
     public void finish(String handle, Item item, RestoreOptions options) {
-        HubLocation place = placeOf(handle);
-        HubEntry entry = HubJson.entry(place, item.properties());
+        HubLocation location = placeOf(handle);
+        HubEntry entry = HubJson.entry(location, item.properties());
         if (!isMadeBy(handle, item)) {
             Header header = HubJson.pausedHeader(item.properties(), options.backupTime());
-            fill(place, List.of(new RowOp.Put(HubRows.header(), header.toByteArray()),
+            fill(location, List.of(new RowOp.Put(HubRows.header(), header.toByteArray()),
                     new RowOp.Delete(HubRows.restoredUntil())));
         }
         try {
-            if (!Blocking.await(hubs.directory().publish(place.name().account(), entry, options.replace()))) {
-                throw ended(place);
+            if (!Blocking.await(hubs.directory().publish(location.name().account(), entry, options.replace()))) {
+                throw ended(location);
             }
         } catch (WorkflowException e) {
             throw e.reason() == WorkflowException.Reason.EXISTS
@@ -177,29 +177,29 @@ final class HubTransfer implements ItemTransfer {
     }
 
     /** The first look keeps a late call from fencing a hub that serves. The second one counts, because a discard claims. */
-    private void fill(HubLocation place, List<RowOp> ops) {
-        requireStaged(place);
-        Claim claim = Blocking.await(store.claim(place.partition()));
-        requireStaged(place);
-        Blocking.await(store.commit(new RowBatch(place.partition(), claim.epoch(), ops)));
+    private void fill(HubLocation location, List<RowOp> ops) {
+        requireStaged(location);
+        Claim claim = Blocking.await(store.claim(location.partition()));
+        requireStaged(location);
+        Blocking.await(store.commit(new RowBatch(location.partition(), claim.epoch(), ops)));
     }
 
-    private void requireStaged(HubLocation place) {
-        if (!Blocking.await(hubs.directory().stages(place))) {
-            throw ended(place);
+    private void requireStaged(HubLocation location) {
+        if (!Blocking.await(hubs.directory().stages(location))) {
+            throw ended(location);
         }
     }
 
-    private Item item(FrozenRows rows, HubLocation place, HubEntry entry) {
-        ObjectNode properties = HubJson.properties(entry, headerOf(rows, place).orElse(Header.getDefaultInstance()));
-        if (Blocking.await(ofDeployments.has(place.name()))) {
-            properties.put(Item.DEPLOYMENT, place.name().deployment().orElseThrow());
-            if (place.name().account().equals(homeAccount)) {
+    private Item item(FrozenRows rows, HubLocation location, HubEntry entry) {
+        ObjectNode properties = HubJson.properties(entry, headerOf(rows, location).orElse(Header.getDefaultInstance()));
+        if (Blocking.await(ofDeployments.has(location.name()))) {
+            properties.put(Item.DEPLOYMENT, location.name().deployment().orElseThrow());
+            if (location.name().account().equals(homeAccount)) {
                 properties.put(HOME, homeAccount);
             }
         }
-        return new Item(ItemKind.HUB, place.name().account(), entry.getName(), properties, TransferJson.object(),
-                place.partition().toString());
+        return new Item(ItemKind.HUB, location.name().account(), entry.getName(), properties, TransferJson.object(),
+                location.partition().toString());
     }
 
     /** The hub of a deployment goes where this cloud's deployments look for it, unless its account gets another name. */
@@ -212,8 +212,8 @@ final class HubTransfer implements ItemTransfer {
         return new HubDirectory(rows.store(), Runnable::run);
     }
 
-    private static Optional<Header> headerOf(FrozenRows rows, HubLocation place) {
-        return Blocking.await(new HubReader(rows.store(), place.partition(), ReadPoint.latest(), Runnable::run).header());
+    private static Optional<Header> headerOf(FrozenRows rows, HubLocation location) {
+        return Blocking.await(new HubReader(rows.store(), location.partition(), ReadPoint.latest(), Runnable::run).header());
     }
 
     private static HubLocation placeOf(String partition) {
@@ -224,8 +224,8 @@ final class HubTransfer implements ItemTransfer {
         }
     }
 
-    private static BackupException ended(HubLocation place) {
+    private static BackupException ended(HubLocation location) {
         return new BackupException(
-                BackupException.Reason.GONE, "the restore of the hub " + place.name() + " was given up or begun again");
+                BackupException.Reason.GONE, "the restore of the hub " + location.name() + " was given up or begun again");
     }
 }

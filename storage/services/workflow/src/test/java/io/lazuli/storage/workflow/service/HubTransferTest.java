@@ -143,11 +143,11 @@ class HubTransferTest {
         assertEquals(List.of(), places());
 
         written(item);
-        HubCleanup upkeep = new HubCleanup(hubs, () -> List.of(0), 1, clock);
-        upkeep.run();
+        HubCleanup cleanup = new HubCleanup(hubs, () -> List.of(0), 1, clock);
+        cleanup.run();
         assertEquals(1, places().size());
         clock.advanceMillis(HubCleanup.ABANDONED_AFTER.toMillis() + 1);
-        upkeep.run();
+        cleanup.run();
         assertEquals(List.of(), places());
 
         String last = written(item);
@@ -230,7 +230,7 @@ class HubTransferTest {
     private HubLocation fill(HubName name, int events) {
         Hubs cloud = hubsOn(source);
         Blocking.await(cloud.create(name, 7_000));
-        HubLocation place = HubLocation.of(name.account(), Blocking.await(cloud.directory().find(name)).orElseThrow());
+        HubLocation location = HubLocation.of(name.account(), Blocking.await(cloud.directory().find(name)).orElseThrow());
         List<RowOp> rows = new ArrayList<>();
         rows.add(new RowOp.Put(HubRows.header(), Header.newBuilder().setLastNumber(42).build().toByteArray()));
         for (int number = 0; number < events; number++) {
@@ -239,8 +239,8 @@ class HubTransferTest {
             rows.add(new RowOp.Put(HubRows.event("Zoë/" + random.nextInt(50), number), value));
         }
         Blocking.await(
-                source.commit(new RowBatch(place.partition(), Blocking.await(source.claim(place.partition())).epoch(), rows)));
-        return place;
+                source.commit(new RowBatch(location.partition(), Blocking.await(source.claim(location.partition())).epoch(), rows)));
+        return location;
     }
 
     private Item onlyItem(HubName name) {

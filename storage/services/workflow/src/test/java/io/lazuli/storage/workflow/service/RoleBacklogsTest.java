@@ -85,12 +85,12 @@ class RoleBacklogsTest {
 
     @Test
     void theWorkOfARoleWithARuleIsUnservedOnlyAfterItsTimeToWake() {
-        HubSurvey.HubObservation look = new HubSurvey.HubObservation(HubLocation.of("team", Blocking.await(hubs.directory().find(HUB)).orElseThrow()),
+        HubSurvey.HubObservation observation = new HubSurvey.HubObservation(HubLocation.of("team", Blocking.await(hubs.directory().find(HUB)).orElseThrow()),
                 Header.getDefaultInstance(), OVERVIEW, 0);
         Map<String, List<String>> scaled = Map.of("shop", List.of("Order"));
-        assertEquals(0, HubDiagnosis.withoutWaking(look, scaled, HubDiagnosis.WAKING_MILLIS).unserved().size());
-        assertEquals(1, HubDiagnosis.withoutWaking(look, scaled, HubDiagnosis.WAKING_MILLIS + 1).unserved().size());
-        assertEquals(1, HubDiagnosis.withoutWaking(look, Map.of(), 1).unserved().size());
+        assertEquals(0, HubDiagnosis.withoutWaking(observation, scaled, HubDiagnosis.WAKING_MILLIS).unserved().size());
+        assertEquals(1, HubDiagnosis.withoutWaking(observation, scaled, HubDiagnosis.WAKING_MILLIS + 1).unserved().size());
+        assertEquals(1, HubDiagnosis.withoutWaking(observation, Map.of(), 1).unserved().size());
     }
 
     private long count(String role) {

@@ -12,15 +12,15 @@ public final class SnapshotSpaceThrottle implements SnapshotThrottle {
     private static final long UNLIMITED = Integer.MAX_VALUE;
 
     private final SnapshotThrottle pace;
-    private final LogSpaceGuard room;
+    private final LogSpaceGuard spaceGuard;
 
-    public SnapshotSpaceThrottle(SnapshotThrottle pace, LogSpaceGuard room) {
+    public SnapshotSpaceThrottle(SnapshotThrottle pace, LogSpaceGuard spaceGuard) {
         this.pace = pace;
-        this.room = room;
+        this.spaceGuard = spaceGuard;
     }
 
     @Override
     public long throttledByThroughput(long bytes) {
-        return room.hasRoomFor(bytes == UNLIMITED ? 0 : bytes) ? pace.throttledByThroughput(bytes) : 0;
+        return spaceGuard.hasRoomFor(bytes == UNLIMITED ? 0 : bytes) ? pace.throttledByThroughput(bytes) : 0;
     }
 }

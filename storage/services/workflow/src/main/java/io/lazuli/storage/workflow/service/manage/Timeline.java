@@ -40,7 +40,7 @@ final class Timeline {
 
     private final SequencedSet<Line> lines = new LinkedHashSet<>();
     private final Map<Integer, Line.Try> open = new HashMap<>();
-    private final Map<Line, FailedCalls> setbacksOfTimers = new HashMap<>();
+    private final Map<Line, FailedCalls> failedCallsByTimer = new HashMap<>();
     /** Those whose timers have fired in the present episode. */
     private final SequencedSet<FailedCalls> due = new LinkedHashSet<>();
     private FailedCalls present = new FailedCalls();
@@ -59,7 +59,7 @@ final class Timeline {
         HistoryEvent event = HistoryPages.event(stored);
         switch (stored.getKindCase()) {
             case EPISODE_STARTED -> {
-                due.forEach(setback -> setback.firedTimers.clear());
+                due.forEach(failedCalls -> failedCalls.firedTimers.clear());
                 due.clear();
                 present = new FailedCalls();
             }
@@ -68,7 +68,7 @@ final class Timeline {
             case TIMER_CREATED -> {
                 Line timer = begin("timer", event);
                 open.put(event.step(), timer.last());
-                setbacksOfTimers.put(timer, present);
+                failedCallsByTimer.put(timer, present);
             }
             case TASK_COMPLETED, TASK_FAILED, CHILD_COMPLETED, CHILD_FAILED, TIMER_FIRED -> answer(event);
             case SIGNAL -> begin("signal", event).last().outcome = taken ? event : null;
@@ -96,9 +96,9 @@ final class Timeline {
 
     /** The timer between two attempts leaves the timeline. */
     private void call(String kind, HistoryEvent action) {
-        for (FailedCalls setback : due) {
-            if (!setback.firedTimers.isEmpty() && repeats(action, setback)) {
-                lines.remove(setback.firedTimers.removeFirst());
+        for (FailedCalls failedCalls : due) {
+            if (!failedCalls.firedTimers.isEmpty() && repeats(action, failedCalls)) {
+                lines.remove(failedCalls.firedTimers.removeFirst());
                 return;
             }
         }
@@ -108,9 +108,9 @@ final class Timeline {
     }
 
     /** Adds the action to the line that it repeats, if that is one of these. */
-    private boolean repeats(HistoryEvent action, FailedCalls setback) {
+    private boolean repeats(HistoryEvent action, FailedCalls failedCalls) {
         String firstStep = action.tags() == null ? null : action.tags().get(FIRST_STEP_TAG);
-        Set<Line> failed = setback.failed.getOrDefault(Call.of(action), Set.of());
+        Set<Line> failed = failedCalls.failed.getOrDefault(Call.of(action), Set.of());
         Optional<Line> repeated = failed.stream()
                 .filter(line -> firstStep == null || firstStep.equals(line.tries.getFirst().action.step().toString()))
                 .findFirst();
@@ -130,9 +130,9 @@ final class Timeline {
         if (outcome.failure() != null && !outcome.failure().permanent()) {
             present.failed.computeIfAbsent(Call.of(answered.action), first -> new LinkedHashSet<>()).add(answered.line);
         }
-        if (setbacksOfTimers.remove(answered.line) instanceof FailedCalls setback && !setback.failed.isEmpty()) {
-            setback.firedTimers.add(answered.line);
-            due.add(setback);
+        if (failedCallsByTimer.remove(answered.line) instanceof FailedCalls failedCalls && !failedCalls.failed.isEmpty()) {
+            failedCalls.firedTimers.add(answered.line);
+            due.add(failedCalls);
         }
     }
 }
