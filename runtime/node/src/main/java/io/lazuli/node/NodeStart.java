@@ -98,7 +98,7 @@ final class NodeStart {
         LOG.info("node {} of cloud {} starts in {}", directory.id(), settings.cloudName(), directory.root());
         FormatLevel level = NodeFormats.learn(directory.root());
         Optional<Replicas> replicas = settings.isStorage() ? Optional.of(openReplicas(level)) : Optional.empty();
-        Arrival arrival = replicas.map(own -> planned.orAsking(own.voters().standing().likelyMembers(settings.ports().cluster())))
+        Arrival arrival = replicas.map(own -> planned.orAsking(own.voters().status().likelyMembers(settings.ports().cluster())))
                 .orElse(planned);
         Optional<ChunkNode> chunks = settings.isStorage() ? Optional.of(openChunks(level)) : Optional.empty();
         ActorSystem<NodeGuardian.Spawn<?>> system = createSystem(level, arrival);

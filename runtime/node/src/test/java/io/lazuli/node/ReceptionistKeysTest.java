@@ -27,6 +27,7 @@ class ReceptionistKeysTest {
                 .filter(line -> !line.startsWith("#")).toList();
         assertEquals(released, Stream.of(Roster.SERVICE_KEY, Informant.keyOf("node-1"), GatewayFeed.SERVICE_KEY,
                 NodeAgentProtocol.SERVICE_KEY, WebPublisher.SERVICE_KEY, WebPublisher.GATEWAYS_KEY, AgentRequest.KEY,
-                AgentReport.KEY, DatabaseEdge.SERVICE_KEY, RestoreEndpoint.KEY, GatewayDemand.KEY).map(Object::toString).toList());
+                AgentReport.KEY, DatabaseEdge.SERVICE_KEY, RestoreEndpoint.KEY, GatewayDemand.KEY)
+                        .map(Object::toString).toList());
     }
 }

@@ -89,7 +89,8 @@ final class TarReader {
 
     /** The library has decoded the names of extended headers, and has given the bytes of the others as characters. */
     private static String decoded(String name) {
-        return name.chars().allMatch(c -> c <= 0xFF) ? FileNameDecoder.utf8(name.getBytes(StandardCharsets.ISO_8859_1)).orElse(name) : name;
+        return name.chars().allMatch(c -> c <= 0xFF)
+                ? FileNameDecoder.utf8(name.getBytes(StandardCharsets.ISO_8859_1)).orElse(name) : name;
     }
 
     private Item item(TarArchiveEntry entry, InputStream content) throws IOException, PackingException {

@@ -29,7 +29,8 @@ final class Connection {
     private boolean behind;
     private boolean ended;
 
-    Connection(Remote remote, RemoteView view, Records records, Mailbox mailbox, SyncReporter reporter, SyncTiming timing, boolean once) {
+    Connection(Remote remote, RemoteView view, Records records, Mailbox mailbox, SyncReporter reporter, SyncTiming timing,
+            boolean once) {
         this.remote = remote;
         this.view = view;
         this.records = records;
@@ -152,7 +153,8 @@ final class Connection {
             throw view.otherHistory("The cloud says: " + failure.getMessage() + ".");
         }
         long now = SyncTiming.now();
-        if (failure.reason() != Reason.UNREACHABLE || (once && failures > 0 && now - awaySince > timing.connectTimeout().toMillis())) {
+        if (failure.reason() != Reason.UNREACHABLE
+                || (once && failures > 0 && now - awaySince > timing.connectTimeout().toMillis())) {
             throw failure;
         }
         if (failures == 0) {

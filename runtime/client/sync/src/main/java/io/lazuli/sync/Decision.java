@@ -97,7 +97,8 @@ final class Decision {
 
     private static Action onlyDown(Action action, Entry entry, Local local) {
         return switch (action) {
-            case SEND -> local instanceof Local.File file && entry.mayAgreeWith(file.fingerprint()) ? Action.CHECK : Action.NOTHING;
+            case SEND -> local instanceof Local.File file && entry.mayAgreeWith(file.fingerprint()) ? Action.CHECK
+                    : Action.NOTHING;
             case SEND_ATTRIBUTES, SEND_FOLDER, DELETE_REMOTE -> Action.NOTHING;
             case NOTHING, REPORT, FORGET, RECORD_FOLDER, CHECK, FETCH, FETCH_FOLDER, YIELD, DELETE_LOCAL -> action;
         };

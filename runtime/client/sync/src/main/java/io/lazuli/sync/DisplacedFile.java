@@ -28,7 +28,8 @@ record DisplacedFile(Instant since, long number, String sha256, String name) {
         if (!parts.matches()) {
             return new DisplacedFile(Instant.EPOCH, 0, UNKNOWN, NAMELESS);
         }
-        return new DisplacedFile(Instant.ofEpochMilli(Long.parseLong(parts.group(1))), Long.parseLong(parts.group(2)), parts.group(3),
+        return new DisplacedFile(
+                Instant.ofEpochMilli(Long.parseLong(parts.group(1))), Long.parseLong(parts.group(2)), parts.group(3),
                 URLDecoder.decode(parts.group(4), UTF_8));
     }
 

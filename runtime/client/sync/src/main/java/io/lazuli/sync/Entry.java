@@ -28,6 +28,7 @@ record Entry(String name, Optional<Base> base, Optional<Remote.Item> remote) {
 
     /** Whether only reading the local file can tell that. */
     boolean mayAgreeWith(FileFingerprint fingerprint) {
-        return fileBase().filter(agreed -> agreed.fingerprint().length() == fingerprint.length()).isPresent() && !agreesWith(fingerprint);
+        return fileBase().filter(agreed -> agreed.fingerprint().length() == fingerprint.length()).isPresent()
+                && !agreesWith(fingerprint);
     }
 }

@@ -130,7 +130,8 @@ final class LocalFolder {
             Map<String, Object> all =
                     Files.readAttributes(path, "unix:mode,size,lastModifiedTime,ctime,creationTime,ino,dev", NOFOLLOW_LINKS);
             return switch ((Integer) all.get("mode") & TYPE_BITS) {
-                case REGULAR -> new Local.File(fingerprint(all, devices.computeIfAbsent(all.get("dev"), device -> traitsOf(path))));
+                case REGULAR ->
+                        new Local.File(fingerprint(all, devices.computeIfAbsent(all.get("dev"), device -> traitsOf(path))));
                 case DIRECTORY -> new Local.Folder(false);
                 case LINK -> A_LINK;
                 default -> NO_FILE;
@@ -152,7 +153,8 @@ final class LocalFolder {
     private static Local withoutInode(BasicFileAttributes file) {
         Instant modified = time(file.lastModifiedTime());
         if (file.isRegularFile()) {
-            return new Local.File(new FileFingerprint(file.size(), modified, modified, FileFingerprint.NO_INODE, false, Instant.EPOCH));
+            return new Local.File(
+                    new FileFingerprint(file.size(), modified, modified, FileFingerprint.NO_INODE, false, Instant.EPOCH));
         }
         return file.isDirectory() && !file.isOther() ? new Local.Folder(false) : file.isSymbolicLink() ? A_LINK : NO_FILE;
     }
@@ -230,7 +232,8 @@ final class LocalFolder {
     List<String> twins(String bare) {
         String parent = SyncPaths.parent(bare);
         try {
-            return list(path(parent), part -> SyncPaths.clash(parent + part, bare), MAX_TWINS).stream().map(parent::concat).sorted()
+            return list(path(parent), part -> SyncPaths.clash(parent + part, bare), MAX_TWINS).stream()
+                    .map(parent::concat).sorted()
                     .toList();
         } catch (IOException e) {
             LOG.log(System.Logger.Level.DEBUG, "cannot list " + parent, e);

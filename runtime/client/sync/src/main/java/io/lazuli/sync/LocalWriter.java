@@ -58,7 +58,8 @@ final class LocalWriter {
     private final long reserveBytes;
     private long counter;
 
-    LocalWriter(StateFolder state, LocalFolder folder, Records records, String device, SyncTiming timing, Consumer<SyncEvent> events)
+    LocalWriter(
+            StateFolder state, LocalFolder folder, Records records, String device, SyncTiming timing, Consumer<SyncEvent> events)
             throws IOException {
         this.folder = folder;
         this.records = records;
@@ -301,7 +302,8 @@ final class LocalWriter {
     }
 
     private void sweep(Path path, DisplacedFile aside, boolean open) throws IOException {
-        if (folder.stat(path) instanceof Local.File(FileFingerprint fingerprint) && !aside.sha256().equals(DisplacedFile.UNKNOWN)) {
+        if (folder.stat(path) instanceof Local.File(FileFingerprint fingerprint)
+                && !aside.sha256().equals(DisplacedFile.UNKNOWN)) {
             if (open && fingerprint.modified().isBefore(aside.since().minus(fingerprint.tick()))) {
                 return;
             }

@@ -58,7 +58,8 @@ final class MountPoints {
         if (!all.isEmpty()) {
             refresh();
         }
-        return all.stream().filter(prefix -> !isMounted(prefix) && !(folder.look(SyncPaths.bare(prefix)) instanceof Local.Blocked))
+        return all.stream()
+                .filter(prefix -> !isMounted(prefix) && !(folder.look(SyncPaths.bare(prefix)) instanceof Local.Blocked))
                 .toList();
     }
 

@@ -79,7 +79,8 @@ final class Planner {
 
     /** The job once a weak fingerprint is not believed any more. A deletion reads such a file itself, and so keeps its answer. */
     Job distrust(Job job) {
-        if (job.action() == Action.DELETE_LOCAL || job.fingerprint().filter(FileFingerprint::isWeak).filter(job.entry()::agreesWith).isEmpty()) {
+        if (job.action() == Action.DELETE_LOCAL
+                || job.fingerprint().filter(FileFingerprint::isWeak).filter(job.entry()::agreesWith).isEmpty()) {
             return job;
         }
         records.setBase(job.name(), job.entry().base().orElseThrow().with(job.fingerprint().orElseThrow().doubted()));
@@ -92,7 +93,8 @@ final class Planner {
             case NOTHING -> {
                 queue.remove(name);
                 job.fingerprint().filter(job.entry()::agreesWith).ifPresent(fingerprint -> job.entry().base()
-                        .filter(base -> !base.fingerprint().equals(fingerprint)).ifPresent(base -> records.setBase(name, base.with(fingerprint))));
+                        .filter(base -> !base.fingerprint().equals(fingerprint))
+                        .ifPresent(base -> records.setBase(name, base.with(fingerprint))));
             }
             case FORGET -> {
                 records.forgetBase(name);
@@ -111,7 +113,8 @@ final class Planner {
     }
 
     void report(String name, String reason) {
-        queue.put(new Task(name, Action.REPORT, "", Lane.REPORTED, 0, SyncQueue.Trace.NONE, SyncTiming.now(), 0, SyncQueue.NEVER, 0,
+        queue.put(
+                new Task(name, Action.REPORT, "", Lane.REPORTED, 0, SyncQueue.Trace.NONE, SyncTiming.now(), 0, SyncQueue.NEVER, 0,
                 Optional.of(reason)));
     }
 
@@ -141,8 +144,10 @@ final class Planner {
     private static SyncQueue.Trace trace(Job job) {
         Optional<FileFingerprint> file = job.fingerprint().or(() -> job.entry().base().map(Base::fingerprint));
         Instant created = job.entry().remote().map(Remote.Item::created)
-                .or(() -> file.map(fingerprint -> fingerprint.hasIdentity() ? fingerprint.born() : fingerprint.modified())).orElse(Instant.EPOCH);
-        return new SyncQueue.Trace(file.map(FileFingerprint::inode).orElse(0L), file.map(FileFingerprint::modified).map(Records::nanos).orElse(0L),
+                .or(() -> file.map(fingerprint -> fingerprint.hasIdentity() ? fingerprint.born() : fingerprint.modified()))
+                .orElse(Instant.EPOCH);
+        return new SyncQueue.Trace(
+                file.map(FileFingerprint::inode).orElse(0L), file.map(FileFingerprint::modified).map(Records::nanos).orElse(0L),
                 Records.nanos(created));
     }
 
@@ -151,7 +156,8 @@ final class Planner {
         if (!(job.local() instanceof Local.File(FileFingerprint fingerprint)) || job.entry().agreesWith(fingerprint)) {
             return 0;
         }
-        long forLength = job.entry().fileBase().filter(base -> isGrowing(base.fingerprint(), fingerprint)).isPresent() ? MAX_SETTLE_MILLIS
+        long forLength = job.entry().fileBase().filter(base -> isGrowing(base.fingerprint(), fingerprint)).isPresent()
+                ? MAX_SETTLE_MILLIS
                 : Math.min(fingerprint.length() / FileFingerprint.LARGE * SETTLE_MILLIS_PER_MIB, MAX_SETTLE_FOR_LENGTH_MILLIS);
         long forChanges = changingMillis > RESTLESS_MILLIS ? 0 : Math.min(changingMillis / 2, MAX_SETTLE_MILLIS);
         long wanted = Math.max(fingerprint.tick().toMillis(), Math.max(timing.settle().toMillis() + forLength, forChanges));

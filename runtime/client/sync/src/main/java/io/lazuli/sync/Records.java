@@ -143,7 +143,8 @@ final class Records {
                 select o.name, n.name, 0 from entries o cross join agenda a cross join entries n
                 where o.fold = ?2 and o.base_etag is not null and o.etag is null and a.action in ('FETCH', 'FETCH_FOLDER')
                     and a.fold = ?2 and n.name = a.name and n.base_etag is null and ?1 in (o.name, n.name) limit ?3""",
-                row -> new Rename(row.getString(1), row.getString(2), row.getBoolean(3)), name, SyncPaths.fold(name), MAX_CANDIDATES);
+                row -> new Rename(row.getString(1), row.getString(2), row.getBoolean(3)), name, SyncPaths.fold(name),
+                MAX_CANDIDATES);
     }
 
     /** A file or folder was renamed here as in the cloud. The bases go along whose blobs have left the old name. */
@@ -242,7 +243,8 @@ final class Records {
                 : new Remote.Item(name, Remote.Kind.valueOf(row.getString(2)), etag, row.getLong(4), instant(row.getLong(16)),
                         Optional.empty());
         Base base = baseEtag == null ? null : new Base(baseEtag, row.getString(6),
-                new FileFingerprint(row.getLong(7), instant(row.getLong(8)), instant(row.getLong(9)), row.getLong(10), row.getBoolean(11),
+                new FileFingerprint(
+                        row.getLong(7), instant(row.getLong(8)), instant(row.getLong(9)), row.getLong(10), row.getBoolean(11),
                         instant(row.getLong(15))),
                 new Remote.Attributes(instant(row.getLong(12)), row.getBoolean(13)), row.getString(14));
         return new Entry(name, Optional.ofNullable(base), Optional.ofNullable(remote));

@@ -35,7 +35,8 @@ final class RenamePlanner {
     private final Direction direction;
     private final long pauseMillis;
 
-    RenamePlanner(LocalFolder folder, Database database, Planner planner, DeletionGuard guard, Direction direction, SyncTiming timing) {
+    RenamePlanner(
+            LocalFolder folder, Database database, Planner planner, DeletionGuard guard, Direction direction, SyncTiming timing) {
         this.folder = folder;
         this.records = new Records(database);
         this.queue = new SyncQueue(database);
@@ -129,7 +130,8 @@ final class RenamePlanner {
         List<String> ours = SyncPaths.steps(old.name());
         List<String> theirs = SyncPaths.steps(next.name());
         int depth = (int) ours.stream().takeWhile(theirs::contains).count();
-        if (!SyncPaths.clash(old.name(), next.name()) || (theirs.get(depth).equals(next.name()) && next.action() == Action.FETCH)) {
+        if (!SyncPaths.clash(old.name(), next.name())
+                || (theirs.get(depth).equals(next.name()) && next.action() == Action.FETCH)) {
             return Optional.empty();
         }
         String from = ours.get(depth);
@@ -156,7 +158,8 @@ final class RenamePlanner {
 
     /** A change that was made here goes along, but not to a temporary name. */
     private Optional<Step> followFile(Records.Rename rename, Job old, Job next) {
-        boolean twin = SyncPaths.parent(old.name()).equals(SyncPaths.parent(next.name())) && SyncPaths.clash(old.name(), next.name());
+        boolean twin = SyncPaths.parent(old.name()).equals(SyncPaths.parent(next.name()))
+                && SyncPaths.clash(old.name(), next.name());
         if (old.fingerprint().isEmpty() || old.entry().fileBase().isEmpty() || next.action() != Action.FETCH
                 || (old.action() != Action.DELETE_LOCAL && TemporaryNames.mayBeSave(old.name(), next.name()))
                 || (!twin && planner.obstacle(next, List.of()).isPresent())) {

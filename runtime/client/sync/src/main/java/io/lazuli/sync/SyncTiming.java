@@ -14,7 +14,8 @@ import java.time.Duration;
  * @param retry after a lost race, or while the cloud is away
  * @param beforeStep is called before each step that changes the folder or commits the state
  */
-record SyncTiming(Clock clock, Duration settle, Duration quiet, Duration grace, Duration connectTimeout, Backoff retry, Runnable beforeStep) {
+record SyncTiming(Clock clock, Duration settle, Duration quiet, Duration grace, Duration connectTimeout, Backoff retry,
+        Runnable beforeStep) {
 
     static final SyncTiming USUAL = new SyncTiming(Clock.systemDefaultZone(), Duration.ofMillis(50), Duration.ofMillis(500),
             Duration.ofSeconds(10), Duration.ofSeconds(30), Backoff.exponential(100, 5_000), () -> {});

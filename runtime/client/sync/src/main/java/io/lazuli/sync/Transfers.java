@@ -125,7 +125,8 @@ final class Transfers {
             FutureTask<String> hash = new FutureTask<>(() -> hash(job, file));
             if (fingerprint.length() >= FileFingerprint.LARGE && !fingerprint.isWeak()
                     && records.withLength(fingerprint.length(), Optional.empty()).isEmpty()) {
-                // No synced file can have these bytes, so the upload need not wait for their hash. With a weak fingerprint it must,
+                // No synced file can have these bytes, so the upload need not wait for their hash. With a weak fingerprint it
+                // must,
                 // since only a hash before and one after it show an edit in between.
                 threads.execute(hash);
                 return upload(job, file, hash);
@@ -202,7 +203,8 @@ final class Transfers {
 
     private static Outcome stored(Job job, Remote.Blob blob, String sha256, Kind how, String detail) {
         FileFingerprint fingerprint = job.fingerprint().orElseThrow();
-        return Outcome.of(Base.of(blob, sha256, fingerprint)).wrote(job.name(), Remote.Kind.FILE, blob.etag(), fingerprint.length())
+        return Outcome.of(Base.of(blob, sha256, fingerprint))
+                .wrote(job.name(), Remote.Kind.FILE, blob.etag(), fingerprint.length())
                 .telling(new SyncEvent(how, job.name(), detail, fingerprint.length(), sha256));
     }
 
@@ -298,14 +300,16 @@ final class Transfers {
     private Base adopt(Job job, Remote.Blob blob, String sha256) throws IOException {
         FileFingerprint fingerprint = job.fingerprint().orElseThrow();
         boolean wasExecutable = job.entry().fileBase().map(base -> base.attributes().executable()).orElse(false);
-        boolean changedHere = fingerprint.executable() != wasExecutable && fingerprint.executable() != blob.attributes().executable();
+        boolean changedHere = fingerprint.executable() != wasExecutable
+                && fingerprint.executable() != blob.attributes().executable();
         if (changedHere || direction == Direction.UP || fingerprint.attributes().equals(blob.attributes())) {
             return Base.of(blob, sha256, fingerprint).with(blob.etag(), blob.attributes());
         }
         folder.expect(job.name(), job.local());
         writer.setAttributes(folder.path(job.name()), folder.path(job.name()), blob.attributes());
         // Setting the time may have hidden a write.
-        return Base.of(blob, sha256, (folder.look(job.name()) instanceof Local.File(FileFingerprint set) ? set : fingerprint).doubted());
+        return Base.of(
+                blob, sha256, (folder.look(job.name()) instanceof Local.File(FileFingerprint set) ? set : fingerprint).doubted());
     }
 
     /** Empty if there is no local file, or if its length shows that it is neither the agreed one nor the blob. */
@@ -316,7 +320,8 @@ final class Transfers {
         if (job.entry().agreesWith(fingerprint)) {
             return job.entry().base().map(Base::sha256);
         }
-        return job.entry().mayAgreeWith(fingerprint) || fingerprint.length() == job.length() ? Optional.of(sha256(job)) : Optional.empty();
+        return job.entry().mayAgreeWith(fingerprint) || fingerprint.length() == job.length() ? Optional.of(sha256(job))
+                : Optional.empty();
     }
 
     private String sha256(Job job) throws IOException {

@@ -65,7 +65,8 @@ final class Device {
     }
 
     FolderSync sync() {
-        SyncTiming timing = new SyncTiming(Clock.system(ZoneOffset.UTC), Duration.ZERO, Duration.ofMillis(50), Duration.ofMillis(100), connectTimeout,
+        SyncTiming timing = new SyncTiming(
+                Clock.system(ZoneOffset.UTC), Duration.ZERO, Duration.ofMillis(50), Duration.ofMillis(100), connectTimeout,
                 Backoff.exponential(1, 20), () -> beforeStep.run());
         Remote remote = cloud.remote(address, (request, name) -> {
             requests.add(request + " " + name);

@@ -33,7 +33,8 @@ import java.util.regex.Pattern;
  * @param growth what the controller has yet to admit; empty if the deployment needs nothing that it lacks
  * @param arrivesIn the project that gets a name or a deployment by the request
  */
-record Admission(DeploymentRequest request, DeploymentPreconditions terms, Optional<Controller.Growth> growth, Optional<String> arrivesIn) {
+record Admission(DeploymentRequest request, DeploymentPreconditions terms, Optional<Controller.Growth> growth,
+        Optional<String> arrivesIn) {
 
     private static final Pattern IP_ADDRESS = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}");
 

@@ -226,7 +226,8 @@ final class FabricActors {
                         .thenCompose(state -> state.tenure().held() ? registerIfAbsent(state)
                                 : CompletableFuture.completedStage(state))
                         .thenCompose(state -> askOnce(
-                                name, purge, DeploymentPreconditions.within(requester.admittedIn()).at(state.revision(), state.tenancy())))))
+                                name, purge,
+                                DeploymentPreconditions.within(requester.admittedIn()).at(state.revision(), state.tenancy())))))
                 .thenCompose(this::tellController);
     }
 
@@ -259,8 +260,10 @@ final class FabricActors {
         return asking.again(deadlineNanos, () -> askOnce(name, request, DeploymentPreconditions.within(requester.admittedIn())));
     }
 
-    private CompletionStage<DeploymentState> askOnce(String name, DeploymentRequest request, DeploymentPreconditions preconditions) {
-        Function<ActorRef<DeploymentReply>, Deployment.Command> question = replyTo -> new Deployment.Ask(request, replyTo, preconditions);
+    private CompletionStage<DeploymentState> askOnce(
+            String name, DeploymentRequest request, DeploymentPreconditions preconditions) {
+        Function<ActorRef<DeploymentReply>, Deployment.Command> question = replyTo ->
+                new Deployment.Ask(request, replyTo, preconditions);
         return ask(deployments.apply(name), question).thenApply(reply -> switch (reply) {
             case DeploymentReply.Done done -> done.state();
             case DeploymentReply.Refused refused -> throw new FabricException(refused.code(), refused.message());

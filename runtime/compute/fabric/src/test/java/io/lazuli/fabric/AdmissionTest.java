@@ -88,7 +88,8 @@ class AdmissionTest {
         DeploymentState moved = after(after(FREE, deploy(WEB), Requester.within("open")), moveTo(BOXED), Requester.CLOUD);
         for (DeploymentRequest request : List.of(new DeploymentRequest.Get(), new DeploymentRequest.Remove(), moveTo(OPEN))) {
             assertEquals(Optional.of(FabricErrorCode.OTHER_PROJECT),
-                    ProjectAssignment.decide(moved, request, DeploymentPreconditions.within(Optional.of("open")), 9, 0).refusal().map(Refused::code));
+                    ProjectAssignment.decide(moved, request, DeploymentPreconditions.within(Optional.of("open")), 9, 0).refusal()
+                            .map(Refused::code));
         }
     }
 

@@ -323,7 +323,7 @@ final class Exchange implements RequestForwarder.Listener {
                     || silentNanos >= loop.times.streamSilenceNanos() || !hasPassed(shared.table.role(role.info()).signIn())) {
                 endStream();
             }
-        } else if (forwarder.upstream().standing() == Upstream.Availability.LOST && !replay.discarded()
+        } else if (forwarder.upstream().availability() == Upstream.Availability.LOST && !replay.discarded()
                 && (state == State.CONNECTING || !shared.table.role(role.info()).ready().isEmpty())) {
             forwarder.tryAnother();
         } else if (state == State.SENT && silentNanos >= loop.times.silenceNanos()) {

@@ -146,7 +146,7 @@ public final class Gateway implements AutoCloseable {
     public void update(List<WebRoleInfo> roles, List<WebInstance> instances) {
         shared.log.keepOnly(roles.stream().map(WebRoleInfo::deployment).collect(Collectors.toSet()));
         shared.table = shared.table.update(roles, instances, shared.clock.nanos());
-        shared.holdRoom.keepOnly(shared.table.onDemand().stream().map(ServedRole::demand).collect(Collectors.toSet()));
+        shared.holdLimiter.keepOnly(shared.table.onDemand().stream().map(ServedRole::demand).collect(Collectors.toSet()));
         loops.values().forEach(ProxyLoop::reviewSoon);
     }
 
@@ -157,7 +157,7 @@ public final class Gateway implements AutoCloseable {
 
     /** Replaces the listener. It is called on an event loop when a role that had no held request gets one. */
     public void onHolding(Runnable listener) {
-        shared.holdRoom.onHolding(listener);
+        shared.holdLimiter.onHolding(listener);
     }
 
     /** Of all roles on demand, sorted by name. */
@@ -165,8 +165,8 @@ public final class Gateway implements AutoCloseable {
         long nowNanos = shared.clock.nanos();
         return shared.table.onDemand().stream().map(role -> new RoleLoad(
                 new GatewayDemand.RoleRequests(role.info().deployment(), role.info().role(), role.demand().meanUnderWay(nowNanos),
-                        shared.holdRoom.held(role.demand()), role.demand().arrivedTotal()),
-                shared.holdRoom.refused(role.demand()))).toList();
+                        shared.holdLimiter.held(role.demand()), role.demand().arrivedTotal()),
+                shared.holdLimiter.refused(role.demand()))).toList();
     }
 
     /** Completes when the instance is not listed as Ready and has no request. Until then every call returns the same stage. */

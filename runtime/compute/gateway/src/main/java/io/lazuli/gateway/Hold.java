@@ -11,17 +11,17 @@ final class Hold {
     /** About what the objects of one header take beside its text. */
     private static final int BYTES_PER_HEADER = 96;
 
-    private final HeldRequestLimiter room;
-    private final HeldRequestQueue line;
+    private final HeldRequestLimiter limiter;
+    private final HeldRequestQueue queue;
     private final InstanceWait request;
     private long bytes;
 
-    private Hold(HeldRequestLimiter room, HeldRequestQueue line, InstanceWait request, long bytes) {
-        this.room = room;
-        this.line = line;
+    private Hold(HeldRequestLimiter limiter, HeldRequestQueue queue, InstanceWait request, long bytes) {
+        this.limiter = limiter;
+        this.queue = queue;
         this.request = request;
         this.bytes = bytes;
-        line.add(request);
+        queue.add(request);
     }
 
     /**
@@ -34,28 +34,28 @@ final class Hold {
         for (Map.Entry<String, String> header : headers) {
             bytes += header.getKey().length() + header.getValue().length() + BYTES_PER_HEADER;
         }
-        HeldRequestLimiter room = loop.shared.holdRoom;
-        return room.tryEnter(role.demand(), bytes) ? new Hold(room, loop.lineOf(role), request, bytes) : null;
+        HeldRequestLimiter limiter = loop.shared.holdLimiter;
+        return limiter.tryEnter(role.demand(), bytes) ? new Hold(limiter, loop.queueOf(role), request, bytes) : null;
     }
 
     boolean isFor(RoleDemand demand) {
-        return line.demand() == demand;
+        return queue.demand() == demand;
     }
 
     boolean tryGrow(int moreBytes) {
-        boolean fits = room.tryGrow(line.demand(), moreBytes);
+        boolean fits = limiter.tryGrow(queue.demand(), moreBytes);
         bytes += fits ? moreBytes : 0;
         return fits;
     }
 
     /** To be called once. */
     void leave() {
-        line.remove(request);
-        room.leave(line.demand(), bytes);
+        queue.remove(request);
+        limiter.leave(queue.demand(), bytes);
     }
 
     /** After {@link #leave}: the instance has begun its answer. */
     void answered() {
-        line.answered();
+        queue.answered();
     }
 }

@@ -74,7 +74,7 @@ final class InstanceWait {
     }
 
     private Optional<Page> refuseHold(ServedRole role, HoldRefusal reason) {
-        shared.holdRoom.refused(role.demand(), reason);
+        shared.holdLimiter.refused(role.demand(), reason);
         return Optional.of(shared.pages.notHeld(role, reason));
     }
 

@@ -50,7 +50,7 @@ final class ProxyLoop {
     private final EventLoop eventLoop;
     private final SplittableRandom random;
     private final Set<ClientConnection> clients = new LinkedHashSet<>();
-    private final Map<RoleDemand, HeldRequestQueue> lines = new HashMap<>();
+    private final Map<RoleDemand, HeldRequestQueue> queues = new HashMap<>();
     private final Semaphore refusedConnections = new Semaphore(MAX_REFUSED_CONNECTIONS);
     private final AtomicBoolean reviewRequested = new AtomicBoolean();
     private final CompletableFuture<Void> stopped = new CompletableFuture<>();
@@ -77,8 +77,8 @@ final class ProxyLoop {
         return stoppingQuickly;
     }
 
-    HeldRequestQueue lineOf(ServedRole role) {
-        return lines.computeIfAbsent(role.demand(), demand -> new HeldRequestQueue(this, role.info(), demand));
+    HeldRequestQueue queueOf(ServedRole role) {
+        return queues.computeIfAbsent(role.demand(), demand -> new HeldRequestQueue(this, role.info(), demand));
     }
 
     String newRequestId() {
@@ -156,8 +156,8 @@ final class ProxyLoop {
             review(client, nowNanos);
             bufferedBytes += client.bufferedBytes();
         }
-        lines.values().removeIf(HeldRequestQueue::isEmpty);
-        List.copyOf(lines.values()).forEach(line -> line.release(nowNanos));
+        queues.values().removeIf(HeldRequestQueue::isEmpty);
+        List.copyOf(queues.values()).forEach(line -> line.release(nowNanos));
         long excessBytes = bufferedBytes - limits.bufferMemoryBytes() / shared.settings.eventLoops();
         if (excessBytes > 0) {
             shed(excessBytes, nowNanos);

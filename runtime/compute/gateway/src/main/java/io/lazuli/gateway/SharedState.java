@@ -21,7 +21,7 @@ final class SharedState {
     final Origins origins;
     final RequestLog log;
     final Semaphore waitingRequests;
-    final HeldRequestLimiter holdRoom;
+    final HeldRequestLimiter holdLimiter;
     /** For connections that were held, found the port nearly full afterwards, and end with their answer. */
     final Semaphore extraConnections;
     final AtomicLong replayBytes = new AtomicLong();
@@ -44,7 +44,7 @@ final class SharedState {
         log = new RequestLog(settings.limits().logEntriesPerDeployment(), settings.limits().logEntries());
         waitingRequests = new Semaphore(settings.limits().waitingRequests());
         GatewaySettings.Hold hold = settings.hold().within(JvmFacts.ofThisProcess().maxFiles());
-        holdRoom = new HeldRequestLimiter(hold);
+        holdLimiter = new HeldRequestLimiter(hold);
         extraConnections = new Semaphore(hold.requests());
         table = new RouteTable(
                 location.cloudDomain(), Stream.concat(Stream.of(location.host()), settings.roleHost().stream()).toList());

@@ -116,7 +116,7 @@ final class ApiRouter implements Handler<HttpServerRequest> {
         List<Feed<?>> feeds = services.sources().stream().<Feed<?>>map(RouteTable.Source::feed).toList();
         addService(new RouteTable.Route<>(ServerApi.OPENAPI, (request, call) -> describe(vertx, feeds)));
         addService(new RouteTable.Route<>(AccessApi.WHOAMI, (request, call) ->
-                CompletableFuture.completedStage(new Answer<>(200, ((HttpCall) call).visit().identity()))));
+                CompletableFuture.completedStage(new Answer<>(200, ((HttpCall) call).requestContext().identity()))));
         services.routes().forEach(this::addService);
         addRefusals();
     }
@@ -137,18 +137,20 @@ final class ApiRouter implements Handler<HttpServerRequest> {
     /** The endpoint checks the configured tokens itself, because it knows a further one and has a port of its own too. */
     private void addMetrics(MetricsEndpoint metrics, RouteTable services) {
         endpoints.add(ServerApi.METRICS);
-        TenantLimiter scrapes = new TenantLimiter(MetricsEndpoint.MAX_SCRAPES, count -> "this node is already answering " + count + " scrapes");
+        TenantLimiter scrapes =
+                new TenantLimiter(MetricsEndpoint.MAX_SCRAPES, count -> "this node is already answering " + count + " scrapes");
         router.route(ServerApi.METRICS.path()).putMetadata(PERMISSION, ServerApi.METRICS.permission()).handler(context -> {
-            AdminRequestContext visit = AdminRequestContext.of(context);
-            visit.aimsAt(ServerApi.METRICS);
+            AdminRequestContext requestContext = AdminRequestContext.of(context);
+            requestContext.aimsAt(ServerApi.METRICS);
             if (!metrics.isNamed(context.request())) {
                 metrics.handle(context.request(), refused -> recorder.record(context, refused.status(), refused.code()));
                 return;
             }
             admit(context, demandOf(ServerApi.METRICS, context), admitted -> {
                 scrapes.hold(context);
-                visit.worksUntil(metrics.scrape(context.request(), text ->
-                        services.view(visit.caller(), visit.project()).thenApply(view -> VisibleMetrics.visibleIn(view, text))));
+                requestContext.worksUntil(metrics.scrape(context.request(), text ->
+                        services.view(requestContext.caller(), requestContext.project())
+                                .thenApply(view -> VisibleMetrics.visibleIn(view, text))));
             });
         });
     }

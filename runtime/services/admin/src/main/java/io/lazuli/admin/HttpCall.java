@@ -24,37 +24,38 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** A request of Vert.x as a service's handler sees it. */
-record HttpCall(RoutingContext context, AdminRequestContext visit, long timeoutMillis, PackageUploads uploads, ConsoleSetup setup)
+record HttpCall(RoutingContext context, AdminRequestContext requestContext, long timeoutMillis, PackageUploads uploads,
+        ConsoleSetup setup)
         implements RawRequest, Call {
 
     @Override
     public Caller caller() {
-        return visit.caller();
+        return requestContext.caller();
     }
 
     @Override
     public Optional<String> project() {
-        return visit.project();
+        return requestContext.project();
     }
 
     @Override
     public Optional<String> admittedIn() {
-        return visit.admittedIn();
+        return requestContext.admittedIn();
     }
 
     @Override
     public void note(String detail) {
-        visit.note(detail);
+        requestContext.note(detail);
     }
 
     @Override
     public void disclose() {
-        visit.recordAs(AuditEntry.Kind.DISCLOSURE);
+        requestContext.recordAs(AuditEntry.Kind.DISCLOSURE);
     }
 
     @Override
     public void actsOn(Resource resource, String project) {
-        visit.actsOn(resource, project);
+        requestContext.actsOn(resource, project);
     }
 
     @Override
@@ -90,7 +91,7 @@ record HttpCall(RoutingContext context, AdminRequestContext visit, long timeoutM
 
     @Override
     public <T> CompletionStage<T> upload(Function<Path, CompletionStage<T>> use) {
-        return uploads.receive(context.request(), visit.tenant(), use);
+        return uploads.receive(context.request(), requestContext.tenant(), use);
     }
 
     @Override

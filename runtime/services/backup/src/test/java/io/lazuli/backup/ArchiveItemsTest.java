@@ -43,7 +43,8 @@ class ArchiveItemsTest extends RepositoryFixture {
         restoreOptions.as = "old";
         assertEquals(Set.of(), archivesWith(ItemKind.DATABASE, "books"));
         restoreOptions.items = List.of(new ItemName(ItemKind.DATABASE, "books"), new ItemName(ItemKind.ARCHIVE, "books"));
-        assertEquals(Set.of("PROJECT//team", "DATABASE//old", "ARCHIVE//old/1f", "ARCHIVE//old/2e"), restoreOptions.data().keySet());
+        assertEquals(
+                Set.of("PROJECT//team", "DATABASE//old", "ARCHIVE//old/1f", "ARCHIVE//old/2e"), restoreOptions.data().keySet());
     }
 
     @Test

@@ -222,7 +222,8 @@ class BackupTest extends RepositoryFixture {
             found.manifest().listsOf(ItemKind.ACCOUNT).forEach(list ->
                     Pieces.forEachLine(catalog, list, line -> assertFalse(line.json().toString().contains("secret of"))));
         }
-        assertEquals(List.of("account shop", "account wiki", "deployment web"), new RestoreOptions().into(empty()).withoutSecrets());
+        assertEquals(
+                List.of("account shop", "account wiki", "deployment web"), new RestoreOptions().into(empty()).withoutSecrets());
         assertNotEquals(cloud.data(), restored(destination, bare.id()));
     }
 

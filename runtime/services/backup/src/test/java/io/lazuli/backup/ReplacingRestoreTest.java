@@ -82,7 +82,8 @@ class ReplacingRestoreTest extends RepositoryFixture {
         target.items.remove("QUEUE/wiki/jobs");
         failAt("finish photos", Reason.FAILED);
 
-        String message = assertRefused("container shop/photos: no luck; replaced: ", () -> restoreOptions.into(remote)).getMessage();
+        String message =
+                assertRefused("container shop/photos: no luck; replaced: ", () -> restoreOptions.into(remote)).getMessage();
 
         assertEquals(Set.of("account shop", "account wiki", "queue shop/jobs", "table shop/Orders"),
                 Set.of(message.replaceAll(".*replaced: ([^;]*).*", "$1").split(", ")));
@@ -98,7 +99,8 @@ class ReplacingRestoreTest extends RepositoryFixture {
         assertRefused("; perhaps changed: table shop/Orders", () -> restoreOptions.into(remote));
 
         failAt("finish web", Reason.FAILED);
-        assertRefused("; perhaps changed: deployment web; restored by an earlier run: account shop", () -> restoreOptions.into(remote));
+        assertRefused(
+                "; perhaps changed: deployment web; restored by an earlier run: account shop", () -> restoreOptions.into(remote));
     }
 
     private void failAt(String failing, Reason reason) {

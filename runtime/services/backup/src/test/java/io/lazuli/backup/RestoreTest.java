@@ -199,7 +199,8 @@ class RestoreTest extends RepositoryFixture {
 
         restoreOptions.into(target);
 
-        assertTrue(ticker.hasPassed(Duration.ofSeconds(target.uploadedBytes.get() / restoreOptions.rateBytesPerSecond - 1), startNanos));
+        assertTrue(ticker.hasPassed(
+                Duration.ofSeconds(target.uploadedBytes.get() / restoreOptions.rateBytesPerSecond - 1), startNanos));
     }
 
     @Test

@@ -109,7 +109,8 @@ class ArchiveBackupTest {
     @Test
     @Order(3)
     void failuresOfAnArchiveAreInTheStatusTheDoctorTheEventsAndTheMetrics() {
-        store().change(id, manifest -> manifest.failing("no room", 0).tested(new ArchiveManifest.Outcome(withOneRowMillis, "a bad index")));
+        store().change(id,
+                manifest -> manifest.failing("no room", 0).tested(new ArchiveManifest.Outcome(withOneRowMillis, "a bad index")));
         awaitAll(List.of("status"), "Warning: the database shop has an archive that fails: No room.",
                 "Warning: the database shop has failed its test restore: a bad index");
         awaitAll(List.of("doctor"), "has an archive that fails", "has failed its test restore");
@@ -125,7 +126,8 @@ class ArchiveBackupTest {
         assertTrue(restore("--archive", "shop").contains("the cloud has all their times"));
         assertEquals(1, archives().size());
 
-        ArchiveManifest shortened = store().change(id, manifest -> manifest.withLast(last -> new WalRange(last.id(), last.history(), last.endLsn(),
+        ArchiveManifest shortened = store()
+                .change(id, manifest -> manifest.withLast(last -> new WalRange(last.id(), last.history(), last.endLsn(),
                 last.committedLsn(), Math.min(last.untilMillis(), withOneRowMillis), last.walBytes(), last.bases())));
         assertTrue(restore("--archive", "shop").contains("Archives were restored of: shop"));
         assertTrue(restore("--archive", "shop").contains("the cloud has all their times"));

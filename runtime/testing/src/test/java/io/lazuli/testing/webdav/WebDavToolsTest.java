@@ -79,7 +79,8 @@ class WebDavToolsTest {
     void theManualsLineConnectsRclone(DriveCloud shared) throws IOException, InterruptedException {
         Dav dav = shared.ann.inNew("manual");
         dav.create("hello.txt", "hello");
-        String line = Pattern.compile("`(rclone config create [^`]*)`").matcher(Files.readString(Path.of("../docs/storage/webdav.md")))
+        String line = Pattern.compile("`(rclone config create [^`]*)`")
+                .matcher(Files.readString(Path.of("../docs/storage/webdav.md")))
                 .results().findFirst().orElseThrow().group(1);
 
         run(Map.of(), line.replace("ADDRESS", dav.base()).replace("USER", dav.user()).replace("PASSWORD", dav.password())

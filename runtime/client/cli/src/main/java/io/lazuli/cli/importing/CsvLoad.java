@@ -91,7 +91,8 @@ public record CsvLoad(Target target, Console console, CsvOptions options) {
 
     /** A header that is not the name of its column becomes its comment. */
     private void create(String table, List<Imported.Column> columns, List<String> headers) throws SQLException {
-        StringBuilder sql = new StringBuilder(columns.stream().map(column -> SqlIdentifiers.quoted(column.name()) + " " + column.type())
+        StringBuilder sql =
+                new StringBuilder(columns.stream().map(column -> SqlIdentifiers.quoted(column.name()) + " " + column.type())
                 .collect(Collectors.joining(", ", "create table " + table + " (", ")")));
         for (int i = 0; i < columns.size(); i++) {
             if (!headers.get(i).isEmpty() && !headers.get(i).equals(columns.get(i).name())) {

@@ -95,7 +95,8 @@ final class DumpRoles {
         }
         logins.forEach((role, login) -> {
             if (mappedOwners.contains(role)) {
-                notes.add(SqlIdentifiers.quoted(role) + " owns objects in the dump. The login " + login.name() + " does not own them"
+                notes.add(SqlIdentifiers.quoted(role) + " owns objects in the dump. The login " + login.name()
+                        + " does not own them"
                         + (login.access().equals("granted") ? ", and may lack rights to them. Grant those." : "."));
             } else if (!mapped.contains(role)) {
                 notes.add("No grant or policy of the dump names " + SqlIdentifiers.quoted(role) + ", so the login " + login.name()

@@ -134,7 +134,8 @@ final class DumpRules {
 
     private Step databaseSetting(DumpStatement sql) {
         return sql.name(4).matches("role|session_authorization|.*tablespaces?") ? new Step.Omit(OF_DATABASE)
-                : new Step.Try(sql.replacing(2, 2, SqlIdentifiers.quoted(database)), Set.of(DENIED, NO_OBJECT, "22023"), SETTINGS);
+                : new Step.Try(
+                        sql.replacing(2, 2, SqlIdentifiers.quoted(database)), Set.of(DENIED, NO_OBJECT, "22023"), SETTINGS);
     }
 
     private Step owner(DumpStatement sql) {

@@ -47,7 +47,8 @@ final class FolderWatch {
         long startNanos = System.nanoTime();
         try {
             Map<String, String> fingerprints = FolderFingerprints.of(folder);
-            fingerprints.keySet().removeIf(path -> Sources.OF_EDITORS.matcher(path.substring(path.lastIndexOf('/') + 1)).matches());
+            fingerprints.keySet()
+                    .removeIf(path -> Sources.OF_EDITORS.matcher(path.substring(path.lastIndexOf('/') + 1)).matches());
             return fingerprints;
         } catch (IOException | PackingException e) {
             return Map.of("", e.toString());

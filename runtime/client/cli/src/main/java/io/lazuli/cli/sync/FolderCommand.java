@@ -96,7 +96,8 @@ abstract class FolderCommand extends CloudCommand {
     final SyncConnection connectionOf(Folder folder) throws RemoteException {
         Optional<Link> link = linkOf(folder.target());
         if (link.isPresent()) {
-            return new SyncConnection(link.get().location(), link.get().access(folder.via(), options().trust()), new SyncConnection.ByLink());
+            return new SyncConnection(
+                    link.get().location(), link.get().access(folder.via(), options().trust()), new SyncConnection.ByLink());
         }
         prepareClients();
         try {
@@ -123,7 +124,8 @@ abstract class FolderCommand extends CloudCommand {
         Folder settled = folder.withTarget(folder.target(), syncConnection.location().account());
         return new Connection(syncConnection.location(), syncConnection.access(), () -> {
             try {
-                return Optional.of(connectionOf(settled)).filter(now -> now.location().equals(syncConnection.location())).map(SyncConnection::access);
+                return Optional.of(connectionOf(settled)).filter(now -> now.location().equals(syncConnection.location()))
+                        .map(SyncConnection::access);
             } catch (RemoteException | CliException untold) {
                 // The request that follows takes the old way, and its failure is reported.
                 return Optional.empty();

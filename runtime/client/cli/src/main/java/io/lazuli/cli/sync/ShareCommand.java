@@ -40,7 +40,8 @@ final class ShareCommand extends FolderCommand {
         Folder folder = inThisCloud(folders().around(path));
         SyncConnection syncConnection = connectionOf(folder);
         Share share = new Share(
-                syncConnection.location(), folder.nameOf(path), Files.isDirectory(path), write, Instant.now().plus(Duration.ofHours(hours)));
+                syncConnection.location(), folder.nameOf(path), Files.isDirectory(path), write,
+                Instant.now().plus(Duration.ofHours(hours)));
         try (Connection connection = connect(folder, syncConnection)) {
             if (!share.folder() && (share.name().isEmpty() || new HttpRemote(connection).stat(share.name()).isEmpty())) {
                 throw new CliException(path + " is not in the cloud; sync it first");
@@ -50,9 +51,11 @@ final class ShareCommand extends FolderCommand {
             throw new CliException("the link of a signed-in user lasts at most " + MAX_HOURS_OF_USER + " hours");
         }
         return switch (syncConnection.signer()) {
-            case SyncConnection.ByLink link -> throw new CliException(folder + " is synced by a link, which cannot make another one");
+            case SyncConnection.ByLink link ->
+                    throw new CliException(folder + " is synced by a link, which cannot make another one");
             case SyncConnection.ByUser user -> show(share.signedByUser(syncConnection.access()));
-            case SyncConnection.ByToken token -> token.route().key().map(key -> show(share.signedWithKey(syncConnection.access(), key)))
+            case SyncConnection.ByToken token -> token.route().key()
+                    .map(key -> show(share.signedWithKey(syncConnection.access(), key)))
                     .orElseGet(() -> byManagement(share));
         };
     }

@@ -28,7 +28,7 @@ final class SyncArguments {
     private static final int MAX_FOLDERS = 12;
     private static final Path HOST_NAME = Path.of("/proc/sys/kernel/hostname");
 
-    @Parameters(arity = "0..*", paramLabel = "DIR TARGET", parameterConsumer = Words.class, description = {
+    @Parameters(arity = "0..*", paramLabel = "DIR TARGET", parameterConsumer = PositionalConsumer.class, description = {
         "A folder, then CONTAINER[/PREFIX], a link, or file:FILE with a link. More pairs may follow.",
         "A single folder that was synced before needs no target."})
     private List<String> words = new ArrayList<>();
@@ -57,7 +57,7 @@ final class SyncArguments {
     private List<String> via = new ArrayList<>();
 
     /** Takes the arguments that follow a folder at once, so that a container may be named like a command. */
-    static final class Words implements IParameterConsumer {
+    static final class PositionalConsumer implements IParameterConsumer {
 
         // picocli's interface has the Stack.
         @SuppressWarnings("JdkObsolete")

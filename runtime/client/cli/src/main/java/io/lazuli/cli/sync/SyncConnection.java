@@ -67,9 +67,10 @@ record SyncConnection(RemoteLocation location, Access access, Signer signer) {
                 new ByToken(route));
     }
 
-    private static SyncConnection of(RemoteLocation location, Stream<String> accountUrls, Credential credential, AdminClient admin, Signer signer) {
+    private static SyncConnection of(
+            RemoteLocation location, Stream<String> accountUrls, Credential credential, AdminClient admin, Signer signer) {
         List<String> urls = accountUrls.map(url -> url + "/" + location.container()).toList();
-        return new SyncConnection(location, new Access(urls, new Lasting(credential), admin.trust(), ""), signer);
+        return new SyncConnection(location, new Access(urls, new RetryableCredential(credential), admin.trust(), ""), signer);
     }
 
     /** Returns the blob endpoints of the nodes that answer now. */
@@ -94,7 +95,7 @@ record SyncConnection(RemoteLocation location, Access access, Signer signer) {
     }
 
     /** A sign-in that gives no token now fails one request, and not the whole run. */
-    private record Lasting(Credential credential) implements Credential {
+    private record RetryableCredential(Credential credential) implements Credential {
 
         @Override
         public Signed sign(String method, URI uri, Map<String, String> headers) {

@@ -192,7 +192,8 @@ class CsvTextTest {
             List<String> names = SqlIdentifiers.ofColumns(Stream.generate(
                     () -> Samples.text(random, 3, "a", "_2", " ", "\"", "𝒜".repeat(15), "é".repeat(31))).limit(12).toList());
             assertEquals(names.size(), Set.copyOf(names).size());
-            assertFalse(names.stream().anyMatch(name -> name.isEmpty() || SqlIdentifiers.bytes(name) > SqlIdentifiers.MAX_BYTES), names::toString);
+            assertFalse(names.stream().anyMatch(name -> name.isEmpty() || SqlIdentifiers.bytes(name) > SqlIdentifiers.MAX_BYTES),
+                    names::toString);
         }
     }
 

@@ -147,7 +147,8 @@ class DumpTextTest {
                     "alter default privileges in schema a, b revoke all on tables from %s",
                     "create policy \"to\" on t as restrictive for all to %s using (a similar to 'b')"));
             DumpRoles roles = mapping(role + "=app");
-            Step step = steps(form.formatted(names.stream().map(SqlIdentifiers::quoted).collect(Collectors.joining(" ,"))) + ";", roles)
+            Step step = steps(
+                    form.formatted(names.stream().map(SqlIdentifiers::quoted).collect(Collectors.joining(" ,"))) + ";", roles)
                     .getFirst();
             String kept = names.stream().filter(name -> !name.equals(role + "x")).distinct()
                     .map(name -> SqlIdentifiers.quoted(name.equals(role) ? "shop.app" : name)).collect(Collectors.joining(", "));

@@ -80,7 +80,8 @@ record Copying(Connection cloud, Head source, String versionQuery, String name, 
         return cloud.send(endpoint -> {
             tries.incrementAndGet();
             return StorageRequest.of("PUT", cloud.path(name) + "?comp=move&source="
-                    + PercentCoding.encode(cloud.location().prefix() + source.name())).with("x-ms-source-if-match", source.etag());
+                    + PercentCoding.encode(cloud.location().prefix() + source.name()))
+                    .with("x-ms-source-if-match", source.etag());
         }, Duration.ZERO);
     }
 

@@ -52,7 +52,8 @@ final class Balance {
      * @param instances one copy of each instance that is to be looked at
      */
     static List<Move> moves(
-            Collection<InstanceSpec> instances, Map<InstanceKey, NodeId> placement, Collection<ComputeNode> nodes, CapacityLedger ledger) {
+            Collection<InstanceSpec> instances, Map<InstanceKey, NodeId> placement, Collection<ComputeNode> nodes,
+            CapacityLedger ledger) {
         Balance balance = new Balance(placement, nodes, ledger);
         Map<String, Map<NodeId, List<InstanceSpec>>> byRole = new HashMap<>();
         instances.stream().filter(spec -> placement.containsKey(spec.key())).sorted(Comparator.comparing(InstanceSpec::key))

@@ -21,14 +21,16 @@ record FirstStartEvaluator(long defaultStartTimeoutMillis) {
     static final long MIN_READY_MILLIS = 30_000;
 
     /** @param nowMillis epoch milliseconds */
-    Optional<DeploymentRequest> judge(DeploymentState state, Function<InstanceSpec, CopyObservation> observations, long nowMillis) {
+    Optional<DeploymentRequest> judge(
+            DeploymentState state, Function<InstanceSpec, CopyObservation> observations, long nowMillis) {
         return state.versions().unjudgedFirst()
                 .flatMap(first -> first.error().isEmpty() ? failure(state, observations, nowMillis)
                         : Optional.of("").filter(none -> hasComeUp(state.desiredInstances(), observations, nowMillis)))
                 .map(error -> new DeploymentRequest.NoteFirstStart(state.revision(), error));
     }
 
-    private Optional<String> failure(DeploymentState state, Function<InstanceSpec, CopyObservation> observations, long nowMillis) {
+    private Optional<String> failure(
+            DeploymentState state, Function<InstanceSpec, CopyObservation> observations, long nowMillis) {
         // A later failure is not a failed start.
         long startMillis = UpdateEvaluator.MAX_UNSTARTED_MILLIS + state.roles().stream()
                 .mapToLong(role -> role.options().startTimeoutMillis()).reduce(defaultStartTimeoutMillis, Math::max);
@@ -50,7 +52,8 @@ record FirstStartEvaluator(long defaultStartTimeoutMillis) {
         return givenUp && (status.failures() == 0 || status.failures() >= status.restartCount());
     }
 
-    private static boolean hasComeUp(List<InstanceSpec> instances, Function<InstanceSpec, CopyObservation> observations, long nowMillis) {
+    private static boolean hasComeUp(
+            List<InstanceSpec> instances, Function<InstanceSpec, CopyObservation> observations, long nowMillis) {
         return !instances.isEmpty() && instances.stream().allMatch(spec -> observations.apply(spec).status()
                 .filter(status -> status.state() == InstanceState.READY)
                 .filter(status -> nowMillis - status.sinceMillis() >= MIN_READY_MILLIS).isPresent());

@@ -71,7 +71,8 @@ final class InstanceInfos {
                     copy.endedNodes().getLast().atMillis(), EndedNode.reason(copy.endedNodes()));
         }
         if (observation.node().isEmpty()) {
-            return new InstanceInfo(key, Optional.empty(), Optional.empty(), InstancePhase.PENDING, 0, 0, observation.whyUnplaced());
+            return new InstanceInfo(
+                    key, Optional.empty(), Optional.empty(), InstancePhase.PENDING, 0, 0, observation.whyUnplaced());
         }
         NodeId node = observation.node().get();
         Optional<InstanceStatus> shown = observation.status().or(() -> others.stream()

@@ -102,8 +102,10 @@ final class ProjectAdmission {
     /** Lists the names that projects hold, and those that a pending change brings to a project. */
     List<Holding> holdings(Collection<DeploymentState> deployments, long nowNanos) {
         expire(nowNanos);
-        List<Holding> all = new ArrayList<>(deployments.stream().filter(state -> state.tenure().held()).map(ProjectAdmission::holding)
-                .filter(one -> one.standing() == ClaimState.DEPLOYED || !one.project().equals(Resource.DEFAULT_PROJECT)).toList());
+        List<Holding> all =
+                new ArrayList<>(deployments.stream().filter(state -> state.tenure().held()).map(ProjectAdmission::holding)
+                .filter(one -> one.standing() == ClaimState.DEPLOYED
+                        || !one.project().equals(Resource.DEFAULT_PROJECT)).toList());
         for (Claim claim : claims.values()) {
             Share share = claim.share();
             if (all.stream().noneMatch(

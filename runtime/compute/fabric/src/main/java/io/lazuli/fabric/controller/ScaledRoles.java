@@ -73,7 +73,8 @@ final class ScaledRoles {
         return switch (status.state()) {
             case CYCLING, FAILED, UNHEALTHY -> true;
             case STARTING -> status.failures() > 0;
-            case READY -> status.failures() > 0 && clock.epochMillis() - status.sinceMillis() < FirstStartEvaluator.MIN_READY_MILLIS;
+            case READY -> status.failures() > 0
+                    && clock.epochMillis() - status.sinceMillis() < FirstStartEvaluator.MIN_READY_MILLIS;
             case STOPPING, STOPPED -> false;
         };
     }

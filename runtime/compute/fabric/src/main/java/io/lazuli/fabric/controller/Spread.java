@@ -15,7 +15,8 @@ final class Spread {
         static final Colocation NONE = new Colocation(0, 0, 0);
 
         private static final Comparator<Colocation> ORDER =
-                Comparator.comparingInt(Colocation::inFaultDomain).thenComparingInt(Colocation::onNode).thenComparingInt(Colocation::ofAllRoles);
+                Comparator.comparingInt(Colocation::inFaultDomain).thenComparingInt(Colocation::onNode)
+                        .thenComparingInt(Colocation::ofAllRoles);
 
         Colocation minus(Colocation other) {
             return new Colocation(inFaultDomain - other.inFaultDomain, onNode - other.onNode, ofAllRoles - other.ofAllRoles);

@@ -15,7 +15,10 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 
-/** Tells deployments what their {@link UpdateEvaluator}s decide, one request at a time for each. A part of the controller's actor. */
+/**
+ * Tells deployments what their {@link UpdateEvaluator}s decide, one request at a time for each. A part of the controller's
+ * actor.
+ */
 final class UpdateDriver {
 
     static final Duration TICK = Duration.ofMillis(100);

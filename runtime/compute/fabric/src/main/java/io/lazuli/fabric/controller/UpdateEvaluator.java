@@ -87,7 +87,8 @@ final class UpdateEvaluator {
      * @param nowMillis of a monotonic clock
      * @return what to ask the deployment, if anything
      */
-    Optional<DeploymentRequest> judge(DeploymentState state, Function<InstanceSpec, CopyObservation> observations, long nowMillis) {
+    Optional<DeploymentRequest> judge(
+            DeploymentState state, Function<InstanceSpec, CopyObservation> observations, long nowMillis) {
         Update update = state.update().orElseThrow();
         if (revision != state.revision()) {
             revision = state.revision();

@@ -35,7 +35,8 @@ public final class ProjectAssignment {
 
     /** As {@link DeploymentState#decide}, if the preconditions hold. */
     public static Outcome decide(
-            DeploymentState state, DeploymentRequest request, DeploymentPreconditions preconditions, int maxInstancesPerRole, long nowMillis) {
+            DeploymentState state, DeploymentRequest request, DeploymentPreconditions preconditions, int maxInstancesPerRole,
+            long nowMillis) {
         Optional<String> owner = state.tenure().project();
         if (isForeign(state, preconditions.project())) {
             return Outcome.refuse(FabricErrorCode.OTHER_PROJECT, textOfForeign(state.name()));

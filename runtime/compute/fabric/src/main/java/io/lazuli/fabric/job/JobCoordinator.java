@@ -76,7 +76,8 @@ final class JobCoordinator extends EventSourcedBehavior<JobCoordinator.Command, 
      *
      * @param stored is given the state after each decision, once it is durable
      */
-    static Behavior<Command> create(Supplier<JobView> views, Consumer<JobCoordinatorState> stored, JobCoordinators.Dependencies dependencies) {
+    static Behavior<Command> create(
+            Supplier<JobView> views, Consumer<JobCoordinatorState> stored, JobCoordinators.Dependencies dependencies) {
         Behavior<Command> coordinator = Behaviors.setup(
                 context -> Behaviors.withTimers(timers -> new JobCoordinator(context, timers, views, stored, dependencies)));
         return Behaviors.supervise(coordinator).onFailure(RESTART);

@@ -19,7 +19,8 @@ import java.util.stream.Stream;
  * @param runs in the order of their numbers
  * @param cursors by role
  */
-public record JobCoordinatorState(long revision, long epoch, int lastNumber, List<JobRun> runs, Map<String, ScheduleCursor> cursors)
+public record JobCoordinatorState(
+        long revision, long epoch, int lastNumber, List<JobRun> runs, Map<String, ScheduleCursor> cursors)
         implements DurableRecord {
 
     static final JobCoordinatorState EMPTY = new JobCoordinatorState(0, 0, 0, List.of(), Map.of());
@@ -32,7 +33,8 @@ public record JobCoordinatorState(long revision, long epoch, int lastNumber, Lis
                     next, epoch, Math.max(lastNumber, run.number()),
                     Stream.concat(without(run.number()), Stream.of(run)).sorted(Comparator.comparingInt(JobRun::number)).toList(),
                     cursors);
-            case JobEvent.RunForgotten e -> new JobCoordinatorState(next, epoch, lastNumber, without(e.number()).toList(), cursors);
+            case JobEvent.RunForgotten e ->
+                    new JobCoordinatorState(next, epoch, lastNumber, without(e.number()).toList(), cursors);
             case JobEvent.CursorsMoved e -> new JobCoordinatorState(next, epoch, lastNumber, runs, e.cursors());
             case JobEvent.Cleared e -> new JobCoordinatorState(next, epoch, 0, List.of(), Map.of());
         };

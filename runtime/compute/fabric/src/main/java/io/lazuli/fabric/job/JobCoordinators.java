@@ -84,7 +84,8 @@ public final class JobCoordinators {
     record Dependencies(Clock clock, Duration tick, RandomGenerator random, ActorRef<Notice> controller) {}
 
     /** @param stored holds null until the coordinator has replayed its journal */
-    private record Child(ActorRef<JobCoordinator.Command> actor, AtomicReference<JobView> view, AtomicReference<JobCoordinatorState> stored) {}
+    private record Child(
+            ActorRef<JobCoordinator.Command> actor, AtomicReference<JobView> view, AtomicReference<JobCoordinatorState> stored) {}
 
     private final ActorContext<?> context;
     private final Dependencies dependencies;
@@ -160,7 +161,8 @@ public final class JobCoordinators {
         long nowMillis = dependencies.clock().epochMillis();
         List<Work> found = new ArrayList<>();
         for (DeploymentState deployment : deployments) {
-            Optional<JobCoordinatorState> stored = Optional.ofNullable(children.get(deployment.name())).map(child -> child.stored().get());
+            Optional<JobCoordinatorState> stored = Optional.ofNullable(children.get(deployment.name()))
+                    .map(child -> child.stored().get());
             if (stored.isEmpty() && deployment.roles().stream().anyMatch(role -> !role.options().job().schedule().isEmpty())) {
                 return Optional.empty();
             }
@@ -174,7 +176,8 @@ public final class JobCoordinators {
         Child child = children.computeIfAbsent(deployment.name(), name -> {
             AtomicReference<JobView> shared = new AtomicReference<>(view);
             AtomicReference<JobCoordinatorState> stored = new AtomicReference<>();
-            return new Child(context.spawnAnonymous(JobCoordinator.create(shared::get, stored::set, dependencies)), shared, stored);
+            return new Child(
+                    context.spawnAnonymous(JobCoordinator.create(shared::get, stored::set, dependencies)), shared, stored);
         });
         if (!view.equals(child.view().getAndSet(view))) {
             child.actor().tell(JobCoordinator.Wake.VIEW_CHANGED);

@@ -36,7 +36,8 @@ final class CloudProjectResources implements ProjectResources {
     private final Identities identities;
     private final Map<Tenancy, CompletionStage<StorageAccess>> recent = new ConcurrentHashMap<>();
 
-    CloudProjectResources(ServiceContext node, Identities identities, BiFunction<String, String, StorageAccess> accessByAccountAndKey) {
+    CloudProjectResources(
+            ServiceContext node, Identities identities, BiFunction<String, String, StorageAccess> accessByAccountAndKey) {
         this.node = node;
         this.identities = identities;
         this.accessByAccountAndKey = accessByAccountAndKey;

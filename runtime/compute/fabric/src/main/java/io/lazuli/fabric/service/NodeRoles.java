@@ -84,7 +84,7 @@ public final class NodeRoles implements Service {
                 relay.isPresent() ? LoopbackPort.HOST : place.bindHost(), gateway,
                 (spec, storage) -> hubs.of(spec, storage.orElse(ownAccount),
                         spec.options().identity().managed() ? identities.root("workflow", endpoints.workflows()) : workflowUrl));
-        ProjectResources supplies = new CloudProjectResources(node, identities,
+        ProjectResources projectResources = new CloudProjectResources(node, identities,
                 (account, key) -> endpoints.storageAccess(new ConfiguredAccounts.Credential(account, key), urls));
         PurgedNames.watch(node);
         ActorRef<NodeAgentProtocol.Command> agent = node.spawn(NodeAgent.create(
@@ -92,7 +92,7 @@ public final class NodeRoles implements Service {
                 place.facts().faultDomain(), place.directory(), node.require(PackageSource.class),
                 ownAccount, network,
                 node.require(NodeServices.class).and(node.require(NodeServices.OfWorkflows.class)),
-                node.require(RunListener.class), disk(node, fabric), supplies), "agent");
+                node.require(RunListener.class), disk(node, fabric), projectResources), "agent");
         if (relay.isPresent()) {
             node.provide(Hooks.DiagnosisTopic.class,
                     new Hooks.DiagnosisTopic(CertificateApi.EXPOSED_TOPIC, () -> exposed(node.system(), agent)));

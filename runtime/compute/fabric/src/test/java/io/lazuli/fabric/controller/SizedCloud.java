@@ -188,7 +188,8 @@ final class SizedCloud {
                 }
             });
             check();
-            fleet.deploymentsBeingUpdated().forEach(state -> evaluators.computeIfAbsent(state.name(), any -> new UpdateEvaluator(300_000))
+            fleet.deploymentsBeingUpdated()
+                    .forEach(state -> evaluators.computeIfAbsent(state.name(), any -> new UpdateEvaluator(300_000))
                     .judge(state, fleet::sighting, nowMillis).ifPresent(request -> ask(state.name(), request)));
         }
     }

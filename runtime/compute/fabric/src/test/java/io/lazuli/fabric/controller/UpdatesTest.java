@@ -132,7 +132,8 @@ class UpdatesTest {
     }
 
     private void noteFirstStart(InstanceState state, int failures, long nowMillis) {
-        new FirstStartEvaluator(300_000).judge(cloud.state(), spec -> new CopyObservation(Optional.of(Samples.node(1)), true, Optional.of(
+        new FirstStartEvaluator(300_000)
+                .judge(cloud.state(), spec -> new CopyObservation(Optional.of(Samples.node(1)), true, Optional.of(
                 new InstanceStatus(spec.key(), spec.generation(), state, failures, 0, "no module", 0, 0, failures)), ""),
                 nowMillis).ifPresent(cloud::ask);
     }

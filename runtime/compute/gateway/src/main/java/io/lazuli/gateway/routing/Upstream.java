@@ -43,7 +43,7 @@ public final class Upstream {
     private final String tag;
     private final AtomicInteger requests = new AtomicInteger();
     private volatile WebInstance listed;
-    private volatile Availability standing = Availability.DRAINING;
+    private volatile Availability availability = Availability.DRAINING;
     private volatile long withdrawnAtNanos;
     private volatile long avoidedUntilNanos;
     private CompletableFuture<Void> idle;
@@ -75,12 +75,12 @@ public final class Upstream {
         return listed;
     }
 
-    public Availability standing() {
-        return standing;
+    public Availability availability() {
+        return availability;
     }
 
     public boolean ready() {
-        return standing == Availability.READY;
+        return availability == Availability.READY;
     }
 
     public boolean withdrawnFor(long nanos, long nowNanos) {
@@ -96,7 +96,7 @@ public final class Upstream {
         if (ready()) {
             withdrawnAtNanos = nowNanos;
         }
-        standing = next;
+        availability = next;
         reportIfIdle();
     }
 

@@ -62,7 +62,8 @@ public final class NodeGateway implements Service {
         int sharedPort = node.config().getInt("lazuli.ports.shared-gateway");
         // By this `lazuli up` tells its own nodes from others on the shared port.
         String process = Long.toString(sharedPort == 0 ? 0 : ProcessHandle.current().pid());
-        GatewayLocation place = new GatewayLocation(own.id().value(), process, own.host(), own.bindHost(), PORT.number(node.config()),
+        GatewayLocation place =
+                new GatewayLocation(own.id().value(), process, own.host(), own.bindHost(), PORT.number(node.config()),
                 sharedPort, node.require(CloudDomain.class).name(), DevelopmentMode.isOpen(node.config()));
         EdgeState state = new EdgeState(own.id());
         PortSecurity security = node.require(ClientPorts.class).of(PORT.name());

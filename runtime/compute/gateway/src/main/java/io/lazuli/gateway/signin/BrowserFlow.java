@@ -51,7 +51,8 @@ final class BrowserFlow {
             return completedFuture(SignInPages.wrongAddress(guarded));
         }
         if (logout) {
-            return returning(guarded, "post_logout_redirect_uri", guarded.own(SIGNED_OUT_PATH), next -> signOut(guarded, rules, next));
+            return returning(
+                    guarded, "post_logout_redirect_uri", guarded.own(SIGNED_OUT_PATH), next -> signOut(guarded, rules, next));
         }
         if (path.equals(SIGNED_OUT_PATH)) {
             return completedFuture(SignInPages.signedOut(guarded, Optional.of(issuerLogout()).filter(url -> asksAgain(guarded))));
@@ -79,7 +80,8 @@ final class BrowserFlow {
                 .orElseGet(() -> HexFormat.of().toHexDigits(random.nextLong()) + HexFormat.of().toHexDigits(random.nextLong()));
         String callback = guarded.own("/login/" + (provider.isEmpty() ? ANY_PROVIDER : provider) + "/callback");
         BrowserSignIn.Request request =
-                new BrowserSignIn.Request(guarded.site(rules), callback, binding, returnTo, provider, askAgain || asksAgain(guarded));
+                new BrowserSignIn.Request(
+                        guarded.site(rules), callback, binding, returnTo, provider, askAgain || asksAgain(guarded));
         return failedIfRefused(guarded, identities.browsers().begin(request).thenApply(
                 url -> redirect(HttpResponseStatus.FOUND, url).with("Set-Cookie", guarded.setCookie(Cookie.FLOW, binding))));
     }

@@ -40,7 +40,8 @@ record CallerResolver(Identities identities) {
 
     /** Resolves the caller again, with every acknowledged change of the directory. */
     static CompletableFuture<Resolution> newest(Authenticated known) {
-        return known.login().newest().<Resolution>thenApply(principal -> new Authenticated(known.login(), principal, known.byCookie()))
+        return known.login().newest().<Resolution>thenApply(
+                principal -> new Authenticated(known.login(), principal, known.byCookie()))
                 .exceptionallyCompose(CallerResolver::unauthenticatedIfRefused);
     }
 
@@ -52,7 +53,8 @@ record CallerResolver(Identities identities) {
     }
 
     private static CompletableFuture<Resolution> known(CompletableFuture<Login> genuine, boolean byCookie) {
-        return genuine.thenCompose(login -> login.current().<Resolution>thenApply(principal -> new Authenticated(login, principal, byCookie)))
+        return genuine.thenCompose(
+                login -> login.current().<Resolution>thenApply(principal -> new Authenticated(login, principal, byCookie)))
                 .exceptionallyCompose(CallerResolver::unauthenticatedIfRefused);
     }
 

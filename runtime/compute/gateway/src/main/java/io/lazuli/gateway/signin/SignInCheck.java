@@ -53,7 +53,8 @@ public final class SignInCheck {
         return login.current().thenApply(principal -> rules.admit(principal, guarded.deployment()) ? Optional.<Page>empty()
                 : Optional.of(SignInPages.notAllowed(guarded, principal, guarded.here())))
                 .exceptionally(failure -> Optional.of(CallerResolver.refusal(failure)
-                        .map(reason -> SignInPages.unauthorized(guarded, reason)).orElseGet(() -> unavailable(guarded, failure))));
+                        .map(reason -> SignInPages.unauthorized(guarded, reason))
+                        .orElseGet(() -> unavailable(guarded, failure))));
     }
 
     private CompletableFuture<Page> ofOwnPath(GuardedRequest guarded, Rules rules, String path) {
@@ -88,7 +89,8 @@ public final class SignInCheck {
                 return identities.browsers().assertion(known.login(), known.principal(), guarded.audience())
                         .thenApply(assertion -> new Verdict.SignedIn(known.login(), known.principal(), assertion));
             }
-            return rules.required() ? refusal(guarded, rules, sender).thenApply(Verdict.Answered::new) : completedFuture(ANONYMOUS);
+            return rules.required() ? refusal(guarded, rules, sender).thenApply(Verdict.Answered::new)
+                    : completedFuture(ANONYMOUS);
         });
     }
 
@@ -101,12 +103,14 @@ public final class SignInCheck {
 
     private CompletableFuture<Page> refusal(GuardedRequest guarded, Rules rules, Resolution sender) {
         return switch (sender) {
-            case Unauthenticated unauthenticated when CrossOrigin.isPreflight(guarded) -> completedFuture(CrossOrigin.unknownOrigin());
+            case Unauthenticated unauthenticated when CrossOrigin.isPreflight(guarded) ->
+                    completedFuture(CrossOrigin.unknownOrigin());
             case Unauthenticated unauthenticated ->
                     guarded.reads() && guarded.showsPage() && guarded.origin().takesBrowsers() && guarded.bearerToken().isEmpty()
                             ? flow.begin(guarded, rules, guarded.here(), "", false)
                             : completedFuture(SignInPages.unauthorized(guarded, unauthenticated.reason()));
-            case Authenticated known -> completedFuture(rules.admit(known.principal(), guarded.deployment()) ? SignInPages.forged(guarded)
+            case Authenticated known ->
+                    completedFuture(rules.admit(known.principal(), guarded.deployment()) ? SignInPages.forged(guarded)
                     : SignInPages.notAllowed(guarded, known.principal(), guarded.here()));
         };
     }

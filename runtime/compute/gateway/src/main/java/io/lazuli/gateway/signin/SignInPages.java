@@ -104,7 +104,8 @@ final class SignInPages {
     }
 
     private static Page html(GuardedRequest guarded, HttpResponseStatus status, String title, String text, String actions) {
-        return new Page(status, HEAD + "<title>" + title + "</title>\n<main><small>" + asHtml(guarded.deployment()) + "</small><h1>"
+        return new Page(
+                status, HEAD + "<title>" + title + "</title>\n<main><small>" + asHtml(guarded.deployment()) + "</small><h1>"
                 + title + "</h1>\n<p>" + asHtml(text) + "</p>\n" + actions + "</main>\n")
                 .with("Content-Type", "text/html; charset=utf-8").with("Referrer-Policy", "same-origin")
                 .with("Content-Security-Policy", "default-src 'none'; style-src 'unsafe-inline'; frame-ancestors 'none'");

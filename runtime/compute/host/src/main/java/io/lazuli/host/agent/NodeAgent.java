@@ -130,7 +130,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private final RoleHosts roleHosts;
     private final NodeJobs jobs;
     private final DiskHolds diskHolds;
-    private final NodeResources room;
+    private final NodeResources nodeResources;
     private final ReportSubscribers subscribers;
     private final RunningInstances instances;
     private final Workload workload = new Workload();
@@ -140,12 +140,12 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private NodeAgent(
             ActorContext<Command> context, TimerScheduler<Command> timers, HostSettings settings, NodeId node, String faultDomain,
             Path dataDirectory, PackageFetcher source, StorageAccess storage, RoleNetwork network, NodeServices services,
-            RunListener runs, DiskNeeds disk, ProjectResources supplies, NodeResources room) {
+            RunListener runs, DiskNeeds disk, ProjectResources projectResources, NodeResources nodeResources) {
         super(context);
         // Otherwise the part that logs first would give the logger its name.
         context.setLoggerName(NodeAgent.class);
-        this.room = room;
-        context.watch(context.spawn(ResourceSampler.create(room), "room", DispatcherSelector.blocking()));
+        this.nodeResources = nodeResources;
+        context.watch(context.spawn(ResourceSampler.create(nodeResources), "room", DispatcherSelector.blocking()));
         this.timers = timers;
         this.settings = settings;
         this.node = node;
@@ -161,9 +161,9 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         InstanceLogs logs = new InstanceLogs(logDirectory, settings.logMaxBytes());
         CodeRunner runner = new CodeRunner(logs::of, peers, new QueueClient(storage, settings.queue()));
         this.services = services;
-        this.links = new LinkServer(services.except(TokenRequest.class, new LinkedTokens(supplies)));
-        this.tokens = new TokenEndpoint(supplies);
-        RunAllocator places = new RunAllocator(settings.ports(), network, FormatLevels.of(context.getSystem()), links,
+        this.links = new LinkServer(services.except(TokenRequest.class, new LinkedTokens(projectResources)));
+        this.tokens = new TokenEndpoint(projectResources);
+        RunAllocator allocator = new RunAllocator(settings.ports(), network, FormatLevels.of(context.getSystem()), links,
                 dataDirectory.resolve("host/instances"), blocking);
         ActorRef<Command> self = context.getSelf();
         NameFiles files = new NameFiles(dataDirectory);
@@ -171,13 +171,14 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         Sandboxes sandboxes = new Sandboxes(
                 settings.sandbox(), settings.environment(), dataDirectory, blocking, () -> self.tell(new SandboxChanged()));
         this.sandboxMonitor = new SandboxMonitor(context, timers, node, sandboxes, disk.warnings());
-        this.instanceSurroundings = new RoleInstance.Surroundings(settings, packages, runner, logs, Clock.system(), places,
-                storage, runs, new Grants(supplies, sandboxes, files, tokens, blocking),
+        this.instanceSurroundings = new RoleInstance.Surroundings(settings, packages, runner, logs, Clock.system(), allocator,
+                storage, runs, new Grants(projectResources, sandboxes, files, tokens, blocking),
                 new RoleHostNames(context.getSystem().settings().config()),
-                new ProgramFiles(packages.trees(), settings.overlays()), room);
+                new ProgramFiles(packages.trees(), settings.overlays()), nodeResources);
         this.programFinder = new ProgramFinder(node, packages, sandboxes, settings.environment(), blocking);
         this.roleHosts = new RoleHosts(context,
-                new RoleHost.Surroundings(settings, storage, logs, logDirectory, dataDirectory.resolve("host/work"), room));
+                new RoleHost.Surroundings(
+                        settings, storage, logs, logDirectory, dataDirectory.resolve("host/work"), nodeResources));
         this.jobs = new NodeJobs(context, node, instanceSurroundings, dataDirectory, blocking);
         this.diskHolds = new DiskHolds(context, node, settings, dataDirectory.resolve("host"), disk, jobs);
         this.subscribers = new ReportSubscribers(context, timers, Duration.ofMillis(settings.reportDelayMillis()));
@@ -199,11 +200,11 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     public static Behavior<Command> create(
             HostSettings settings, NodeId node, String faultDomain, Path dataDirectory, PackageFetcher source,
             StorageAccess storage, RoleNetwork network, NodeServices services, RunListener runs, DiskNeeds disk,
-            ProjectResources supplies) {
-        NodeResources room = new NodeResources(settings.room(), dataDirectory);
+            ProjectResources projectResources) {
+        NodeResources nodeResources = new NodeResources(settings.room(), dataDirectory);
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> new NodeAgent(
                 context, timers, settings, node, faultDomain, dataDirectory.toAbsolutePath(), source, storage, network,
-                services, runs, disk, supplies, room)));
+                services, runs, disk, projectResources, nodeResources)));
     }
 
     @Override
@@ -282,7 +283,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
 
     private void onReadUse(NodeAgentProtocol.ReadUse read) {
         read.replyTo().tell(new NodeUse(
-                node, room.useOf(instances.all().map(Running::status).toList()), room.capacity(), room.limitProblem()));
+                node, nodeResources.useOf(instances.all().map(Running::status).toList()), nodeResources.capacity(),
+                nodeResources.limitProblem()));
     }
 
     private void onStopAll(StopAll stop) {
@@ -386,6 +388,6 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         return new NodeReport(
                 node, faultDomain, controllerEpoch, settings.maxInstances(),
                 Stream.concat(instances.all().map(Running::shown), held).toList(),
-                catalog.drainedNodes().contains(node), workload.isLeaving(), sandboxProblem, room.capacity());
+                catalog.drainedNodes().contains(node), workload.isLeaving(), sandboxProblem, nodeResources.capacity());
     }
 }

@@ -17,13 +17,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
 /** Both ends of a {@link TokenRequest}, by which Lazuli's own client of queues gets the deployment's token. */
-public record LinkedTokens(ProjectResources supplies) implements NodeServices {
+public record LinkedTokens(ProjectResources projectResources) implements NodeServices {
 
     private static final long TIMEOUT_SECONDS = 15;
 
     @Override
     public Endpoint connect(InstanceSpec instance, Link link) {
-        return request -> CompletableFuture.completedStage(supplies)
+        return request -> CompletableFuture.completedStage(projectResources)
                 .thenCompose(node -> node.identities().token(instance, Audiences.STORAGE))
                 .thenApply(token -> Reply.Result.of(token.text().getBytes(StandardCharsets.UTF_8)));
     }

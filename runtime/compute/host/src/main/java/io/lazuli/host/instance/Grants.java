@@ -27,7 +27,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /** Does what must precede each start of code on a node. Methods return at once; stages fail with a {@link StartFailure}. */
-public record Grants(ProjectResources supplies, Sandboxes sandboxes, NameFiles files, TokenEndpoint tokens, Executor blocking) {
+public record Grants(
+        ProjectResources projectResources, Sandboxes sandboxes, NameFiles files, TokenEndpoint tokens, Executor blocking) {
 
     private static final long TIMEOUT_SECONDS = 30;
 
@@ -44,15 +45,15 @@ public record Grants(ProjectResources supplies, Sandboxes sandboxes, NameFiles f
     /** A role host without an identity needs no pass. It asks for a token over its link. */
     private CompletionStage<RunIdentity> identityOf(InstanceSpec spec, Optional<RunIdentity> earlier) {
         boolean managed = spec.options().identity().managed();
-        Map<CloudService, String> endpoints = managed ? supplies.identities().endpoints(spec.tenancy())
-                : spec.options().hasSignIn() ? Map.of(CloudService.ISSUER, supplies.identities().issuer()) : Map.of();
+        Map<CloudService, String> endpoints = managed ? projectResources.identities().endpoints(spec.tenancy())
+                : spec.options().hasSignIn() ? Map.of(CloudService.ISSUER, projectResources.identities().issuer()) : Map.of();
         Optional<Pass> pass =
                 managed || spec.options().web().storedSessions() ? Optional.of(new Pass(tokens, spec)) : Optional.empty();
         Optional<String> known = earlier.flatMap(RunIdentity::roleSecret);
         if (!spec.roleSecret() || known.isPresent()) {
             return CompletableFuture.completedStage(new RunIdentity(endpoints, known, pass));
         }
-        return inTime(supplies.identities().roleSecret(spec)).handle((secret, failure) -> {
+        return inTime(projectResources.identities().roleSecret(spec)).handle((secret, failure) -> {
             if (failure != null) {
                 throw StartFailure.of("the node cannot get the secret by which the roles pass their sign-in", failure);
             }
@@ -64,12 +65,12 @@ public record Grants(ProjectResources supplies, Sandboxes sandboxes, NameFiles f
     CompletionStage<Optional<StorageAccess>> storageOf(InstanceSpec spec, Optional<StorageAccess> earlier) {
         Tenancy tenancy = spec.tenancy();
         if (spec.options().identity().managed()) {
-            return CompletableFuture.completedStage(Optional.of(supplies.identities().keyless(tenancy)));
+            return CompletableFuture.completedStage(Optional.of(projectResources.identities().keyless(tenancy)));
         }
         if (tenancy.account().isEmpty() && tenancy.project().equals(Tenancy.DEFAULT.project())) {
             return CompletableFuture.completedStage(Optional.empty());
         }
-        return inTime(supplies.storage(tenancy)).thenApply(Optional::of).exceptionally(failure -> {
+        return inTime(projectResources.storage(tenancy)).thenApply(Optional::of).exceptionally(failure -> {
             StartFailure why = StartFailure.of("the node cannot read the key of account '" + tenancy.account() + "'", failure);
             if (earlier.isEmpty() || why.kind() != StartFailure.Kind.TEMPORARY) {
                 throw why;
@@ -101,7 +102,8 @@ public record Grants(ProjectResources supplies, Sandboxes sandboxes, NameFiles f
         String project = spec.tenancy().project();
         Map<String, String> values = new ConcurrentHashMap<>();
         List<CompletableFuture<Void>> reads = new ArrayList<>();
-        spec.secrets().forEach((key, secret) -> reads.add(inTime(supplies.secret(project, secret)).handle((value, failure) -> {
+        spec.secrets()
+                .forEach((key, secret) -> reads.add(inTime(projectResources.secret(project, secret)).handle((value, failure) -> {
             if (failure != null) {
                 throw StartFailure.of("the node cannot read secret '" + secret.name() + "'", failure);
             }
@@ -117,7 +119,7 @@ public record Grants(ProjectResources supplies, Sandboxes sandboxes, NameFiles f
     private CompletionStage<List<DatabaseAccess>> databasesOf(InstanceSpec spec, Optional<List<DatabaseAccess>> earlier) {
         String project = spec.tenancy().project();
         List<CompletableFuture<DatabaseAccess>> reads = spec.options().databases().stream()
-                .map(ref -> inTime(supplies.database(project, ref)).thenApply(found -> found.orElseThrow(
+                .map(ref -> inTime(projectResources.database(project, ref)).thenApply(found -> found.orElseThrow(
                         () -> new StartFailure(StartFailure.Kind.LASTING, "project '" + project + "' has no database '"
                                 + ref.database() + (ref.hasLogin() ? "' with the login '" + ref.login() : "")
                                 + "'; restore it, or make it with 'lazuli database "

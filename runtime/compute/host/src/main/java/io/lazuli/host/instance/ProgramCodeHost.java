@@ -23,8 +23,8 @@ final class ProgramCodeHost implements CodeHost {
 
     /** @param events is called from other threads */
     ProgramCodeHost(
-            InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files, NodeResources nodeResources,
-            Consumer<CodeEvent> events) {
+            InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files,
+            NodeResources nodeResources, Consumer<CodeEvent> events) {
         this.logs = logs;
         this.storage = storage;
         this.environment = environment;

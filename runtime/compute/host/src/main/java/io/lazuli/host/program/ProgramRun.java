@@ -57,7 +57,8 @@ public final class ProgramRun {
     private int exitCode = Exits.NO_CODE;
 
     private ProgramRun(
-            CodeSpec code, ProgramFiles files, NodeResources nodeResources, Machine machine, InstanceLog log, Consumer<CodeEvent> events) {
+            CodeSpec code, ProgramFiles files, NodeResources nodeResources, Machine machine, InstanceLog log,
+            Consumer<CodeEvent> events) {
         this.code = code;
         this.programFiles = files;
         this.nodeResources = nodeResources;

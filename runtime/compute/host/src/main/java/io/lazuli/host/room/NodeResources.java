@@ -61,7 +61,9 @@ public final class NodeResources {
         return capacity;
     }
 
-    /** For a process that is about to start. It counts from {@link ResourceConsumer#enter} until it is closed. Returns at once. */
+    /**
+     * For a process that is about to start. It counts from {@link ResourceConsumer#enter} until it is closed. Returns at once.
+     */
     public ResourceConsumer admit(InstanceKey key, Resources limits) {
         return new ResourceConsumer(
                 this, kernel, cgroups, key.deployment() + "." + key.role() + "-" + admitted.incrementAndGet(), limits);
@@ -101,7 +103,8 @@ public final class NodeResources {
         Duration interval = interval();
         List<ResourceConsumer> present = List.copyOf(consumers);
         if (hasProc && !present.isEmpty()) {
-            Map<Long, List<ProcessStat>> living = trees.look(present.stream().map(ResourceConsumer::rootPid).collect(Collectors.toSet()));
+            Map<Long, List<ProcessStat>> living =
+                    trees.look(present.stream().map(ResourceConsumer::rootPid).collect(Collectors.toSet()));
             present.forEach(consumer -> consumer.sample(living.getOrDefault(consumer.rootPid(), List.of()), nowNanos, interval));
         }
         return present.stream().anyMatch(ResourceConsumer::isWatched) ? interval.dividedBy(WATCHES_PER_SAMPLE) : interval;

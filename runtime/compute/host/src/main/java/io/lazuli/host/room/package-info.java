@@ -1,6 +1,6 @@
 /**
- * What a node has, what its programs and role hosts use, and how they are kept within their {@code resources}. {@code NodeResources}
- * is the entry. The groups of a node lie below the cgroup in which it was started:
+ * What a node has, what its programs and role hosts use, and how they are kept within their {@code resources}.
+ * {@code NodeResources} is the entry. The groups of a node lie below the cgroup in which it was started:
  *
  * <pre>
  * the node's cgroup

@@ -84,7 +84,7 @@ abstract class AgentFixture {
         return NodeServices.NONE;
     }
 
-    ProjectResources supplies() {
+    ProjectResources projectResources() {
         return ProjectResources.NONE;
     }
 
@@ -104,7 +104,7 @@ abstract class AgentFixture {
                     "connection string", List.of(URI.create("http://127.0.0.1:1/account")), "account",
                     Base64.getEncoder().encodeToString(new byte[32])),
             new RoleNetwork("127.0.0.1", URI.create("http://127.0.0.1:1")), services(), spec -> () -> { }, disk(),
-            supplies()));
+            projectResources()));
     }
 
     @AfterEach

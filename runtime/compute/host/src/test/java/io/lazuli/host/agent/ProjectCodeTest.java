@@ -88,7 +88,7 @@ class ProjectCodeTest extends AgentFixture {
     }
 
     @Override
-    ProjectResources supplies() {
+    ProjectResources projectResources() {
         return new ProjectResources() {
             @Override
             public CompletionStage<StorageAccess> storage(Tenancy tenancy) {

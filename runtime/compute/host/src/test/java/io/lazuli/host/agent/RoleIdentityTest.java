@@ -141,7 +141,7 @@ class RoleIdentityTest extends AgentFixture {
     }
 
     @Override
-    ProjectResources supplies() {
+    ProjectResources projectResources() {
         return new Issuer();
     }
 
@@ -200,7 +200,7 @@ class RoleIdentityTest extends AgentFixture {
     @Test
     void aLaterRunAddsNoNewSecretToTheMaskOfItsRoleHost() {
         RunIdentity identity = new RunIdentity(Map.of(), Optional.of(ROLE_SECRET),
-                Optional.of(new Pass(new TokenEndpoint(supplies()), managed(0, false))));
+                Optional.of(new Pass(new TokenEndpoint(projectResources()), managed(0, false))));
         String ofPass = identity.secrets().getLast();
         assertEquals("[hidden] " + ofPass, Grant.NONE.with(identity).maskWithoutPass().apply(ROLE_SECRET + " " + ofPass));
     }

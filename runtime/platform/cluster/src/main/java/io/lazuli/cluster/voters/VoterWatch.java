@@ -54,7 +54,7 @@ public final class VoterWatch {
     }
 
     /** Blocks. */
-    public VoterStatus voterStatus() {
+    public VoterStatus status() {
         return new VoterStatus(
                 directory.id().value(), own, kept, moved, GroupVoters.of(replicas),
                 voter -> raft.reaches(new RaftPeer(voter)), starts::hasMet);
@@ -70,7 +70,7 @@ public final class VoterWatch {
         return Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(Tick.NOW, Duration.ZERO, LOOK_INTERVAL);
             return Behaviors.receiveMessage(look -> {
-                VoterStatus voterStatus = voterStatus();
+                VoterStatus voterStatus = status();
                 keepName(voterStatus);
                 warn(voterStatus.warning(), warnings);
                 return Behaviors.same();

@@ -28,7 +28,7 @@ class VoterStatusTest {
     void aNodeWithoutAMajoritySaysForWhomItWaits() {
         assertWarns("n runs and waits for a majority: group 0 has 1 of its 3 copies and needs 1 of b:1, c:1; ");
         reached = Set.of("c:1");
-        assertEquals(Optional.empty(), voterStatus().warning());
+        assertEquals(Optional.empty(), status().warning());
         voters = List.of("a:1", "b:1");
         assertWarns("has 1 of its 2 copies and needs b:1; ");
     }
@@ -39,14 +39,14 @@ class VoterStatusTest {
         assertWarns("n has the address x:1 now, but the cloud knows its copies by the address a:1; ");
         kept = Optional.empty();
         assertWarns("put \"a:1=x:1\" into lazuli.cloud.moved");
-        assertFalse(voterStatus().isConfirmed());
+        assertFalse(status().isConfirmed());
     }
 
     @Test
     void aNodeAtTheFormerAddressOfAnotherIsNotTakenForIt() {
         address = "b:1";
         assertWarns("\"a:1=b:1\"");
-        assertFalse(voterStatus().isConfirmed());
+        assertFalse(status().isConfirmed());
     }
 
     @Test
@@ -54,17 +54,17 @@ class VoterStatusTest {
         address = "x:1";
         voters = List.of("b:1", "c:1", "x:1");
         hasLeader = true;
-        assertTrue(voterStatus().isConfirmed());
-        assertEquals(Optional.empty(), voterStatus().warning());
+        assertTrue(status().isConfirmed());
+        assertEquals(Optional.empty(), status().warning());
     }
 
     @Test
     void afterAMoveTheOthersAreSoughtAtTheirNewAddresses() {
         address = "x:1";
         moved = MovedAddresses.parse(List.of("a:1=x:1", "b:1=y:101", "c:1=z:1"));
-        assertTrue(voterStatus().isConfirmed());
+        assertTrue(status().isConfirmed());
         assertWarns("needs 1 of y:101, z:1; ");
-        assertEquals(List.of(HostPort.parse("y:105"), HostPort.parse("z:5")), voterStatus().likelyMembers(5));
+        assertEquals(List.of(HostPort.parse("y:105"), HostPort.parse("z:5")), status().likelyMembers(5));
     }
 
     @Test
@@ -73,17 +73,17 @@ class VoterStatusTest {
         Joining forgetful = Joining.decide(self, Joining.Order.NONE, true, List.of(), List.of(), List.of());
         assertEquals(
                 List.of(HostPort.parse("b:5"), HostPort.parse("c:5")),
-                        forgetful.orAsking(self, voterStatus().likelyMembers(5)).seeds());
+                        forgetful.orAsking(self, status().likelyMembers(5)).seeds());
         voters = List.of("a:1");
-        assertEquals(forgetful, forgetful.orAsking(self, voterStatus().likelyMembers(5)));
+        assertEquals(forgetful, forgetful.orAsking(self, status().likelyMembers(5)));
     }
 
     private void assertWarns(String words) {
-        String warning = voterStatus().warning().orElse("no warning");
+        String warning = status().warning().orElse("no warning");
         assertTrue(warning.contains(words), warning);
     }
 
-    private VoterStatus voterStatus() {
+    private VoterStatus status() {
         return new VoterStatus(
                 "n", new VoterName(moved.nameAt(address), address), kept, moved, List.of(new GroupVoters(0, voters, hasLeader)),
                 reached::contains, Set.of("b:1", "c:1")::contains);

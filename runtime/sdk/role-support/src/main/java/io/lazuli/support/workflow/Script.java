@@ -102,7 +102,8 @@ final class Script {
     int take(IntFunction<Action> maker) throws Mismatch {
         Action action = maker.apply(nextStep);
         EpisodeEvents episodeEvents = present;
-        for (Iterator<EpisodeEvents> later = ahead.iterator(); !episodeEvents.recorded.containsKey(nextStep) && later.hasNext();) {
+        for (Iterator<EpisodeEvents> later = ahead.iterator(); !episodeEvents.recorded.containsKey(nextStep)
+                && later.hasNext();) {
             EpisodeEvents following = later.next();
             if (!following.followsRewind) {
                 break;

@@ -140,25 +140,26 @@ public final class AdminAccess {
     }
 
     /** Tells the visit too. Fails with 401, or with 503 if this node cannot tell. */
-    Future<Caller> callerOf(Credential credential, AdminRequestContext visit) {
+    Future<Caller> callerOf(Credential credential, AdminRequestContext requestContext) {
         Future<Caller> caller = switch (credential) {
             case Credential.Owner owner -> Future.succeededFuture(Caller.ADMIN);
-            case Credential.NamedToken(String hash) -> holder(copy -> copy.withHash(hash), visit);
-            case Credential.OfIssuer issued -> logins.callerOf(issued, visit, clock.epochMillis());
-            case Credential.Session session -> callerIn(session, visit);
+            case Credential.NamedToken(String hash) -> holder(copy -> copy.withHash(hash), requestContext);
+            case Credential.OfIssuer issued -> logins.callerOf(issued, requestContext, clock.epochMillis());
+            case Credential.Session session -> callerIn(session, requestContext);
             case Credential.NamedCookies cookies -> verified(cookies).compose(
-                    session -> callerIn(session.orElseThrow(AdminAccess::ended), visit));
+                    session -> callerIn(session.orElseThrow(AdminAccess::ended), requestContext));
         };
         return caller.map(found -> {
-            visit.identified(credential, found);
+            requestContext.identified(credential, found);
             return found;
         });
     }
 
     /** Completes when {@link #callerOf} knows all grants that were acknowledged, or if the store does not answer. */
-    Future<?> catchUp(AdminRequestContext visit) {
-        return visit.login().<Future<?>>map(login -> OnLoop.of(login.newest())
-                        .onFailure(failure -> LOG.debug("no newer grants of {}", visit.principal(), failure)).otherwiseEmpty())
+    Future<?> catchUp(AdminRequestContext requestContext) {
+        return requestContext.login().<Future<?>>map(login -> OnLoop.of(login.newest())
+                        .onFailure(failure ->
+                                LOG.debug("no newer grants of {}", requestContext.principal(), failure)).otherwiseEmpty())
                 .orElseGet(() -> OnLoop.of(authority.tokens().catchUp()));
     }
 
@@ -172,14 +173,14 @@ public final class AdminAccess {
                         : OnLoop.of(authority.tokens().newest()).map(copy -> sessions.signed(cookies, copy)));
     }
 
-    private Future<Caller> holder(Function<AccessCopy, Optional<TokenCaller>> find, AdminRequestContext visit) {
+    private Future<Caller> holder(Function<AccessCopy, Optional<TokenCaller>> find, AdminRequestContext requestContext) {
         return OnLoop.of(authority.tokens().leased())
                 .compose(copy -> find.apply(copy).isPresent() ? Future.succeededFuture(copy)
                         : OnLoop.of(authority.tokens().newest()))
                 .map(copy -> {
                     TokenCaller holder = find.apply(copy)
                             .orElseThrow(() -> unauthorized("the cloud has no such token; it may have been revoked"));
-                    visit.isFrom(holder.principal());
+                    requestContext.isFrom(holder.principal());
                     if (holder.token().hasEndedAt(clock.epochMillis())) {
                         throw unauthorized("the token '" + holder.token().name() + "' has expired at "
                                 + Instant.ofEpochMilli(holder.token().expiresAtMillis()));
@@ -188,23 +189,23 @@ public final class AdminAccess {
                 }).compose(logins::whileMakerIsActive);
     }
 
-    private Future<Caller> callerIn(Credential.Session session, AdminRequestContext visit) {
+    private Future<Caller> callerIn(Credential.Session session, AdminRequestContext requestContext) {
         if (!session.tokenId().equals(AccessTable.ADMIN)) {
-            return holder(copy -> unended(session, copy, visit).withId(session.tokenId()), visit);
+            return holder(copy -> unended(session, copy, requestContext).withId(session.tokenId()), requestContext);
         }
-        visit.isFrom(Caller.ADMIN.principal());
+        requestContext.isFrom(Caller.ADMIN.principal());
         // Whoever signs in here during an outage must get in. Of any other session this node may miss the sign-out.
         long beganMillis = sessions.hasBegunHere(session) ? session.endMillis() - Sessions.LIFETIME_MILLIS : Long.MIN_VALUE;
         return OnLoop.of(authority.tokens().leased(outageMillis -> beganMillis > outageMillis - LeasedCache.MAX_AGE_MILLIS))
                 .recover(failure -> Future.failedFuture(
                         unauthorized("this node cannot check your session while the cloud has no majority; sign in again")))
-                .map(copy -> unended(session, copy, visit)).map(Caller.ADMIN);
+                .map(copy -> unended(session, copy, requestContext)).map(Caller.ADMIN);
     }
 
-    private AccessCopy unended(Credential.Session session, AccessCopy copy, AdminRequestContext visit) {
+    private AccessCopy unended(Credential.Session session, AccessCopy copy, AdminRequestContext requestContext) {
         if (!sessions.isCurrent(session.endMillis())
                 || authority.signOuts().hasEnded(copy, session.tokenId(), session.endMillis(), sessions.latestEndMillis())) {
-            copy.withId(session.tokenId()).ifPresent(holder -> visit.isFrom(holder.principal()));
+            copy.withId(session.tokenId()).ifPresent(holder -> requestContext.isFrom(holder.principal()));
             throw ended();
         }
         return copy;

@@ -47,12 +47,12 @@ public final class AdminRequestContext {
     private AdminRequestContext() {}
 
     public static AdminRequestContext of(RoutingContext context) {
-        if (!(context.get(KEY) instanceof AdminRequestContext visit)) {
+        if (!(context.get(KEY) instanceof AdminRequestContext requestContext)) {
             AdminRequestContext first = new AdminRequestContext();
             context.put(KEY, first);
             return first;
         }
-        return visit;
+        return requestContext;
     }
 
     /** While the request is watched, it follows the changes of its grants. */

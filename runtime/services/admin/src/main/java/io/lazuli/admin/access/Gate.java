@@ -64,8 +64,10 @@ public final class Gate {
     private final AdminAccess access;
     private final Authority authority;
     private final Recorder recorder;
-    private final TenantLimiter identifying = new TenantLimiter(MAX_WAITING, count -> count + " requests wait for the check of their tokens");
-    private final TenantLimiter lookingUp = new TenantLimiter(MAX_WAITING, count -> count + " requests wait for the check of their projects");
+    private final TenantLimiter identifying =
+            new TenantLimiter(MAX_WAITING, count -> count + " requests wait for the check of their tokens");
+    private final TenantLimiter lookingUp =
+            new TenantLimiter(MAX_WAITING, count -> count + " requests wait for the check of their projects");
 
     public Gate(AdminAccess access, Authority authority, Recorder recorder) {
         this.access = access;
@@ -79,9 +81,9 @@ public final class Gate {
      * @param cut answers a request whose caller has lost the right to it before its answer has begun
      */
     public Future<Void> admit(RoutingContext context, Demand demand, Handler<Throwable> cut) {
-        AdminRequestContext visit = AdminRequestContext.of(context);
+        AdminRequestContext requestContext = AdminRequestContext.of(context);
         Future<Void> decided = Future.succeededFuture().map(now -> access.credentialOf(context.request()))
-                .compose(credential -> identify(credential, visit)
+                .compose(credential -> identify(credential, requestContext)
                         .compose(caller -> decide(context, demand, caller)
                                 .recover(failure -> decideAgain(context, demand, credential, failure)))
                         .map(allowed -> {
@@ -107,12 +109,12 @@ public final class Gate {
         });
     }
 
-    private Future<Caller> identify(Credential credential, AdminRequestContext visit) {
+    private Future<Caller> identify(Credential credential, AdminRequestContext requestContext) {
         if (credential instanceof Credential.Owner) {
-            return access.callerOf(credential, visit);
+            return access.callerOf(credential, requestContext);
         }
         Runnable release = identifying.take(Optional.empty());
-        return access.callerOf(credential, visit).andThen(done -> release.run());
+        return access.callerOf(credential, requestContext).andThen(done -> release.run());
     }
 
     /** Another node may have given a grant within the lease. */
@@ -121,52 +123,52 @@ public final class Gate {
         if (!(failure instanceof ApiException refused) || refused.status() != 403) {
             return Future.failedFuture(failure);
         }
-        AdminRequestContext visit = AdminRequestContext.of(context);
-        Caller before = visit.caller();
-        Runnable release = lookingUp.take(visit.tenant());
-        return access.catchUp(visit).andThen(done -> release.run())
-                .compose(done -> identify(credential, visit))
+        AdminRequestContext requestContext = AdminRequestContext.of(context);
+        Caller before = requestContext.caller();
+        Runnable release = lookingUp.take(requestContext.tenant());
+        return access.catchUp(requestContext).andThen(done -> release.run())
+                .compose(done -> identify(credential, requestContext))
                 .compose(caller -> caller.equals(before) ? Future.failedFuture(failure) : decide(context, demand, caller));
     }
 
     /** Completes with the condition by which the caller was admitted. */
     private Future<Predicate<Caller>> decide(RoutingContext context, Demand demand, Caller caller) {
-        AdminRequestContext visit = AdminRequestContext.of(context);
+        AdminRequestContext requestContext = AdminRequestContext.of(context);
         Permission needed = demand.permission();
-        Optional<String> project = namedProject(context).or(visit::onlyProject);
-        visit.inProject(project);
+        Optional<String> project = namedProject(context).or(requestContext::onlyProject);
+        requestContext.inProject(project);
         Optional<Resource> named = demand.resource().apply(project);
         if (named.isEmpty()) {
-            visit.onlyProject().ifPresent(own -> visit.actsOn(Resource.project(own), own));
+            requestContext.onlyProject().ifPresent(own -> requestContext.actsOn(Resource.project(own), own));
             return require(caller, demand::admitsAnywhere, needed, named);
         }
         Resource resource = named.get();
         boolean owned = isOwned(resource);
-        visit.actsOn(resource, owned ? "" : resource.name());
+        requestContext.actsOn(resource, owned ? "" : resource.name());
         if (caller.mayInCloud(needed)) {
-            if (owned && visit.endpoint().flatMap(Recorder::kindOf).equals(Optional.of(AuditEntry.Kind.CHANGE))) {
-                noteOwner(visit, resource);
+            if (owned && requestContext.endpoint().flatMap(Recorder::kindOf).equals(Optional.of(AuditEntry.Kind.CHANGE))) {
+                noteOwner(requestContext, resource);
             }
             return Future.succeededFuture(any -> any.mayInCloud(needed));
         }
         if (!owned) {
-            return admitIn(visit, needed, resource, resource.name());
+            return admitIn(requestContext, needed, resource, resource.name());
         }
         if (!caller.mayAnywhere(needed)) {
             return Future.failedFuture(Role.lacking(needed, named));
         }
-        return ownerOf(resource, visit).compose(owner -> {
+        return ownerOf(resource, requestContext).compose(owner -> {
             if (owner.isPresent()) {
-                visit.actsOn(resource, owner.get());
-                return admitIn(visit, needed, resource, owner.get());
+                requestContext.actsOn(resource, owner.get());
+                return admitIn(requestContext, needed, resource, owner.get());
             }
             if (!demand.creates()) {
                 // The handler must not run: another project may take the name at any moment.
                 return Future.failedFuture(resource.notFound());
             }
             String home = project.orElse(Resource.DEFAULT_PROJECT);
-            visit.actsOn(resource, home);
-            return admitIn(visit, needed, Resource.project(home), home);
+            requestContext.actsOn(resource, home);
+            return admitIn(requestContext, needed, Resource.project(home), home);
         });
     }
 
@@ -174,9 +176,10 @@ public final class Gate {
         return resource.kind() != Resource.Kind.CLOUD && resource.kind() != Resource.Kind.PROJECT;
     }
 
-    private static Future<Predicate<Caller>> admitIn(AdminRequestContext visit, Permission needed, Resource resource, String project) {
-        return require(visit.caller(), any -> any.may(needed, resource, project), needed, Optional.of(resource))
-                .andThen(decided -> visit.admitIn(Optional.of(project).filter(admitted -> decided.succeeded())));
+    private static Future<Predicate<Caller>> admitIn(
+            AdminRequestContext requestContext, Permission needed, Resource resource, String project) {
+        return require(requestContext.caller(), any -> any.may(needed, resource, project), needed, Optional.of(resource))
+                .andThen(decided -> requestContext.admitIn(Optional.of(project).filter(admitted -> decided.succeeded())));
     }
 
     private static Future<Predicate<Caller>> require(
@@ -184,8 +187,8 @@ public final class Gate {
         return allowed.test(caller) ? Future.succeededFuture(allowed) : Future.failedFuture(Role.lacking(needed, resource));
     }
 
-    private Future<Optional<String>> ownerOf(Resource resource, AdminRequestContext visit) {
-        Runnable release = lookingUp.take(visit.tenant());
+    private Future<Optional<String>> ownerOf(Resource resource, AdminRequestContext requestContext) {
+        Runnable release = lookingUp.take(requestContext.tenant());
         return OnLoop.of(lookUp(resource)).andThen(done -> release.run()).recover(failure -> {
             LOG.debug("the project of {} is not known", resource, failure);
             return Future.failedFuture(
@@ -194,12 +197,12 @@ public final class Gate {
     }
 
     /** The audit log would look too late for the project of what is deleted or moved. The request does not wait for this. */
-    private void noteOwner(AdminRequestContext visit, Resource resource) {
+    private void noteOwner(AdminRequestContext requestContext, Resource resource) {
         lookUp(resource).whenComplete((owner, failure) -> {
             if (failure != null) {
                 LOG.debug("the project of {} is not known", resource, failure);
-            } else if (visit.subject().equals(Optional.of(new AdminRequestContext.Subject(resource, "")))) {
-                owner.ifPresent(project -> visit.actsOn(resource, project));
+            } else if (requestContext.subject().equals(Optional.of(new AdminRequestContext.Subject(resource, "")))) {
+                owner.ifPresent(project -> requestContext.actsOn(resource, project));
             }
         });
     }
@@ -237,8 +240,9 @@ public final class Gate {
             this.credential = credential;
             this.allowed = allowed;
             this.cut = cut;
-            AdminRequestContext visit = AdminRequestContext.of(context);
-            this.owned = visit.subject().filter(subject -> visit.admittedIn().isPresent() && isOwned(subject.resource()));
+            AdminRequestContext requestContext = AdminRequestContext.of(context);
+            this.owned = requestContext.subject()
+                    .filter(subject -> requestContext.admittedIn().isPresent() && isOwned(subject.resource()));
         }
 
         void begin() {
@@ -283,7 +287,8 @@ public final class Gate {
         /** A change that has arrived whole goes on in any case, so its caller gets the true outcome. */
         private boolean isPastStopping() {
             HttpServerRequest request = context.request();
-            boolean passedOn = AdminRequestContext.of(context).endpoint().map(Endpoint::transport).orElse(null) == Endpoint.Transport.OPAQUE;
+            boolean passedOn = AdminRequestContext.of(context).endpoint().map(Endpoint::transport)
+                    .orElse(null) == Endpoint.Transport.OPAQUE;
             return !passedOn && request.isEnded() && !request.method().equals(HttpMethod.GET);
         }
 

@@ -29,7 +29,8 @@ public final class IssuerSignIn {
     private final BrowserSignIn browsers;
     private final AdminPort port;
     private final ConsoleSetup console;
-    private final TenantLimiter underWay = new TenantLimiter(MAX_UNDER_WAY, count -> "this node is already signing in " + count + " browsers");
+    private final TenantLimiter underWay =
+            new TenantLimiter(MAX_UNDER_WAY, count -> "this node is already signing in " + count + " browsers");
 
     public IssuerSignIn(AdminAccess access, Identities identities, AdminPort port, ConsoleSetup console) {
         this.access = access;
@@ -59,7 +60,8 @@ public final class IssuerSignIn {
                 "this sign-in did not begin in this browser, or has taken too long; sign in again"));
         return limited(() -> Logins.answer(browsers.finish(IssuerCookies.siteOf(origin), code, binding))
                 .compose(arrival -> Logins.answer(arrival.login().current()).map(who -> {
-                    AdminRequestContext.of(context).identified(new Credential.IssuerCookie(IssuerCookies.siteOf(origin), arrival.cookie()),
+                    AdminRequestContext.of(context)
+                            .identified(new Credential.IssuerCookie(IssuerCookies.siteOf(origin), arrival.cookie()),
                             SignedInCaller.of(arrival.login(), who));
                     SessionRoutes.record(context);
                     access.removeOtherCookies(context, Credential.IssuerCookie.class);

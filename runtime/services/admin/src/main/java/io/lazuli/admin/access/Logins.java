@@ -17,12 +17,12 @@ record Logins(Identities identities) {
     private static final Set<String> AUDIENCES = Set.of(Audiences.MANAGEMENT);
 
     /** An upload may outlast its token, but a live stream has no end of its own. The principal is asked each time. */
-    Future<Caller> callerOf(Credential.OfIssuer credential, AdminRequestContext visit, long nowMillis) {
-        if (visit.endpoint().filter(endpoint -> endpoint.transport() == Endpoint.Transport.EVENTS).isPresent()
-                && visit.login().filter(login -> login.expiresAtMillis() <= nowMillis).isPresent()) {
+    Future<Caller> callerOf(Credential.OfIssuer credential, AdminRequestContext requestContext, long nowMillis) {
+        if (requestContext.endpoint().filter(endpoint -> endpoint.transport() == Endpoint.Transport.EVENTS).isPresent()
+                && requestContext.login().filter(login -> login.expiresAtMillis() <= nowMillis).isPresent()) {
             return Future.failedFuture(new ApiException(401, "Unauthorized", "this sign-in has expired"));
         }
-        return visit.login().map(Future::succeededFuture).orElseGet(() -> loginOf(credential))
+        return requestContext.login().map(Future::succeededFuture).orElseGet(() -> loginOf(credential))
                 .compose(login -> answer(login.current()).map(who -> SignedInCaller.of(login, who)));
     }
 

@@ -60,21 +60,22 @@ public final class Recorder {
      * @param code of the error, or empty
      */
     public Future<Void> record(RoutingContext context, int status, String code) {
-        AdminRequestContext visit = AdminRequestContext.of(context);
-        boolean refused = status == 401 || status == 403 || status == 429 && visit.principal().isEmpty();
+        AdminRequestContext requestContext = AdminRequestContext.of(context);
+        boolean refused = status == 401 || status == 403 || status == 429 && requestContext.principal().isEmpty();
         if (refused) {
             authority.refusals().count(status);
-        } else if (visit.recordedAs().isEmpty()) {
+        } else if (requestContext.recordedAs().isEmpty()) {
             return Future.succeededFuture();
         }
         HttpServerRequest request = context.request();
-        String action = request.method().name() + " " + visit.endpoint().map(Endpoint::path).orElse("*");
+        String action = request.method().name() + " " + requestContext.endpoint().map(Endpoint::path).orElse("*");
         return OnLoop.of(authority.audit().record(new AuditEntry(
-                refused ? AuditEntry.Kind.REFUSAL : visit.recordedAs().orElseThrow(), visit.principal(),
+                refused ? AuditEntry.Kind.REFUSAL : requestContext.recordedAs().orElseThrow(), requestContext.principal(),
                 settings.port().clientOf(request), masked(action),
                 masked(ESCAPED_QUERY.matcher(Objects.requireNonNullElse(request.path(), "")).replaceFirst("")),
-                masked(visit.subject().map(AdminRequestContext.Subject::resource).orElse(Resource.CLOUD).toString()),
-                masked(visit.subject().map(AdminRequestContext.Subject::project).orElse("")), masked(visit.detail()), status, code)));
+                masked(requestContext.subject().map(AdminRequestContext.Subject::resource).orElse(Resource.CLOUD).toString()),
+                masked(requestContext.subject().map(AdminRequestContext.Subject::project).orElse("")),
+                masked(requestContext.detail()), status, code)));
     }
 
     /** People paste a token where a name belongs. */

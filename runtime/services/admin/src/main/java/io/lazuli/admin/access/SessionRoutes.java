@@ -33,7 +33,8 @@ public final class SessionRoutes {
     private final Clock clock;
     private final ShortLivedCodes<Credential> links;
     private final SignInAttempts attempts = new SignInAttempts();
-    private final TenantLimiter signingOut = new TenantLimiter(MAX_SIGN_OUTS, count -> "this node is already ending " + count + " sessions");
+    private final TenantLimiter signingOut =
+            new TenantLimiter(MAX_SIGN_OUTS, count -> "this node is already ending " + count + " sessions");
 
     public SessionRoutes(AdminAccess access, SignOuts signOuts, Recorder recorder, Clock clock) {
         this.access = access;
@@ -158,7 +159,8 @@ public final class SessionRoutes {
     }
 
     private Future<Boolean> isValid(Supplier<Credential> presented, RoutingContext context) {
-        return Future.succeededFuture().compose(now -> access.callerOf(presented.get(), AdminRequestContext.of(context))).map(true)
+        return Future.succeededFuture().compose(now -> access.callerOf(presented.get(), AdminRequestContext.of(context)))
+                .map(true)
                 .recover(failure -> isUnauthorized(failure) ? Future.succeededFuture(false) : Future.failedFuture(failure));
     }
 
@@ -167,9 +169,9 @@ public final class SessionRoutes {
     }
 
     static void record(RoutingContext context) {
-        AdminRequestContext visit = AdminRequestContext.of(context);
-        visit.recordAs(AuditEntry.Kind.CHANGE);
-        visit.onlyProject().ifPresent(own -> visit.actsOn(Resource.project(own), own));
+        AdminRequestContext requestContext = AdminRequestContext.of(context);
+        requestContext.recordAs(AuditEntry.Kind.CHANGE);
+        requestContext.onlyProject().ifPresent(own -> requestContext.actsOn(Resource.project(own), own));
     }
 
     private ServerApi.Session state(boolean signedIn) {

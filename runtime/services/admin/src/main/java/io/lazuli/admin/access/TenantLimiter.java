@@ -52,9 +52,9 @@ public final class TenantLimiter {
 
     /** Holds a permit until both the answer and the {@link AdminRequestContext#work} have ended. */
     public void hold(RoutingContext context) {
-        AdminRequestContext visit = AdminRequestContext.of(context);
-        Runnable release = take(visit.tenant());
-        context.addEndHandler(end -> visit.work().onComplete(done -> release.run()));
+        AdminRequestContext requestContext = AdminRequestContext.of(context);
+        Runnable release = take(requestContext.tenant());
+        context.addEndHandler(end -> requestContext.work().onComplete(done -> release.run()));
     }
 
     private void count(Optional<String> tenant, int change) {

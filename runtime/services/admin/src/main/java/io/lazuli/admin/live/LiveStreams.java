@@ -39,10 +39,10 @@ public final class LiveStreams {
     private static final long RETRY_MILLIS = 500;
 
     /** @param timer ends the stream */
-    private record Listener(AdminRequestContext visit, long timer) {
+    private record Listener(AdminRequestContext requestContext, long timer) {
 
         Audience audience() {
-            return new Audience(visit.caller(), visit.project());
+            return new Audience(requestContext.caller(), requestContext.project());
         }
     }
 
@@ -75,9 +75,10 @@ public final class LiveStreams {
         limiter.hold(request);
         HttpServerResponse stream = request.response().setChunked(true)
                 .putHeader(HttpHeaders.CONTENT_TYPE, "text/event-stream").putHeader(HttpHeaders.CACHE_CONTROL, "no-store");
-        Listener listener = new Listener(AdminRequestContext.of(request), loop.owner().setTimer(lifetimeMillis, timer -> end(stream)));
+        Listener listener =
+                new Listener(AdminRequestContext.of(request), loop.owner().setTimer(lifetimeMillis, timer -> end(stream)));
         streams.put(stream, listener);
-        listener.visit().endBy(() -> end(stream));
+        listener.requestContext().endBy(() -> end(stream));
         request.addEndHandler(closed -> forget(stream));
         stream.write("retry: " + RETRY_MILLIS + "\n\n");
         if (streams.size() == 1) {

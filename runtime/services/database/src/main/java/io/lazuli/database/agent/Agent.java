@@ -64,7 +64,7 @@ public final class Agent {
     private Optional<EngineOffer> offer = Optional.empty();
     private Optional<AgentReport> told = Optional.empty();
     private CompletableFuture<EngineOffer> search = CompletableFuture.completedFuture(null);
-    private CompletableFuture<Void> diskLook = CompletableFuture.completedFuture(null);
+    private CompletableFuture<Void> diskPoll = CompletableFuture.completedFuture(null);
     private boolean nameWasTaken;
 
     private Agent(ActorContext<Command> context, TimerScheduler<Command> timers, Dependencies dependencies) {
@@ -106,8 +106,8 @@ public final class Agent {
                 searched.replyTo().tell(new AgentRequest.EngineFound(searched.offer()));
             }
             case Tick tick -> {
-                if (diskLook.isDone()) {
-                    diskLook = CompletableFuture.runAsync(copies::lookAtDisk, MAY_BLOCK);
+                if (diskPoll.isDone()) {
+                    diskPoll = CompletableFuture.runAsync(copies::pollDisk, MAY_BLOCK);
                 }
                 announce(true);
                 copies.workers().forEach(this::report);

@@ -61,7 +61,8 @@ public final class Copies implements LocalCopies, LocalLogs, AutoCloseable {
         this.reserveBytes = reserveBytes;
         this.directory = place.directory().resolve(CopyRecord.DIRECTORY);
         this.cloudStopsUntilNanos = clock.nanos();
-        DiskPressureMonitor disk = new DiskPressureMonitor(DataDisk.of(Files.isDirectory(directory) ? directory : place.directory()), reserveBytes);
+        DiskPressureMonitor disk =
+                new DiskPressureMonitor(DataDisk.of(Files.isDirectory(directory) ? directory : place.directory()), reserveBytes);
         this.dependencies = new CopyWorker.Dependencies(
                 place.facts().raftAddress().orElseThrow(), engines, disk, this::host, clock, id -> listener.accept(id));
     }
@@ -158,16 +159,16 @@ public final class Copies implements LocalCopies, LocalLogs, AutoCloseable {
     }
 
     /** It may block. */
-    void lookAtDisk() {
-        dependencies.disk().look();
-        if (dependencies.disk().room() == DiskPressure.FULL) {
+    void pollDisk() {
+        dependencies.disk().poll();
+        if (dependencies.disk().pressure() == DiskPressure.FULL) {
             workers.values().forEach(CopyWorker::stopCopying);
         }
     }
 
     Report.Host host() {
         Intent present = dependencies.clock().nanos() - cloudStopsUntilNanos < 0 ? Intent.STOPS_WITH_CLOUD : Intent.STAYS;
-        return new Report.Host(place.id().value(), lastIntent.orElse(present), dependencies.disk().room());
+        return new Report.Host(place.id().value(), lastIntent.orElse(present), dependencies.disk().pressure());
     }
 
     private synchronized void start(String id) {

@@ -195,7 +195,8 @@ final class CopyWorker implements CopyEnvironment {
         if (failures > 0) {
             return hasRole(Role.PRIMARY) ? STEP_MILLIS : AFTER_FAILURE.delayMillis(failures);
         }
-        boolean changing = reconciler.filter(CopyReconciler::isSettled).isEmpty() && nowMillis() - changedAtMillis < QUICK_PERIOD_MILLIS;
+        boolean changing = reconciler.filter(CopyReconciler::isSettled).isEmpty()
+                && nowMillis() - changedAtMillis < QUICK_PERIOD_MILLIS;
         if (changing || !waits.isEmpty()) {
             return QUICK_STEP_MILLIS;
         }

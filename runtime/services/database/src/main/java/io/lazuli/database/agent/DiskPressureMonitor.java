@@ -22,7 +22,7 @@ final class DiskPressureMonitor {
         this.reserveBytes = reserveBytes;
     }
 
-    DiskPressure room() {
+    DiskPressure pressure() {
         return switch (level) {
             case AMPLE -> DiskPressure.AMPLE;
             case LOW -> DiskPressure.LOW;
@@ -36,7 +36,7 @@ final class DiskPressureMonitor {
     }
 
     /** Reads the free space, which may block. After a failure the last level stays. */
-    void look() {
+    void poll() {
         try {
             // Databases stop half a reserve before the store does.
             level = DiskCapacity.levelAt(disk.freeBytes(), reserveBytes, reserveBytes + Math.ceilDiv(reserveBytes, 2), level);

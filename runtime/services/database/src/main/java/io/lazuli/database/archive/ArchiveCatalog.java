@@ -24,7 +24,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Lists the archives of the whole cloud, on any node. The methods block. */
-record ArchiveCatalog(ServiceContext node, ArchiveSettings settings, ArchiveStore store, RestoreClient restoreClient, long startedNanos)
+record ArchiveCatalog(
+        ServiceContext node, ArchiveSettings settings, ArchiveStore store, RestoreClient restoreClient, long startedNanos)
         implements Archives {
 
     private static final Logger LOG = LoggerFactory.getLogger(ArchiveCatalog.class);
@@ -71,7 +72,8 @@ record ArchiveCatalog(ServiceContext node, ArchiveSettings settings, ArchiveStor
      *
      * @param timeMillis counts only for {@link RestoreEndpoint.RecoveryTarget#TIME}
      */
-    ArchiveManifest await(String id, RestoreEndpoint.RecoveryTarget recoveryTarget, long timeMillis, Duration limit) throws InterruptedException {
+    ArchiveManifest await(String id, RestoreEndpoint.RecoveryTarget recoveryTarget, long timeMillis, Duration limit)
+            throws InterruptedException {
         boolean exact = recoveryTarget == RestoreEndpoint.RecoveryTarget.TIME;
         long wantedMillis = switch (recoveryTarget) {
             case TIME -> timeMillis;

@@ -16,7 +16,8 @@ import org.slf4j.LoggerFactory;
  *
  * @param threads platform threads, because they compress and wait for pipes. The node's end interrupts them
  */
-record ArchiveContext(ServiceContext node, ArchiveSettings settings, ArchiveStore store, LocalLogs logs, ExecutorService threads) {
+record ArchiveContext(
+        ServiceContext node, ArchiveSettings settings, ArchiveStore store, LocalLogs logs, ExecutorService threads) {
 
     private static final Logger LOG = LoggerFactory.getLogger(ArchiveContext.class);
     private static final SecureRandom RANDOM = new SecureRandom();

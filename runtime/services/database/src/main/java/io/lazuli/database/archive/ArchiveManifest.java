@@ -33,7 +33,8 @@ public record ArchiveManifest(String name, String innerName, String project, int
     }
 
     static ArchiveManifest of(Definition database, long nowMillis) {
-        return new ArchiveManifest(database.name(), database.name(), database.project(), database.majorVersion(), nowMillis, 0, List.of(),
+        return new ArchiveManifest(
+                database.name(), database.name(), database.project(), database.majorVersion(), nowMillis, 0, List.of(),
                 "", 0,
                 Outcome.NONE, Outcome.NONE);
     }
@@ -48,7 +49,8 @@ public record ArchiveManifest(String name, String innerName, String project, int
 
     /** As an archive that a backup has brought back. It is kept for a whole retention from then. */
     public ArchiveManifest adoptedBy(String newName, String newProject) {
-        return new ArchiveManifest(newName, innerName, newProject, majorVersion, beganMillis, timeline, stretches, "", 0, Outcome.NONE,
+        return new ArchiveManifest(
+                newName, innerName, newProject, majorVersion, beganMillis, timeline, stretches, "", 0, Outcome.NONE,
                 test);
     }
 
@@ -81,7 +83,8 @@ public record ArchiveManifest(String name, String innerName, String project, int
             throw new DatabaseException(Reason.BUSY, "a later primary has taken over the archive");
         }
         return primaryTimeline == timeline ? this
-                : new ArchiveManifest(name, innerName, project, majorVersion, beganMillis, primaryTimeline, stretches, "", goneMillis,
+                : new ArchiveManifest(
+                        name, innerName, project, majorVersion, beganMillis, primaryTimeline, stretches, "", goneMillis,
                         failure, test);
     }
 
@@ -115,12 +118,14 @@ public record ArchiveManifest(String name, String innerName, String project, int
     ArchiveManifest failing(String problem, long nowMillis) {
         Outcome next = problem.isEmpty() ? Outcome.NONE
                 : new Outcome(failure.problem().isEmpty() ? nowMillis : failure.atMillis(), problem);
-        return new ArchiveManifest(name, innerName, project, majorVersion, beganMillis, timeline, stretches, pendingBase, goneMillis, next,
+        return new ArchiveManifest(
+                name, innerName, project, majorVersion, beganMillis, timeline, stretches, pendingBase, goneMillis, next,
                 test);
     }
 
     ArchiveManifest tested(Outcome outcome) {
-        return new ArchiveManifest(name, innerName, project, majorVersion, beganMillis, timeline, stretches, pendingBase, goneMillis,
+        return new ArchiveManifest(
+                name, innerName, project, majorVersion, beganMillis, timeline, stretches, pendingBase, goneMillis,
                 failure, outcome);
     }
 
@@ -132,7 +137,8 @@ public record ArchiveManifest(String name, String innerName, String project, int
     }
 
     private ArchiveManifest with(List<WalRange> next, String nextPendingBase) {
-        return new ArchiveManifest(name, innerName, project, majorVersion, beganMillis, timeline, next, nextPendingBase, goneMillis, failure,
+        return new ArchiveManifest(
+                name, innerName, project, majorVersion, beganMillis, timeline, next, nextPendingBase, goneMillis, failure,
                 test);
     }
 }

@@ -48,7 +48,8 @@ final class ArchiveRetention implements Runnable {
         Map<String, ArchiveManifest> kept = new HashMap<>();
         createdMillis.forEach((id, millis) -> {
             try {
-                tend(id, millis, live.contains(id)).filter(any -> live.contains(id)).ifPresent(manifest -> kept.put(id, manifest));
+                tend(id, millis, live.contains(id)).filter(any -> live.contains(id))
+                        .ifPresent(manifest -> kept.put(id, manifest));
             } catch (RuntimeException e) {
                 LOG.warn("the archive {} cannot be tended now: {}", id, ArchiveContext.words(e));
             }
@@ -97,7 +98,8 @@ final class ArchiveRetention implements Runnable {
     private long testDueMillis(ArchiveManifest manifest) {
         long intervalMillis = catalog.settings().testIntervalMillis();
         return Math.max(manifest.test().atMillis(), manifest.beganMillis())
-                + (manifest.test().problem().isEmpty() ? intervalMillis : Math.min(intervalMillis, FAILED_TEST_INTERVAL.toMillis()));
+                + (manifest.test().problem().isEmpty() ? intervalMillis
+                        : Math.min(intervalMillis, FAILED_TEST_INTERVAL.toMillis()));
     }
 
     /** An archive is the most overdue until its test has ended, so the cloud runs one test at a time. */
@@ -112,7 +114,8 @@ final class ArchiveRetention implements Runnable {
                         catalog.node().clock().epochMillis(), "no storage node has PostgreSQL " + manifest.majorVersion());
                 store.change(id, stored -> stored.tested(failed));
             } else {
-                catalog.restoreClient().begin(key, new RestoreEndpoint.Task(id, RestoreEndpoint.RecoveryTarget.LAST, 0, Optional.empty()), replies, nodes);
+                catalog.restoreClient().begin(key,
+                        new RestoreEndpoint.Task(id, RestoreEndpoint.RecoveryTarget.LAST, 0, Optional.empty()), replies, nodes);
             }
         }
     }

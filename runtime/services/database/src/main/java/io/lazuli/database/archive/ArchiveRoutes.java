@@ -29,7 +29,8 @@ public record ArchiveRoutes(ArchiveOperations archives, Executor waiting) {
                 throw ApiException.invalid("a restore needs 'from', and a 'requestId' of 1 to " + MAX_REQUEST_ID_CHARS
                         + " characters");
             }
-            SeededDatabases.SeedRequest seedRequest = new SeededDatabases.SeedRequest(request.database(), project(call), request.requestId());
+            SeededDatabases.SeedRequest seedRequest =
+                    new SeededDatabases.SeedRequest(request.database(), project(call), request.requestId());
             OptionalLong toMillis = request.toMillis() == null ? OptionalLong.empty() : OptionalLong.of(request.toMillis());
             call.note("from " + request.from() + (toMillis.isEmpty() ? "" : " at " + Instant.ofEpochMilli(toMillis.getAsLong())));
             return CompletableFuture.supplyAsync(() -> archives.restore(seedRequest, request.from(), toMillis), waiting)

@@ -79,9 +79,9 @@ record ArchiveTransfer(ServiceContext node, ContainerItems containers, ArchiveSt
 
     private Optional<Frozen> frozen(FrozenRows rows, Item container) {
         return containers.blob(rows, container, ArchiveStore.HEAD).map(blob -> {
-            ArchiveManifest head = ArchiveManifest.of(blob.bytes());
+            ArchiveManifest manifest = ArchiveManifest.of(blob.bytes());
             String id = container.name().substring(CONTAINER_PREFIX.length());
-            return new Frozen(container, new CarriedArchive(head.name(), id, head), blob.modifiedMillis());
+            return new Frozen(container, new CarriedArchive(manifest.name(), id, manifest), blob.modifiedMillis());
         }).filter(one -> !one.archive().head().ranges().isEmpty());
     }
 

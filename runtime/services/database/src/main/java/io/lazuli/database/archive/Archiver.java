@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings the archive of one database up to date while this node has its primary. Each step begins with the stored manifest, so any
- * step may fail, and a successor needs nothing of its predecessor. One thread at a time takes a step; any calls the rest.
+ * Brings the archive of one database up to date while this node has its primary. Each step begins with the stored manifest, so
+ * any step may fail, and a successor needs nothing of its predecessor. One thread at a time takes a step; any calls the rest.
  */
 final class Archiver {
 
@@ -77,7 +77,8 @@ final class Archiver {
         if (!problem.isEmpty()) {
             return passedMillis >= RETRY_MILLIS;
         }
-        return urgent || passedMillis >= archiveContext.settings().intervalMillis() || base.filter(BaseBackup::hasEnded).isPresent()
+        return urgent || passedMillis >= archiveContext.settings().intervalMillis()
+                || base.filter(BaseBackup::hasEnded).isPresent()
                 || log.lsn() / WalLog.SEGMENT_BYTES > archivedLsn / WalLog.SEGMENT_BYTES;
     }
 
@@ -123,13 +124,15 @@ final class Archiver {
         boolean dateHasJumped = manifest.untilMillis() - taken.beforeMillis() > MAX_CLOCK_ERROR_MILLIS
                 || Math.abs(dateOffsetMillis - lastDateOffsetMillis.orElse(dateOffsetMillis)) > MAX_CLOCK_ERROR_MILLIS;
         WalWatermark watermark = dateHasJumped ? taken : taken.notBefore(manifest.untilMillis());
-        boolean mayBeginBase = base.isEmpty() && (baseFailures == 0 || archiveContext.node().clock().nanos() - baseRetryNanos >= 0);
+        boolean mayBeginBase = base.isEmpty()
+                && (baseFailures == 0 || archiveContext.node().clock().nanos() - baseRetryNanos >= 0);
         WalLog wal = WalLog.ofPrimary(log.directory(), timeline);
         // No restore needs the WAL before a WAL range's first base.
         Optional<WalRange> last = manifest.last().filter(walRange -> !walRange.bases().isEmpty() || !mayBeginBase);
         try {
             if (last.isEmpty() || dateHasJumped || !last.get().leadsTo(wal.history(), watermark.lsn())) {
-                manifest = begin(manifest, wal, watermark, dateHasJumped ? "the date has jumped" : "its last commits were given up");
+                manifest =
+                        begin(manifest, wal, watermark, dateHasJumped ? "the date has jumped" : "its last commits were given up");
             } else {
                 manifest = extend(last.get(), wal, watermark);
             }
@@ -255,7 +258,8 @@ final class Archiver {
     private void storeProblem(int timeline) {
         try {
             long nowMillis = archiveContext.nowMillis();
-            archiveContext.store().change(id, manifest -> manifest.timeline() > timeline ? manifest : manifest.failing(problem, nowMillis));
+            archiveContext.store()
+                    .change(id, manifest -> manifest.timeline() > timeline ? manifest : manifest.failing(problem, nowMillis));
         } catch (RuntimeException e) {
             LOG.debug("the archive {} cannot take its failure", id, e);
         }

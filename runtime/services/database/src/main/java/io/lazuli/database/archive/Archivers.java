@@ -132,7 +132,8 @@ final class Archivers implements Runnable, AutoCloseable {
     /** An archive that has not begun will begin after this copy's present end. */
     private void readPosition(Watch watch, LocalLogs.Log log) {
         try {
-            watch.archivedLsn = archiveContext.store().head(log.definition().id()).flatMap(ArchiveManifest::last).map(WalRange::endLsn)
+            watch.archivedLsn = archiveContext.store().head(log.definition().id()).flatMap(ArchiveManifest::last)
+                    .map(WalRange::endLsn)
                     .orElse(log.lsn());
         } catch (RuntimeException e) {
             LOG.debug("the archive of {} cannot be read now", log.definition(), e);

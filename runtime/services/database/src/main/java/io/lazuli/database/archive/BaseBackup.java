@@ -89,7 +89,8 @@ final class BaseBackup {
     /** Of one that has succeeded before the watermark was taken. */
     WalRange.Base endingAt(WalWatermark watermark) {
         long fromLsn = Math.ceilDiv(before.endLsn(), WalLog.SEGMENT_BYTES) * WalLog.SEGMENT_BYTES;
-        return new WalRange.Base(id, fromLsn, watermark.lsn(), watermark.afterMillis(), parts, bytes, rawBytes, before.walBytes());
+        return new WalRange.Base(
+                id, fromLsn, watermark.lsn(), watermark.afterMillis(), parts, bytes, rawBytes, before.walBytes());
     }
 
     private void store(InputStream tar) throws IOException, InterruptedException {

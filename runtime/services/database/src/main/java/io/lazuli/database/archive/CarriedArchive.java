@@ -23,7 +23,8 @@ record CarriedArchive(String database, String id, ArchiveManifest head) {
 
     static CarriedArchive of(Item item) {
         return new CarriedArchive(
-                item.archivedDatabase(), item.archivedId(), ArchiveManifest.of(TransferJson.bytes(item.properties().required(HEAD))));
+                item.archivedDatabase(), item.archivedId(),
+                ArchiveManifest.of(TransferJson.bytes(item.properties().required(HEAD))));
     }
 
     Item toItem(String location) {

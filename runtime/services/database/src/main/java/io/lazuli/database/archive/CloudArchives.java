@@ -47,10 +47,12 @@ record CloudArchives(ArchiveCatalog catalog, SeededDatabases seeded) implements 
             List<RestoreEndpoint.PollReply> replies = catalog.restoreClient().poll(key);
             Optional<RestoreEndpoint.State> found = replies.stream().flatMap(reply -> reply.state().stream())
                     .min(Comparator.comparing(state -> state.refusal().isPresent()));
-            Optional<Boolean> serves = seeded.await(seedRequest, Duration.ofNanos(Math.max(0, deadlineNanos - System.nanoTime())));
+            Optional<Boolean> serves =
+                    seeded.await(seedRequest, Duration.ofNanos(Math.max(0, deadlineNanos - System.nanoTime())));
             if (serves.isPresent()) {
                 long totalBytes = found.map(RestoreEndpoint.State::totalBytes).orElse(0L);
-                return new ArchiveApi.Progress(seedRequest.name(), serves.get() ? ArchiveApi.Progress.DONE : "starting", totalBytes,
+                return new ArchiveApi.Progress(
+                        seedRequest.name(), serves.get() ? ArchiveApi.Progress.DONE : "starting", totalBytes,
                         totalBytes, found.map(RestoreEndpoint.State::toMillis).orElse(toMillis.orElse(0)));
             }
             RestoreEndpoint.State state = found.orElseGet(() -> begin(key, seedRequest, from, toMillis, replies));
@@ -81,16 +83,19 @@ record CloudArchives(ArchiveCatalog catalog, SeededDatabases seeded) implements 
     }
 
     private RestoreEndpoint.State begin(
-            String key, SeededDatabases.SeedRequest seedRequest, String from, OptionalLong toMillis, List<RestoreEndpoint.PollReply> replies) {
+            String key, SeededDatabases.SeedRequest seedRequest, String from, OptionalLong toMillis,
+            List<RestoreEndpoint.PollReply> replies) {
         // A grant on the new name alone admits the request if that database exists. It must learn nothing of another.
         seeded.check(seedRequest);
         long nowMillis = catalog.node().clock().epochMillis();
         ArchiveCatalog.Entry source = ArchiveChoice.of(from, catalog.all(false).stream()
                 .filter(each -> each.head().name().equals(from) && each.head().project().equals(seedRequest.project())).toList(),
                 toMillis, nowMillis);
-        RestoreEndpoint.RecoveryTarget newest = source.live().isPresent() ? RestoreEndpoint.RecoveryTarget.NOW : RestoreEndpoint.RecoveryTarget.LAST;
+        RestoreEndpoint.RecoveryTarget newest = source.live().isPresent() ? RestoreEndpoint.RecoveryTarget.NOW
+                : RestoreEndpoint.RecoveryTarget.LAST;
         RestoreEndpoint.Task task = new RestoreEndpoint.Task(
-                source.id(), toMillis.isPresent() ? RestoreEndpoint.RecoveryTarget.TIME : newest, toMillis.orElse(0), Optional.of(seedRequest));
+                source.id(), toMillis.isPresent() ? RestoreEndpoint.RecoveryTarget.TIME : newest, toMillis.orElse(0),
+                Optional.of(seedRequest));
         return catalog.restoreClient().begin(key, task, replies, seeded.nodes(source.head().majorVersion()));
     }
 

@@ -30,7 +30,8 @@ public final class NodeDatabaseArchives implements Service {
     public void start(ServiceContext node) {
         ArchiveSettings settings = ArchiveSettings.read(node.config());
         ArchiveStore store = new ArchiveStore(node.require(Partitions.Services.class).blobs());
-        ArchiveCatalog catalog = new ArchiveCatalog(node, settings, store, new RestoreClient(node.system()), node.clock().nanos());
+        ArchiveCatalog catalog =
+                new ArchiveCatalog(node, settings, store, new RestoreClient(node.system()), node.clock().nanos());
         CloudArchives archives = new CloudArchives(catalog, node.require(SeededDatabases.class));
         node.provide(Archives.class, archives);
         node.provide(ProjectData.class, archives);

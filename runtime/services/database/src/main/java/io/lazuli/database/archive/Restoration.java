@@ -85,7 +85,8 @@ final class Restoration implements Runnable {
             if (task.wish().isPresent()) {
                 // The catalog may take it even if the call fails. A seed that it has not taken is swept later.
                 kept = true;
-                archiveContext.node().require(SeededDatabases.class).add(task.wish().get(), manifest.majorVersion(), id, archiveContext.name(), options);
+                archiveContext.node().require(SeededDatabases.class)
+                        .add(task.wish().get(), manifest.majorVersion(), id, archiveContext.name(), options);
                 LOG.info("database '{}' is made of '{}' as it was at {}", task.wish().get().name(), manifest.name(),
                         Instant.ofEpochMilli(toMillis));
             }
@@ -122,7 +123,8 @@ final class Restoration implements Runnable {
 
     private DatabaseOptions fill(Seed seed, ArchiveManifest manifest) throws IOException, InterruptedException {
         WalRange walRange = manifest.covering(toMillis).orElseThrow();
-        RestorePlan plan = RestorePlan.of(walRange, toMillis, archiveContext.store().list(task.archive(), WalPiece.prefix(walRange.id()),
+        RestorePlan plan =
+                RestorePlan.of(walRange, toMillis, archiveContext.store().list(task.archive(), WalPiece.prefix(walRange.id()),
                 WalPiece.firstName(walRange.id(), walRange.baseFor(toMillis).fromLsn()),
                 WalPiece.firstName(walRange.id(), walRange.endLsnFor(toMillis))).stream()
                 .flatMap(name -> WalPiece.parse(name).stream()).toList());

@@ -37,6 +37,7 @@ record RestoreClient(ActorSystem<?> system) {
     OptionalLong requestFlush(String id) {
         return Blocking.await(Asking.<RestoreEndpoint.Request, RestoreEndpoint.FlushAccepted>askAll(
                 RestoreEndpoint.KEY, replyTo -> new RestoreEndpoint.Flush(id, replyTo), TIMEOUT, system))
-                .stream().flatMap(Optional::stream).mapToLong(RestoreEndpoint.FlushAccepted::nowMillis).filter(millis -> millis != 0).max();
+                .stream().flatMap(Optional::stream).mapToLong(RestoreEndpoint.FlushAccepted::nowMillis)
+                .filter(millis -> millis != 0).max();
     }
 }

@@ -56,9 +56,11 @@ public final class RestoreEndpoint {
             context.getSystem().receptionist().tell(Receptionist.register(KEY, context.getSelf()));
             return Behaviors.receiveMessage(request -> {
                 switch (request) {
-                    case Poll poll -> poll.replyTo().tell(new PollReply(archiveContext.name(), context.getSelf(), archiveContext.spareBytes(),
+                    case Poll poll -> poll.replyTo()
+                            .tell(new PollReply(archiveContext.name(), context.getSelf(), archiveContext.spareBytes(),
                             restorations.takesMore(), restorations.poll(poll.key(), poll.task())));
-                    case Flush requestFlush -> requestFlush.replyTo().tell(new FlushAccepted(archivers.requestFlush(requestFlush.id()) ? archiveContext.nowMillis() : 0));
+                    case Flush flush -> flush.replyTo()
+                            .tell(new FlushAccepted(archivers.requestFlush(flush.id()) ? archiveContext.nowMillis() : 0));
                 }
                 return Behaviors.same();
             });

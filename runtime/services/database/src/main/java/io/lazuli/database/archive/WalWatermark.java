@@ -28,7 +28,8 @@ record WalWatermark(long lsn, long beforeMillis, long afterMillis, long skewMill
     }
 
     /** It blocks, and fails if the server is not, or no longer, the primary that its supervisor knows. */
-    static WalWatermark take(ServiceContext node, Definition database, WalSource source) throws IOException, InterruptedException {
+    static WalWatermark take(ServiceContext node, Definition database, WalSource source)
+            throws IOException, InterruptedException {
         long beforeMillis = node.clock().epochMillis();
         WalSource.End end = source.end();
         long afterMillis = node.clock().epochMillis() + 1;

@@ -55,7 +55,8 @@ record BackupJobClient(ActorSystem<?> system) {
 
     /** Cancels a job without waiting. If the message is lost, the job ends as an abandoned one. */
     void end(String job) {
-        storageNodes().forEach(member -> registryOf(member).tell(new BackupJobRegistry.Call(job, new BackupJobRegistry.End(), system.ignoreRef())));
+        storageNodes().forEach(member -> registryOf(member)
+                .tell(new BackupJobRegistry.Call(job, new BackupJobRegistry.End(), system.ignoreRef())));
     }
 
     private BackupJobRegistry.Answer ask(Member member, String job, BackupJobRegistry.Step step) {

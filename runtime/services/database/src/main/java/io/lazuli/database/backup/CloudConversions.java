@@ -115,7 +115,8 @@ final class CloudConversions implements ConversionRoutes.Conversions {
     }
 
     private Definition original(SeedRequest seedRequest, String from) {
-        return databases.find(from).map(Databases.Entry::definition).filter(found -> found.project().equals(seedRequest.project()))
+        return databases.find(from).map(Databases.Entry::definition)
+                .filter(found -> found.project().equals(seedRequest.project()))
                 .orElseThrow(() -> new DatabaseException(Reason.NOT_FOUND, "there is no database '" + from + "'"));
     }
 

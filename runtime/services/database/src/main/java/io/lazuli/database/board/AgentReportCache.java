@@ -151,7 +151,8 @@ public final class AgentReportCache implements Topology {
 
     private void update() {
         storageNodes = findStorageNodes();
-        Map<String, Route> next = RouteChoice.of(agentReports().flatMap(told -> told.copies().stream()), storageNodes.reachable());
+        Map<String, Route> next =
+                RouteChoice.of(agentReports().flatMap(told -> told.copies().stream()), storageNodes.reachable());
         if (!next.equals(routes)) {
             routes = Map.copyOf(next);
             listeners.forEach(Runnable::run);

@@ -44,7 +44,8 @@ record CatalogSeeds(CloudDatabases databases) implements SeededDatabases {
     @Override
     public void add(SeedRequest seedRequest, int majorVersion, String id, String seedNode, DatabaseOptions options) {
         CatalogEntry empty = databases.draft(
-                seedRequest.name(), seedRequest.project(), Definition.Life.LIVE, any -> majorVersion, options, Map.of(), seedRequest.requestId());
+                seedRequest.name(), seedRequest.project(), Definition.Life.LIVE, any -> majorVersion, options, Map.of(),
+                seedRequest.requestId());
         Definition seeded = new Definition(id, 0, seedRequest.name(), seedRequest.project(), majorVersion, Definition.Life.LIVE,
                 empty.definition().verifiers(), seedNode + Definition.RESTORED, Definition.NodeOrders.NONE, empty.options());
         CatalogEntry named = databases.add(empty.with(seeded));

@@ -32,7 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Makes and deletes databases within their projects. It keeps no state. */
-record CloudDatabases(ServiceContext node, StoredCatalog catalog, NodeIntentSync nodes, Passwords passwords) implements Databases {
+record CloudDatabases(ServiceContext node, StoredCatalog catalog, NodeIntentSync nodes, Passwords passwords)
+        implements Databases {
 
     private static final Logger LOG = LoggerFactory.getLogger(CloudDatabases.class);
     private static final int ID_BYTES = 8;
@@ -141,14 +142,17 @@ record CloudDatabases(ServiceContext node, StoredCatalog catalog, NodeIntentSync
 
     private static Optional<Entry> madeFor(SeedRequest seedRequest, Catalog stored) {
         return stored.entries().stream().filter(entry -> entry.life() != Life.DELETED
-                && new SeedRequest(entry.name(), entry.project(), entry.requestId()).equals(seedRequest)).findAny().map(CatalogEntry::summary);
+                && new SeedRequest(entry.name(), entry.project(), entry.requestId()).equals(seedRequest)).findAny()
+                .map(CatalogEntry::summary);
     }
 
     @Override
     public Entry addHidden(SeedRequest seedRequest, int majorVersion, DatabaseOptions options) {
-        CatalogEntry draft = draft(seedRequest.name(), seedRequest.project(), Life.HIDDEN, engines -> engines.nearest(majorVersion), options,
+        CatalogEntry draft =
+                draft(seedRequest.name(), seedRequest.project(), Life.HIDDEN, engines -> engines.nearest(majorVersion), options,
                 Map.of(), seedRequest.requestId());
-        return madeFor(seedRequest, catalog.change(stored -> madeFor(seedRequest, stored).isPresent() ? stored : stored.added(draft)))
+        return madeFor(
+                seedRequest, catalog.change(stored -> madeFor(seedRequest, stored).isPresent() ? stored : stored.added(draft)))
                 .orElseThrow();
     }
 

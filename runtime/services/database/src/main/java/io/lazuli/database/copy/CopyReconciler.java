@@ -82,7 +82,8 @@ public final class CopyReconciler {
      * Kills any server that an earlier process has left running. The result is empty for a copy without a valid record, until
      * there is an order.
      */
-    public static Optional<CopyReconciler> open(CopyEnvironment environment, Optional<Order> order, Function<Definition, Server> servers)
+    public static Optional<CopyReconciler> open(
+            CopyEnvironment environment, Optional<Order> order, Function<Definition, Server> servers)
             throws IOException, InterruptedException {
         Optional<CopyRecordStore> recordStore = CopyRecordStore.open(environment, order);
         if (recordStore.isEmpty()) {
@@ -323,7 +324,8 @@ public final class CopyReconciler {
             server.stop();
         }
         // A copy with a bad page may be the only standby. It keeps its data for as long as it has a vote.
-        boolean discards = (isDamaged() || foreign) && self.standing() == Member.VotingState.LEARNER && order.upstream().isPresent();
+        boolean discards = (isDamaged() || foreign) && self.standing() == Member.VotingState.LEARNER
+                && order.upstream().isPresent();
         if (following && !discards && keepsFollowing(order.upstream().isPresent())) {
             return;
         } else if (order.upstream().isEmpty()) {
@@ -456,7 +458,8 @@ public final class CopyReconciler {
 
     private void takeRole(Role next) {
         if (role != next) {
-            environment.note("is " + (next == Role.PRIMARY ? "the primary" : "a standby") + " in epoch " + recordStore.record().epoch());
+            environment.note(
+                    "is " + (next == Role.PRIMARY ? "the primary" : "a standby") + " in epoch " + recordStore.record().epoch());
         }
         role = next;
         cold = false;
@@ -474,7 +477,8 @@ public final class CopyReconciler {
     private void publish() {
         CopyRecord record = recordStore.record();
         long pid = server.pid();
-        boolean failed = isSilentFor(FAILED_AFTER_MILLIS) || Math.max(failedFences, recordStore.failedSaves()) >= MAX_LOCAL_FAILURES;
+        boolean failed = isSilentFor(FAILED_AFTER_MILLIS)
+                || Math.max(failedFences, recordStore.failedSaves()) >= MAX_LOCAL_FAILURES;
         Report.Figures figures = new Report.Figures(seen.position().lsn(), seen.sizeBytes(), pid == 0 ? 0 : seen.connections(),
                 pid, pid == 0 ? Optional.empty() : Optional.of(server.address()));
         String told = problem.isEmpty() && seen.corrupt() && recopiedForCorruption

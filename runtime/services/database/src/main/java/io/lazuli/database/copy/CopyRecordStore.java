@@ -74,8 +74,8 @@ final class CopyRecordStore {
     /** Gives up the vote. The data stay. */
     void renew(String reason) throws IOException {
         environment.note("joins as a new member without a vote, because " + reason);
-        save(new CopyRecord(record.definition(), environment.randomWord(), List.of(environment.randomWord()), record.revision(), record.epoch(),
-                record.ledEpoch(), WalPosition.NONE));
+        save(new CopyRecord(record.definition(), environment.randomWord(), List.of(environment.randomWord()), record.revision(),
+                record.epoch(), record.ledEpoch(), WalPosition.NONE));
     }
 
     void lead() throws IOException {

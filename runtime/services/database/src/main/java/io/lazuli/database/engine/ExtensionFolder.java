@@ -54,7 +54,8 @@ final class ExtensionFolder {
         this.lookupMethod = lookupMethod;
         this.installed = installed;
         root = copyDirectory.resolve("extensions");
-        folder = root.resolve(lookupMethod == LookupMethod.DESTDIR ? installed.getRoot().relativize(installed) : installed.getFileName());
+        folder = root.resolve(
+                lookupMethod == LookupMethod.DESTDIR ? installed.getRoot().relativize(installed) : installed.getFileName());
     }
 
     static LookupMethod lookupMethod(Path installed, int majorVersion, boolean sandboxed) throws IOException {
@@ -62,7 +63,8 @@ final class ExtensionFolder {
         if (Files.exists(sample) && Files.readString(sample, StandardCharsets.ISO_8859_1).contains("extension_destdir")) {
             return LookupMethod.DESTDIR;
         }
-        return sandboxed ? LookupMethod.MOUNT : majorVersion >= FIRST_WITH_CONTROL_PATH ? LookupMethod.CONTROL_PATH : LookupMethod.NONE;
+        return sandboxed ? LookupMethod.MOUNT : majorVersion >= FIRST_WITH_CONTROL_PATH ? LookupMethod.CONTROL_PATH
+                : LookupMethod.NONE;
     }
 
     /** Sorted. */
@@ -132,7 +134,8 @@ final class ExtensionFolder {
     /** Sorted, so that a control file appears after its scripts and after the file that limits it. */
     private Map<String, Entry> entries(List<String> allowed) throws IOException {
         Map<String, Entry> entries = new TreeMap<>();
-        String scripts = lookupMethod == LookupMethod.CONTROL_PATH ? "directory = " + AdminSession.literal(installed.toString()) + "\n" : "";
+        String scripts = lookupMethod == LookupMethod.CONTROL_PATH
+                ? "directory = " + AdminSession.literal(installed.toString()) + "\n" : "";
         for (Path file : DurableFiles.list(installed)) {
             String name = file.getFileName().toString();
             String extension = name.replaceFirst("(--.*|\\.control)$", "");

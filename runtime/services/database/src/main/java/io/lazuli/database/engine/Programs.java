@@ -76,7 +76,7 @@ final class Programs {
         Path installed = installations.extensionFolder(postgres);
         sandboxed = sandboxes.of(postgres).isPresent();
         ExtensionFolder folder =
-                new ExtensionFolder(ExtensionFolder.way(installed, majorVersion, sandboxed), installed, files.directory);
+                new ExtensionFolder(ExtensionFolder.lookupMethod(installed, majorVersion, sandboxed), installed, files.directory);
         extensions = Optional.of(folder);
         folder.allow(allowed);
         return folder.settings();

@@ -99,7 +99,8 @@ final class Rebuilder {
 
     void rewind(Source source, String slot) throws IOException, InterruptedException {
         WalPosition end = awaitFence();
-        if (source.walRelation(postmaster.control().systemId(), postmaster.timelines().reached(), end.lsn()) != WalRelation.DIVERGED) {
+        if (source.walRelation(
+                postmaster.control().systemId(), postmaster.timelines().reached(), end.lsn()) != WalRelation.DIVERGED) {
             throw new IOException("the copy has not diverged from " + source.upstream() + " within the WAL that is kept");
         }
         Slots.claim(source.session(), slot);

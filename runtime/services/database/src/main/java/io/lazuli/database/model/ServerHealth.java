@@ -13,7 +13,8 @@ import java.util.Optional;
 public record ServerHealth(
         Optional<Fault> fault, long probeAgeMillis, StartSettings started, Optional<Refusal> refusal, ServerFacts facts) {
 
-    public static final ServerHealth NONE = new ServerHealth(Optional.empty(), 0, StartSettings.NONE, Optional.empty(), ServerFacts.NONE);
+    public static final ServerHealth NONE =
+            new ServerHealth(Optional.empty(), 0, StartSettings.NONE, Optional.empty(), ServerFacts.NONE);
 
     public enum Cause {
         /** The disk hangs or fails, or the machine lacks the locale. */

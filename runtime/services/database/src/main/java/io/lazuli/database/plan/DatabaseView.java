@@ -90,7 +90,8 @@ record DatabaseView(DatabaseState state, Map<String, Report> reports, StorageNod
 
     /** The voters that acknowledge commits now. */
     List<Member> followingVoters() {
-        return state.standbys().stream().filter(member -> member.standing() == Member.VotingState.VOTER && follows(member)).toList();
+        return state.standbys().stream()
+                .filter(member -> member.standing() == Member.VotingState.VOTER && follows(member)).toList();
     }
 
     boolean canAnswer(Member member) {
@@ -155,7 +156,7 @@ record DatabaseView(DatabaseState state, Map<String, Report> reports, StorageNod
     }
 
     /** A commit needs disk space on the primary and on one standby. */
-    DiskPressure room() {
+    DiskPressure pressure() {
         Stream<DiskPressure> bestStandby = followingVoters().stream()
                 .flatMap(member -> reportOf(member).stream()).map(report -> report.host().room()).sorted().limit(1);
         return Stream.concat(primaryReport().map(report -> report.host().room()).stream(), bestStandby)

@@ -48,7 +48,8 @@ final class Membership {
             events.addAll(set(now, member -> member.standing() == VotingState.JOINING, VotingState.VOTER));
             events.addAll(set(now, member -> member.standing() == VotingState.LEAVING, VotingState.LEARNER));
         } else {
-            events.addAll(set(now, member -> member.standing() == VotingState.JOINING && !now.follows(member), VotingState.LEARNER));
+            events.addAll(
+                    set(now, member -> member.standing() == VotingState.JOINING && !now.follows(member), VotingState.LEARNER));
         }
         if (!events.isEmpty()) {
             return events;

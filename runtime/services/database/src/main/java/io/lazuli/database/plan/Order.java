@@ -17,7 +17,8 @@ import java.util.Optional;
  * @param mayRestart it is this standby's turn to start with the present settings
  * @param primaryIsUnfit no copy gives up its data for those of this primary
  */
-public record Order(DatabaseState state, Optional<Upstream> upstream, DiskPressure room, long sizeBytes, long lagBytes, boolean mayLeave,
+public record Order(
+        DatabaseState state, Optional<Upstream> upstream, DiskPressure room, long sizeBytes, long lagBytes, boolean mayLeave,
         boolean mayPause, boolean mayRestart, boolean primaryIsUnfit) {
 
     /** Whether they differ only in figures. */

@@ -144,7 +144,7 @@ public final class Planner {
         Optional<String> restarting = new Restarts(now).nextStandby();
         Stream.concat(state.places().stream().filter(state::wantsCopyOn), received.keySet().stream()).distinct().forEach(node -> {
             boolean leaves = now.reportFrom(node).filter(report -> report.host().intent() != Report.Intent.STAYS).isPresent();
-            orders.put(node, new Order(state, upstream, now.room(), sizeBytes, now.replayLagBytes(node), leaves && !maySwitch,
+            orders.put(node, new Order(state, upstream, now.pressure(), sizeBytes, now.replayLagBytes(node), leaves && !maySwitch,
                     now.canSpare(node), restarting.equals(Optional.of(node)), now.primaryIsUnfit()));
         });
         return orders;
@@ -232,9 +232,11 @@ public final class Planner {
         List<Member> better = successors(now).filter(member -> now.penalty(member).compareTo(penalty) < 0
                 && (penalty != PrimaryPenalty.UNFIT || isProvenFit(now, member))).toList();
         // The successor of a node that stops needs a standby of its own.
-        boolean due = penalty == PrimaryPenalty.STOPPING ? better.size() > 1 : !better.isEmpty() && lasts("burden", PENALTY_MILLIS);
+        boolean due = penalty == PrimaryPenalty.STOPPING ? better.size() > 1
+                : !better.isEmpty() && lasts("burden", PENALTY_MILLIS);
         return due && now.primaryReport().orElseThrow().host().intent() != Report.Intent.STOPS_WITH_CLOUD
-                ? List.of(new Event.HandOverBegun(better.getFirst().token(), now.primaryNode() + " " + penalty.words)) : List.of();
+                ? List.of(new Event.HandOverBegun(better.getFirst().token(), now.primaryNode() + " " + penalty.words))
+                : List.of();
     }
 
     /** The best comes first. */
@@ -266,7 +268,8 @@ public final class Planner {
     }
 
     private boolean hasFitPrimary() {
-        return received.values().stream().anyMatch(last -> last.report().lead().isPresent() && !last.report().checkup().isUnfit());
+        return received.values().stream()
+                .anyMatch(last -> last.report().lead().isPresent() && !last.report().checkup().isUnfit());
     }
 
     /** Whether the node lacks extensions of the database, and a node that has them all has no voter yet. */

@@ -22,7 +22,7 @@ final class Statuses {
         List<Copy> copies = state.places().stream().filter(node -> state.exists() || now.reportFrom(node).isPresent()).sorted()
                 .map(node -> copy(now, node)).toList();
         return new DatabaseStatus(state.definition().id(), health, now.lead().map(Report.Lead::confirmedSerial).orElse(0L),
-                state.term().epoch(), now.primaryNode(), state.failovers(), state.wantedCopies(), now.room(), copies,
+                state.term().epoch(), now.primaryNode(), state.failovers(), state.wantedCopies(), now.pressure(), copies,
                 state.exists() ? problems(now, health) : List.of());
     }
 
@@ -69,7 +69,7 @@ final class Statuses {
         if (now.serves() && state.wantedCopies() > 1 && state.voters().size() == 1) {
             problems.add("Its commits are on one disk only, until a standby has caught up.");
         }
-        if (now.room() != DiskPressure.AMPLE) {
+        if (now.pressure() != DiskPressure.AMPLE) {
             problems.add("It is read-only, because a disk is nearly full. Make room, or delete data after BEGIN READ WRITE.");
         }
         return problems;

@@ -58,12 +58,12 @@ final class Runner {
             while (true) {
                 Destination server = Destination.choose(database.definition().name(), route, PortTable.DATABASE_READ, failed,
                         turns.getAndIncrement()).orElseThrow(Runner::changing);
-                QueryExecution reading = new QueryExecution(sql, limits, sink);
+                QueryExecution execution = new QueryExecution(sql, limits, sink);
                 try {
-                    return new Outcome(server, attempt(database, server, reading, overdue));
+                    return new Outcome(server, attempt(database, server, execution, overdue));
                 } catch (IOException e) {
                     if (overdue.isDone()) {
-                        return new Outcome(server, Optional.of(reading.late()));
+                        return new Outcome(server, Optional.of(execution.late()));
                     }
                     refuseUnlessOfStandby(e, sql, server);
                     LOG.debug("a query on {} of {} is tried elsewhere", server.server().node(), server.database(), e);
@@ -76,18 +76,19 @@ final class Runner {
         }
     }
 
-    private Optional<CutOff> attempt(Found database, Destination server, QueryExecution reading, CompletableFuture<Void> overdue)
+    private Optional<CutOff> attempt(
+            Found database, Destination server, QueryExecution execution, CompletableFuture<Void> overdue)
             throws IOException {
         Session session = new Session();
         try (session) {
             running.put(session, server);
             overdue.thenRun(session::close);
             endDisplaced();
-            servers.logInReader(session, database, server.server(), reading.limits().time());
+            servers.logInReader(session, database, server.server(), execution.limits().time());
             if (server.primary() && WalMessages.areOpenTo(session)) {
                 closeWalMessages(database, server.server());
             }
-            return reading.from(session);
+            return execution.from(session);
         } finally {
             running.remove(session);
             session.workingPid().ifPresent(pid -> terminate(database, server.server(), pid));

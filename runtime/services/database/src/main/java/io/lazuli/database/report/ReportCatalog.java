@@ -87,7 +87,8 @@ record ReportCatalog(String database, String project, List<SavedReport> reports,
     /** Also removes each page that had no other report. */
     ReportCatalog withoutReport(String name) {
         SavedReport gone = get(name);
-        return new ReportCatalog(database, project, reports.stream().filter(report -> !report.equals(gone)).toList(), pages.stream()
+        return new ReportCatalog(
+                database, project, reports.stream().filter(report -> !report.equals(gone)).toList(), pages.stream()
                 .map(page -> new Page(page.name(), page.reports().stream().filter(shown -> !shown.equals(name)).toList(),
                         page.refreshSeconds()))
                 .filter(page -> !page.reports().isEmpty()).toList());

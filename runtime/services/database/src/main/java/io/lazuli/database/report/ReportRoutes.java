@@ -48,15 +48,18 @@ public record ReportRoutes(ReportStore reportStore, Queries queries, AccountBlob
         serve(routes, ReportApi.DOWNLOAD, (request, call) -> {
             ReportCatalog catalog = catalog(request.database(), call);
             QueryApi.Query query = catalog.get(request.report()).query(request.values().values());
-            return runFor(call.caller(), catalog, () -> queries.download(named(catalog), query, request.format(), request.report()));
+            return runFor(
+                    call.caller(), catalog, () -> queries.download(named(catalog), query, request.format(), request.report()));
         });
         serve(routes, ReportApi.SCHEDULE, this::schedule);
         serve(routes, ReportApi.UNSCHEDULE, (request, call) -> ReportViews.saved(reportStore.change(
-                catalog(request.database(), call), catalog -> catalog.with(catalog.get(request.report()).with(null))), request.report()));
+                catalog(request.database(), call), catalog -> catalog.with(catalog.get(request.report()).with(null))),
+                request.report()));
         serve(routes, ReportApi.SAVE_PAGE, (request, call) -> {
             ReportCatalog.Page page = new ReportCatalog.Page(request.page(),
                     request.layout().reports().stream().map(Name.REPORT::checked).toList(), request.layout().refreshSeconds());
-            return ReportViews.page(reportStore.change(catalog(request.database(), call), catalog -> catalog.with(page).checked()), page);
+            return ReportViews.page(
+                    reportStore.change(catalog(request.database(), call), catalog -> catalog.with(page).checked()), page);
         });
         serve(routes, ReportApi.DELETE_PAGE, (request, call) -> {
             reportStore.change(catalog(request.database(), call), catalog -> catalog.withoutPage(request.page()));

@@ -11,11 +11,12 @@ import java.util.stream.Stream;
 /** A snapshot of all report schedules of the cloud. Pure. */
 record ReportSchedules(List<ReportCatalog> catalogs) {
 
-    private static final Comparator<Line> BY_AGE = Comparator.<Line>comparingLong(line -> line.schedule().setMillis())
-            .thenComparing(Line::database).thenComparing(line -> line.report().name());
+    private static final Comparator<ScheduledReport> BY_AGE =
+            Comparator.<ScheduledReport>comparingLong(line -> line.schedule().setMillis())
+            .thenComparing(ScheduledReport::database).thenComparing(line -> line.report().name());
 
     /** A report that has a schedule. */
-    record Line(String database, SavedReport report) {
+    record ScheduledReport(String database, SavedReport report) {
 
         Schedule schedule() {
             return report.schedule();
@@ -30,7 +31,7 @@ record ReportSchedules(List<ReportCatalog> catalogs) {
 
     /** Whether an older schedule of another report has the folder of this one's. A restore can bring two together. */
     boolean isTaken(String database, SavedReport report) {
-        Line own = new Line(database, report);
+        ScheduledReport own = new ScheduledReport(database, report);
         return lines().filter(other -> !other.database().equals(database) || !other.report().name().equals(report.name()))
                 .anyMatch(other -> other.schedule().folder().equals(report.schedule().folder()) && !other.schedule().hasStopped()
                         && BY_AGE.compare(other, own) < 0);
@@ -46,11 +47,12 @@ record ReportSchedules(List<ReportCatalog> catalogs) {
                 line.schedule().outcome().fault() != null, "database", line.database(), "report", line.report().name()));
     }
 
-    private Stream<Line> lines() {
-        return catalogs.stream().flatMap(catalog -> catalog.scheduled().stream().map(report -> new Line(catalog.database(), report)));
+    private Stream<ScheduledReport> lines() {
+        return catalogs.stream()
+                .flatMap(catalog -> catalog.scheduled().stream().map(report -> new ScheduledReport(catalog.database(), report)));
     }
 
-    private static Trouble trouble(Line line) {
+    private static Trouble trouble(ScheduledReport line) {
         Schedule.Outcome outcome = line.schedule().outcome();
         String names = line.database() + " " + line.report().name();
         return new Trouble(ApiJson.word(TroubleApi.Kind.REPORT), null, line.report().name(), null, line.database(), 1,

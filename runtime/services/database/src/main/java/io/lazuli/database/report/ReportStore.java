@@ -37,7 +37,8 @@ public record ReportStore(
     }
 
     ReportCatalog of(Definition database) {
-        return own(Blocking.await(documents.read(PREFIX + database.name())), ReportCatalog.empty(database.name(), database.project()));
+        return own(Blocking.await(documents.read(PREFIX + database.name())),
+                ReportCatalog.empty(database.name(), database.project()));
     }
 
     /** Reads the catalogs of all live databases, sorted by name. */
@@ -60,7 +61,8 @@ public record ReportStore(
         definition(seen.database(), Optional.of(seen.project()));
         return ReportCatalog.of(update(PREFIX + seen.database(), text -> {
             // Another project may have taken the name since the catalog was read.
-            if (!text.equals(before) && text.map(ReportCatalog::of).filter(other -> !other.project().equals(seen.project())).isPresent()) {
+            if (!text.equals(before)
+                    && text.map(ReportCatalog::of).filter(other -> !other.project().equals(seen.project())).isPresent()) {
                 throw Resource.database(seen.database()).notFound();
             }
             return change.apply(own(text, seen.cleared())).text();
@@ -95,7 +97,8 @@ public record ReportStore(
 
     /** Changes a catalog even if its database is gone. */
     private void tidy(String document, UnaryOperator<ReportCatalog> change) {
-        if (Blocking.await(documents.read(document)).map(ReportCatalog::of).filter(catalog -> !change.apply(catalog).equals(catalog)).isPresent()) {
+        if (Blocking.await(documents.read(document)).map(ReportCatalog::of)
+                .filter(catalog -> !change.apply(catalog).equals(catalog)).isPresent()) {
             update(document, text -> change.apply(ReportCatalog.of(text.orElseThrow())).text());
         }
     }

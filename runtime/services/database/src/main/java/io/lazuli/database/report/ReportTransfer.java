@@ -21,7 +21,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The report catalog of a database as one item, whose properties are its stored form. A restore merges it, so it is never a conflict. */
+/**
+ * The report catalog of a database as one item, whose properties are its stored form. A restore merges it, so it is never a
+ * conflict.
+ */
 record ReportTransfer(ReportStore reportStore, Clock clock) implements ItemTransfer {
 
     @Override
@@ -33,14 +36,16 @@ record ReportTransfer(ReportStore reportStore, Clock clock) implements ItemTrans
     @Override
     public Page<Item> items(FrozenRows rows, String account, String cursor) {
         return catalogsAfter(rows, cursor).findFirst().map(catalog -> new Page<>(List.of(new Item(ItemKind.REPORTS, "",
-                catalog.database(), ApiJson.read(catalog.text(), ObjectNode.class), TransferJson.object(), "")), catalog.database()))
+                catalog.database(), ApiJson.read(catalog.text(), ObjectNode.class), TransferJson.object(), "")),
+                catalog.database()))
                 .orElseGet(() -> Page.last(List.of()));
     }
 
     /** A report catalog whose database was lost is left out. */
     private Stream<ReportCatalog> catalogsAfter(FrozenRows rows, String database) {
         StoredDocuments frozen = new StoredDocuments(rows.store(), Runnable::run);
-        return frozen.names(ReportStore.PREFIX).stream().filter(name -> name.compareTo(ReportStore.PREFIX + database) > 0).sorted()
+        return frozen.names(ReportStore.PREFIX).stream()
+                .filter(name -> name.compareTo(ReportStore.PREFIX + database) > 0).sorted()
                 .flatMap(name -> Blocking.await(frozen.read(name)).stream()).map(ReportCatalog::of)
                 .filter(catalog -> !catalog.reports().isEmpty() && databaseOf(catalog).isPresent());
     }
@@ -75,7 +80,8 @@ record ReportTransfer(ReportStore reportStore, Clock clock) implements ItemTrans
     @Override
     public void finish(String handle, Item item, RestoreOptions options) {
         ReportCatalog backup = backupIn(item);
-        ReportCatalog seen = reportStore.of(databaseOf(backup).orElseThrow(() -> new BackupException(BackupException.Reason.FAILED,
+        ReportCatalog seen =
+                reportStore.of(databaseOf(backup).orElseThrow(() -> new BackupException(BackupException.Reason.FAILED,
                 "project " + backup.project() + " has no such database; restore that too, or add --except reports:"
                         + item.properties().path("database").asText())));
         explained(() -> reportStore.change(seen, catalog -> catalog.merged(backup, options.replace()).checked()));
@@ -88,7 +94,8 @@ record ReportTransfer(ReportStore reportStore, Clock clock) implements ItemTrans
     private ReportCatalog backupIn(Item item) {
         ReportCatalog saved = ReportCatalog.of(item.properties().toString());
         long nowMillis = clock.epochMillis();
-        return new ReportCatalog(item.name(), saved.project(), saved.reports().stream().map(report -> report.with(report.scheduled()
+        return new ReportCatalog(
+                item.name(), saved.project(), saved.reports().stream().map(report -> report.with(report.scheduled()
                 .filter(any -> saved.database().equals(item.name())).map(kept -> kept.restored(nowMillis)).orElse(null)))
                 .toList(), saved.pages());
     }

@@ -21,7 +21,8 @@ final class ReportViews {
     static ReportApi.Saved saved(ReportCatalog catalog, String name) {
         SavedReport report = catalog.get(name);
         return new ReportApi.Saved(
-                summary(catalog, report), report.sql(), report.savedBy(), report.scheduled().map(ReportViews::schedule).orElse(null));
+                summary(catalog, report), report.sql(), report.savedBy(),
+                report.scheduled().map(ReportViews::schedule).orElse(null));
     }
 
     private static ReportApi.Report summary(ReportCatalog catalog, SavedReport report) {

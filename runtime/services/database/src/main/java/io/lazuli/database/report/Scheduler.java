@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the schedules that are due. An attempt is claimed in its report catalog, so that two nodes never begin the same. It replaces only
- * the blobs that it has seen before its query, so that a slow one never undoes a later one.
+ * Runs the schedules that are due. An attempt is claimed in its report catalog, so that two nodes never begin the same. It
+ * replaces only the blobs that it has seen before its query, so that a slow one never undoes a later one.
  */
 final class Scheduler {
 
@@ -49,8 +49,10 @@ final class Scheduler {
     /** Begins what is due, and does not wait for it. For one thread. */
     void begin(ReportSchedules all) {
         long nowMillis = clock.epochMillis();
-        all.catalogs().stream().filter(catalog -> !running.contains(catalog.database()) && !ReportSchedules.dueIn(catalog, nowMillis).isEmpty())
-                .sorted(Comparator.comparingLong(catalog -> ReportSchedules.dueIn(catalog, nowMillis).getFirst().schedule().nextMillis()))
+        all.catalogs().stream()
+                .filter(catalog -> !running.contains(catalog.database()) && !ReportSchedules.dueIn(catalog, nowMillis).isEmpty())
+                .sorted(Comparator.comparingLong(
+                        catalog -> ReportSchedules.dueIn(catalog, nowMillis).getFirst().schedule().nextMillis()))
                 .limit(MAX_RUNNING - running.size()).forEach(catalog -> {
                     running.add(catalog.database());
                     threads.execute(() -> work(catalog, all));
@@ -106,7 +108,8 @@ final class Scheduler {
                     return failure(Fault.CUT_OFF, file.cutOff());
                 }
                 step = Fault.STORAGE;
-                if (reportStore.of(catalog.database(), Optional.of(catalog.project())).find(report.name()).flatMap(SavedReport::scheduled)
+                if (reportStore.of(catalog.database(), Optional.of(catalog.project())).find(report.name())
+                        .flatMap(SavedReport::scheduled)
                         .filter(now -> now.isAt(schedule)).isEmpty()) {
                     return UnaryOperator.identity();
                 }

@@ -87,7 +87,8 @@ public final class NodeDatabaseServers implements Service {
         }
     }
 
-    private static CompletionStage<Void> announceStop(ServiceContext node, AgentReportCache reportCache, List<String> stopping, Duration within) {
+    private static CompletionStage<Void> announceStop(
+            ServiceContext node, AgentReportCache reportCache, List<String> stopping, Duration within) {
         StorageNodes nodes = reportCache.storageNodes();
         if (nodes.sites().isEmpty() || !stopping.containsAll(nodes.reachable())) {
             return CompletableFuture.completedStage(null);

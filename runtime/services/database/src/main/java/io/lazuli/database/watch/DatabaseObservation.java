@@ -27,7 +27,8 @@ record DatabaseObservation(Definition definition, Optional<DatabaseStatus> statu
     private DatabaseFacts.State state(DatabaseStatus seen) {
         List<Trouble> troubles = new ArrayList<>(DatabaseTroubles.of(name(), seen));
         archive.map(DatabaseTroubles::of).ifPresent(troubles::addAll);
-        return new DatabaseFacts.State(seen.serves(), seen.health() == DatabaseStatus.Health.WAITING, seen.room() != DiskPressure.AMPLE,
+        return new DatabaseFacts.State(
+                seen.serves(), seen.health() == DatabaseStatus.Health.WAITING, seen.room() != DiskPressure.AMPLE,
                 seen.epoch(), seen.primary(), seen.failovers(), seen.wantedCopies(), List.copyOf(troubles));
     }
 }

@@ -86,7 +86,8 @@ final class DatabaseSamples {
         samples.gauge("lazuli.database.copies", "Copies that serve and vote", sound, labels);
         samples.gauge("lazuli.database.wanted.copies", "Copies that a database should have", status.wantedCopies(), labels);
         samples.counter("lazuli.database.failovers", "Since the database was created", status.failovers(), labels);
-        samples.flag("lazuli.database.read.only", "Whether writes are refused for lack of room", status.room() != DiskPressure.AMPLE,
+        samples.flag(
+                "lazuli.database.read.only", "Whether writes are refused for lack of room", status.room() != DiskPressure.AMPLE,
                 labels);
     }
 }

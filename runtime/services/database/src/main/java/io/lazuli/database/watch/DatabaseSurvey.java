@@ -26,7 +26,8 @@ record DatabaseSurvey(Databases databases, Supervisors supervisors, RecentArchiv
     List<DatabaseObservation> look() {
         List<CompletionStage<DatabaseObservation>> asked = databases.list().stream().map(Databases.Entry::definition)
                 .map(definition -> ask(definition).thenCombine(archives.readEvery(ARCHIVE_INTERVAL),
-                        (status, all) -> new DatabaseObservation(definition, status, Optional.ofNullable(all.get(definition.id())))))
+                        (status, all) ->
+                                new DatabaseObservation(definition, status, Optional.ofNullable(all.get(definition.id())))))
                 .toList();
         return asked.stream().map(Blocking::await).toList();
     }

@@ -26,7 +26,7 @@ class DiskPressureMonitorTest {
 
     private DiskPressure pressureAt(long bytes) {
         freeBytes = bytes;
-        monitor.look();
-        return monitor.room();
+        monitor.poll();
+        return monitor.pressure();
     }
 }

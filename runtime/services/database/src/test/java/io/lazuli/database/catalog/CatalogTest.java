@@ -71,7 +71,8 @@ class CatalogTest {
                 Map.of("shared_buffers", "1TB", "max_connections", "200", "work_mem", "8MB"), "");
         ServerHealth serverHealth = new ServerHealth(Optional.empty(), 0, new StartSettings(Map.of("max_connections", "200"), 0),
                 Optional.of(new ServerHealth.Refusal(StartSettings.of(options), "No memory.")), ServerFacts.NONE);
-        DatabaseStatus.Copy standby = new DatabaseStatus.Copy("b", DatabaseStatus.Role.STANDBY, true, 0, 0, 0, 1, 1, serverHealth);
+        DatabaseStatus.Copy standby =
+                new DatabaseStatus.Copy("b", DatabaseStatus.Role.STANDBY, true, 0, 0, 0, 1, 1, serverHealth);
         DatabaseStatus status = new DatabaseStatus("1", DatabaseStatus.Health.READY, 1, 1, "a", 0, 3, DiskPressure.AMPLE,
                 List.of(primary(serverHealth.started()), standby), List.of());
         assertEquals(options.withSettings(Map.of("max_connections", "200", "work_mem", "8MB"),

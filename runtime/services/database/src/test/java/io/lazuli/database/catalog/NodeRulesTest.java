@@ -83,7 +83,8 @@ class NodeRulesTest {
         List<DatabaseStatus.Copy> copies = nodes.stream()
                 .map(node -> new DatabaseStatus.Copy(node, DatabaseStatus.Role.STANDBY, true, 0, 0, 0, 0, 0)).toList();
         return NodeRules.refusal(order, CatalogTest.entry("1", "shop", Life.LIVE).definition(),
-                new DatabaseStatus("1", health, 1, 1, "", 0, 3, DiskPressure.AMPLE, copies, List.of()), List.of(offer)).orElse("");
+                new DatabaseStatus("1", health, 1, 1, "", 0, 3, DiskPressure.AMPLE, copies, List.of()), List.of(offer))
+                        .orElse("");
     }
 
     private static EngineOffer offer(String node, Integer... versions) {

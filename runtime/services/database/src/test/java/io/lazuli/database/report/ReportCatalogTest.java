@@ -59,7 +59,8 @@ class ReportCatalogTest {
     @Test
     void aRestoreAddsWhatIsMissingAndReplacesOnlyIfItMay() {
         ReportCatalog present = EMPTY.with(report("a", "new")).with(report("c", "new"));
-        ReportCatalog backup = EMPTY.with(report("a", "old")).with(report("b", "old")).with(new ReportCatalog.Page("page", List.of("b"), 0));
+        ReportCatalog backup = EMPTY.with(report("a", "old")).with(report("b", "old"))
+                .with(new ReportCatalog.Page("page", List.of("b"), 0));
         assertEquals(List.of("new", "old", "new"), sqlOf(present.merged(backup, false)));
         assertEquals(List.of("old", "old", "new"), sqlOf(present.merged(backup, true)));
         assertEquals(backup.pages(), present.merged(backup, false).pages());

@@ -199,7 +199,8 @@ final class ModelServer implements Server {
         if (walledIn) {
             world.run(CONNECT_TIMEOUT_MILLIS);
         }
-        Optional<ServerHealth.Fault> lacking = primaryAt(upstream).defect.filter(known -> known.cause() == ServerHealth.Cause.FILES);
+        Optional<ServerHealth.Fault> lacking =
+                primaryAt(upstream).defect.filter(known -> known.cause() == ServerHealth.Cause.FILES);
         kill();
         hasData = false;
         corrupt = false;

@@ -93,7 +93,7 @@ class ScenariosTest {
         c.die(true);
         world.run(LONG_MILLIS);
         b.server.corrupt = true;
-        b.room = DiskPressure.FULL;
+        b.pressure = DiskPressure.FULL;
         world.run(LONG_MILLIS);
         world.awaitCommits();
         assertTrue(b.server.corrupt);
@@ -113,7 +113,7 @@ class ScenariosTest {
 
     @Test
     void twoDamagedStandbysKeepTheirVotesWhileOneLacksRoom() {
-        c.room = DiskPressure.LOW;
+        c.pressure = DiskPressure.LOW;
         world.run(LONG_MILLIS);
         world.storeServes = false;
         b.server.corrupt = true;
@@ -127,7 +127,7 @@ class ScenariosTest {
     @Test
     void damagedStandbyWithoutRoomForAFreshCopyMovesToAnotherNode() {
         world.addNode();
-        c.room = DiskPressure.LOW;
+        c.pressure = DiskPressure.LOW;
         c.server.corrupt = true;
         world.await("the move", () -> world.state.places().equals(List.of("a", "b", "d")));
         world.awaitReady();
@@ -146,14 +146,14 @@ class ScenariosTest {
         a.server.refusesChanges = true;
         world.define(Life.LIVE, NodeOrders.NONE);
         world.run(LONG_MILLIS);
-        world.nodes.values().forEach(node -> node.room = DiskPressure.FULL);
+        world.nodes.values().forEach(node -> node.pressure = DiskPressure.FULL);
         world.await("the limit", () -> a.server.writeLimit == DiskPressure.FULL);
     }
 
     @Test
     void copyThatHasNoRoomMovesToAnotherNode() {
         world.addNode();
-        c.room = DiskPressure.LOW;
+        c.pressure = DiskPressure.LOW;
         c.restartWith(ModelNode.Disk.EMPTY);
         world.awaitReady();
         assertEquals(List.of("a", "b", "d"), world.state.places());
@@ -340,11 +340,11 @@ class ScenariosTest {
 
     @Test
     void oneFullDiskStopsItsCopyAndTwoStopTheWrites() {
-        a.room = DiskPressure.FULL;
+        a.pressure = DiskPressure.FULL;
         world.run(LONG_MILLIS);
         assertEquals(Health.DEGRADED, world.status().health());
         assertEquals(DiskPressure.AMPLE, world.status().room());
-        b.room = DiskPressure.LOW;
+        b.pressure = DiskPressure.LOW;
         world.run(LONG_MILLIS);
         assertEquals(DiskPressure.LOW, world.status().room());
     }

@@ -80,7 +80,7 @@ class SimulationTest {
                     world.addNode();
                 }
             }
-            case 16 -> node.room = random.nextBoolean() ? DiskPressure.LOW : DiskPressure.FULL;
+            case 16 -> node.pressure = random.nextBoolean() ? DiskPressure.LOW : DiskPressure.FULL;
             case 17 -> node.server.corrupt = true;
             case 18 -> {
                 // The copy loses its vote, as if it had lost its disk.
@@ -88,7 +88,8 @@ class SimulationTest {
                     node.server.promoteByHand();
                 }
             }
-            case 19 -> node.server.defect = Optional.of(new ServerHealth.Fault(ServerHealth.Cause.MACHINE, "has a disk that fails"));
+            case 19 -> node.server.defect =
+                    Optional.of(new ServerHealth.Fault(ServerHealth.Cause.MACHINE, "has a disk that fails"));
             case 20 -> world.define(world.state.definition().options().restarted());
             default -> heal(world);
         }
@@ -100,7 +101,7 @@ class SimulationTest {
             node.up = true;
             node.paused = false;
             node.side = 0;
-            node.room = DiskPressure.AMPLE;
+            node.pressure = DiskPressure.AMPLE;
             node.server.defect = Optional.empty();
             node.intent = Report.Intent.STAYS;
         }

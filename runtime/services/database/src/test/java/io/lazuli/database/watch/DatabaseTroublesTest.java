@@ -92,6 +92,7 @@ class DatabaseTroublesTest {
     }
 
     private static List<Trouble> troubles(Health health, DiskPressure pressure, String... problems) {
-        return DatabaseTroubles.of("shop", new DatabaseStatus("1f", health, 1, 1, "a", 0, 3, pressure, List.of(), List.of(problems)));
+        return DatabaseTroubles.of(
+                "shop", new DatabaseStatus("1f", health, 1, 1, "a", 0, 3, pressure, List.of(), List.of(problems)));
     }
 }

@@ -105,7 +105,8 @@ public final class DirectoryRows {
     private static void decode(String key, String json, Map<Directory.FactKey, Optional<Fact>> into) {
         String[] parts = key.split("/", 3);
         Class<? extends Fact> kind = KINDS.get(parts[1]);
-        into.put(new Directory.FactKey(kind, parts[2]), json.isEmpty() ? Optional.empty() : Optional.of(ApiJson.read(json, kind)));
+        into.put(new Directory.FactKey(kind, parts[2]),
+                json.isEmpty() ? Optional.empty() : Optional.of(ApiJson.read(json, kind)));
     }
 
     /** @param current reads the directory as it is now */

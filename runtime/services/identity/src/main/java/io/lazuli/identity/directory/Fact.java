@@ -14,8 +14,8 @@ public sealed interface Fact {
 
     /** All kinds. */
     List<Class<? extends Fact>> KINDS = List.of(Provider.class, Discovery.class, Group.class, Client.class, Workload.class,
-            User.class, Factors.class, SessionValidity.class, Memberships.class, Asserted.class, Grant.class, Key.class, Salt.class,
-            Removed.class, Arriving.class, Revoked.class);
+            User.class, Factors.class, SessionValidity.class, Memberships.class, Asserted.class, Grant.class, Key.class,
+            Salt.class, Removed.class, Arriving.class, Revoked.class);
 
     /** Unique within its kind. What belongs to a principal or a provider has the id of that. */
     String id();

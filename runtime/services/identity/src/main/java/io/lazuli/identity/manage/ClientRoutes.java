@@ -127,7 +127,8 @@ public record ClientRoutes(Management management, Keys keys, IssuerAddress addre
             keys.lease().rows().requireIsolation("the limit of a client to groups");
         }
         return checked(texts, "allowed groups", "a group is a local name, or PROVIDER:VALUE",
-                text -> IdentityNames.isText(text) && !text.isEmpty() && !text.endsWith(":")).stream().map(text -> text.split(":", 2))
+                text -> IdentityNames.isText(text) && !text.isEmpty() && !text.endsWith(":")).stream()
+                        .map(text -> text.split(":", 2))
                 .map(parts -> parts.length == 1 ? directory.require(Group.class, parts[0]).name()
                         : directory.require(Provider.class, parts[0]).name() + ":" + parts[1]).distinct().toList();
     }

@@ -122,10 +122,10 @@ public record IssuerRoutes(Management management, Keys keys, ProviderCalls calls
             throw ApiException.invalid("a provider has at most " + MAX_SCOPES + " scopes, each of them one word");
         }
         Provider provider = new Provider(old.id(), old.name(),
-                IdentityNames.text("the display name", Objects.requireNonNullElse(wanted.displayName(), old.displayName())), old.issuer(),
-                IdentityNames.text("the client id", Objects.requireNonNullElse(wanted.clientId(), old.clientId())),
-                IdentityNames.text("the groups claim", Objects.requireNonNullElse(wanted.groupsClaim(), old.groupsClaim())), scopes,
-                Objects.requireNonNullElse(wanted.acceptTokens(), old.acceptTokens()),
+                IdentityNames.text("the display name", Objects.requireNonNullElse(wanted.displayName(), old.displayName())),
+                old.issuer(), IdentityNames.text("the client id", Objects.requireNonNullElse(wanted.clientId(), old.clientId())),
+                IdentityNames.text("the groups claim", Objects.requireNonNullElse(wanted.groupsClaim(), old.groupsClaim())),
+                scopes, Objects.requireNonNullElse(wanted.acceptTokens(), old.acceptTokens()),
                 wanted.domains() == null ? old.domains() : domains(wanted.domains()),
                 Objects.requireNonNullElse(wanted.mailsVerified(), old.mailsVerified()));
         if (provider.clientId().isEmpty() || provider.displayName().isEmpty()) {

@@ -136,7 +136,8 @@ public record UserRoutes(Management management, Holders holders, Credentials cre
             User user = holders.user(draft, IdentityNames.normal(request.name()));
             if (change.displayName() != null || change.mail() != null) {
                 user = draft.put(new User(user.id(), user.name(), local(user, "a name and a mail address").provider(),
-                        IdentityNames.text("the display name", Objects.requireNonNullElse(change.displayName(), user.displayName())),
+                        IdentityNames.text(
+                                "the display name", Objects.requireNonNullElse(change.displayName(), user.displayName())),
                         mail(Objects.requireNonNullElse(change.mail(), user.mail())), user.createdAtMillis()));
             }
             Factors factors = draft.before().factorsOf(user.id());

@@ -59,7 +59,8 @@ public record OutsideUser(Provider provider, String subject, String displayName,
         // Cognito sends the mark as a text. An address that was cut or cleaned is not the one that was verified.
         Optional<Boolean> verified = Optional.ofNullable(claims.getClaim("email_verified")).filter(any -> !mail.isEmpty())
                 .map(mark -> mark.toString().equalsIgnoreCase("true") && mail.equals(given));
-        return new OutsideUser(provider, subject, IdentityNames.cleaned(name), mail, verified, groups(provider, claims.getClaims()));
+        return new OutsideUser(
+                provider, subject, IdentityNames.cleaned(name), mail, verified, groups(provider, claims.getClaims()));
     }
 
     /** Takes from the other what this lacks. A mark goes with its address, and one that is false wins. */

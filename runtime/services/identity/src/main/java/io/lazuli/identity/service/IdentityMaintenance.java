@@ -27,7 +27,8 @@ import java.util.stream.Collectors;
  * The leader's periodic cleanup, key rotation and refresh of providers. Where identities are not used it reads one empty range
  * of rows. It blocks.
  */
-record IdentityMaintenance(Keys keys, Tickets tickets, Workloads workloads, Providers providers, Projects projects, Keyring keyring,
+record IdentityMaintenance(
+        Keys keys, Tickets tickets, Workloads workloads, Providers providers, Projects projects, Keyring keyring,
         long keyLifetimeMillis) {
 
     private static final int MAX_SEALED_PER_RUN = 1_000;

@@ -115,7 +115,8 @@ public final class NodeIdentity implements Service {
                     node.require(DriveAddress.class), node.formatLevel()).addTo(routes);
         });
 
-        IdentityMaintenance maintenance = new IdentityMaintenance(keys, tickets, workloads, providers, projects, keyring, settings.keyLifetimeMillis());
+        IdentityMaintenance maintenance =
+                new IdentityMaintenance(keys, tickets, workloads, providers, projects, keyring, settings.keyLifetimeMillis());
         node.repeat(new Periodic.OnLeader("identity-owners", OWNERS_INTERVAL, FormatLevel.IDENTITIES, maintenance::followOwners));
         node.repeat(new Periodic.OnLeader("identity-tidy", TIDY_INTERVAL, FormatLevel.IDENTITIES, maintenance::tidy));
         node.repeat(new Periodic.OnLeader(

@@ -32,7 +32,7 @@ public final class DirectoryLease {
 
     private final DirectoryRows rows;
     private final Clock clock;
-    private final IdentityExecutor work = new IdentityExecutor("reads of the directory", MAX_READS);
+    private final IdentityExecutor executor = new IdentityExecutor("reads of the directory", MAX_READS);
     private final ReentrantLock reading = new ReentrantLock(true);
     private final LeasedCache<Snapshot> cache;
 
@@ -40,7 +40,7 @@ public final class DirectoryLease {
         this.rows = rows;
         this.clock = clock;
         LeasedCache.Source<Snapshot> source = new LeasedCache.Source<>("the directory of identities", Snapshot.EMPTY,
-                () -> work.run(this::now), snapshot -> snapshot.directory().revision(), Failures::unchecked);
+                () -> executor.run(this::now), snapshot -> snapshot.directory().revision(), Failures::unchecked);
         this.cache = new LeasedCache<>(source, LeasedCache.MAX_AGE_MILLIS, clock);
     }
 

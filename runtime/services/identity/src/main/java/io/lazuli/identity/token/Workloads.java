@@ -73,7 +73,8 @@ public final class Workloads implements ManagedIdentities {
             JWTClaimsSet.Builder claims = Claims.of(principal, address.tenant()).claim("azp", own.id()).claim("appid", own.id());
             long endMillis = nowMillis + Claims.LIFETIME_MILLIS;
             Claims.issued(claims, Claims.Use.ACCESS, address.issuer(), Claims.audience(resource), nowMillis, endMillis);
-            String text = signer.sign(Claims.in(claims, Session.ofProgram(SessionValidity.first(own.id(), 0), nowMillis)).build());
+            String text =
+                    signer.sign(Claims.in(claims, Session.ofProgram(SessionValidity.first(own.id(), 0), nowMillis)).build());
             return tokens.put(own.id() + resource, new Issued(new Token(text, endMillis, own.id()), signer.fact().id()),
                     text.length()).token();
         });

@@ -181,7 +181,8 @@ final class LocalSignIn {
         if (objection.isPresent()) {
             return passwordPage(browser, user, action, request.get("token"), objection.get()).reply(400);
         }
-        SessionValidity validity = credentials.setPassword(user, request.get("password"), allowed).orElseThrow(Authorizations::expired);
+        SessionValidity validity = credentials.setPassword(user, request.get("password"), allowed)
+                .orElseThrow(Authorizations::expired);
         issuer.trail().changed(request, "user/" + user.name(), "password set");
         return next.apply(validity);
     }
@@ -202,7 +203,8 @@ final class LocalSignIn {
 
     /** A step ends with a reset, and when its user is disabled or removed. */
     private static Predicate<Directory> stands(String userId, long epoch) {
-        return directory -> directory.find(SessionValidity.class, userId).filter(validity -> validity.epoch() == epoch).isPresent();
+        return directory -> directory.find(SessionValidity.class, userId)
+                .filter(validity -> validity.epoch() == epoch).isPresent();
     }
 
     private long nowMillis() {

@@ -71,7 +71,8 @@ final class OutsideSignIn {
             }
             if (request.get("code").isEmpty()) {
                 throw IdentityException.refused(
-                        "it has answered " + IdentityNames.cleaned(request.get("error") + " " + request.get("error_description")));
+                        "it has answered "
+                                + IdentityNames.cleaned(request.get("error") + " " + request.get("error_description")));
             }
             return visits.signIn(browser, absence.flow(), issuer.providers().signIn(provider, Map.of(
                     "grant_type", "authorization_code", "code", request.get("code"), "code_verifier", absence.verifier(),

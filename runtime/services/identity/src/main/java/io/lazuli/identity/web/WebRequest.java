@@ -27,7 +27,8 @@ record WebRequest(String method, String path, Map<String, String> parameters, Ma
             String name = decoded(parts[0]);
             String value = parts.length < 2 ? "" : decoded(parts[1]);
             if (!value.isEmpty() && values.put(name, value) instanceof String before && !before.equals(value)) {
-                throw OAuthException.invalidRequest("the parameter '" + IdentityNames.cleaned(name) + "' is given more than once");
+                throw OAuthException.invalidRequest(
+                        "the parameter '" + IdentityNames.cleaned(name) + "' is given more than once");
             }
         }
         return values;

@@ -60,7 +60,8 @@ class DirectoryLeaseTest {
     private Login loginThere() {
         here.lease().apply(draft -> draft.put(new Client("id", "ci", true, List.of(), List.of(), 0, List.of())));
         Login login =
-                LeasedLogin.of(there.lease(), here.signer().fact().id(), Session.ofProgram(SessionValidity.first("id", 0), 0), "", 0, 0);
+                LeasedLogin.of(
+                        there.lease(), here.signer().fact().id(), Session.ofProgram(SessionValidity.first("id", 0), 0), "", 0, 0);
         assertEquals("client/ci", Blocking.await(login.current()).text());
         return login;
     }

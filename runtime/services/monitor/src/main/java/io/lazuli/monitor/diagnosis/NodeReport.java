@@ -99,7 +99,8 @@ public final class NodeReport {
         List<PeerProbe.Result> peers = PeerProbe.connect(peerAddresses.get());
         boolean edge = config.getStringList("lazuli.node.roles").contains(MemberFacts.EDGE);
         return Map.of(
-                "build", build(), "jvm", jvm, "disks", DiskProbe.await(disks, data), "room", freeSpace.samples(machineClock.nanos()),
+                "build", build(), "jvm", jvm, "disks", DiskProbe.await(disks, data), "room",
+                freeSpace.samples(machineClock.nanos()),
                 "peers", peers, "settings", AgreedSetting.valuesOf(config, edge, salt));
     }
 

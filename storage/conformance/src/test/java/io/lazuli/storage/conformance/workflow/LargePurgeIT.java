@@ -82,7 +82,8 @@ class LargePurgeIT {
 
     private Set<Character> kindsOfRows() {
         Set<Character> kinds = ConcurrentHashMap.newKeySet();
-        hubs.join().directory().find(HUB).thenCompose(entry -> hubs.join().rows(HubLocation.of(HUB.account(), entry.orElseThrow()))
+        hubs.join().directory().find(HUB)
+                .thenCompose(entry -> hubs.join().rows(HubLocation.of(HUB.account(), entry.orElseThrow()))
                 .each(new byte[] {0}, new byte[] {-1}, row -> kinds.add((char) row.key()[0]))).toCompletableFuture().join();
         return kinds;
     }

@@ -61,7 +61,8 @@ public final class CloudBlobFeeds implements BlobFeeds {
     @Override
     public CompletionStage<Blobs> status(BlobFeed feed) {
         FeedId id = FeedId.of(feed, feedContext.homeAccount());
-        return feedContext.queueOf(id).length(feedContext.clock().epochMillis()).thenCombine(FeedRows.status(feedContext.store(), id),
+        return feedContext.queueOf(id).length(feedContext.clock().epochMillis())
+                .thenCombine(FeedRows.status(feedContext.store(), id),
                 (backlog, stored) -> new Blobs(feed.source(), feed.queue(), backlog,
                         backlog >= feedContext.settings().maxBacklog() || !feed.reading()
                                 || stored.map(status -> status.listing() > 0).orElse(true),

@@ -10,7 +10,8 @@ import io.lazuli.storage.store.RowStore;
  *
  * @param homeAccount that of the default project
  */
-record FeedContext(FeedSettings settings, RowStore store, BlobService blobs, QueueService queues, String homeAccount, Clock clock) {
+record FeedContext(
+        FeedSettings settings, RowStore store, BlobService blobs, QueueService queues, String homeAccount, Clock clock) {
 
     FeedQueue queueOf(FeedId id) {
         return new FeedQueue(queues, store, id);

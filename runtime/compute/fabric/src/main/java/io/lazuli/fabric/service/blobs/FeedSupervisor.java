@@ -56,7 +56,8 @@ final class FeedSupervisor {
             toKeep.set(null);
         } else if (!wanted.feeds().isEmpty() || periodic.level().hasReached(FormatLevel.SYNC)) {
             Map<FeedId, BlobFeed> next = wanted.feeds().stream()
-                    .collect(Collectors.toUnmodifiableMap(feed -> FeedId.of(feed, sweep.feedContext().homeAccount()), feed -> feed));
+                    .collect(Collectors.toUnmodifiableMap(
+                            feed -> FeedId.of(feed, sweep.feedContext().homeAccount()), feed -> feed));
             if (!next.equals(feeds)) {
                 change(next);
             }

@@ -48,7 +48,8 @@ public final class NodeProjects implements Service {
         node.provide(Projects.class, projects);
         node.provide(DeploymentAccounts.class, new EntityAccounts(fabric));
         node.provide(LivingDeployments.class, fabric::living);
-        node.repeat(new Periodic.OnLeader("project-upkeep", UPKEEP_INTERVAL, FormatLevel.TEAMS, reconciler::run, reconciler::resign));
+        node.repeat(
+                new Periodic.OnLeader("project-upkeep", UPKEEP_INTERVAL, FormatLevel.TEAMS, reconciler::run, reconciler::resign));
         node.metrics("projects", reconciler::sample);
         node.backup(ItemKind.PROJECT, new ProjectTransfer(projects));
         node.routes(routes -> {

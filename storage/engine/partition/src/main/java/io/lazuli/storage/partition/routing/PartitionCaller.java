@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Asks partitions, and asks again while they may be moving ({@link PlacementStability}), until there is an answer or the request's time
- * is over. So whoever waits for a node that is gone gets a late answer, not an error. Changes carry a
+ * Asks partitions, and asks again while they may be moving ({@link PlacementStability}), until there is an answer or the
+ * request's time is over. So whoever waits for a node that is gone gets a late answer, not an error. Changes carry a
  * {@linkplain #newCall name}, by which partitions recognise them ({@link Calls}).
  *
  * <p>Memory is that of the requests under way. At most {@value #MAX_REPEATED} of them are sent again, so that partitions that are
@@ -181,11 +181,11 @@ public final class PartitionCaller {
             C again;
             synchronized (this) {
                 long now = System.nanoTime();
-                PlacementStability.Place place = stability.of(group, now);
-                if (sent == null || !resendPolicy.isOverdue(place, now) || !mayRepeat()) {
+                PlacementStability.Status placement = stability.of(group, now);
+                if (sent == null || !resendPolicy.isOverdue(placement, now) || !mayRepeat()) {
                     return;
                 }
-                resendPolicy.sentAgain(place, now);
+                resendPolicy.sentAgain(placement, now);
                 again = sent;
             }
             target.tell(again);

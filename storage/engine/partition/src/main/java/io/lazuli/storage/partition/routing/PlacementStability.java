@@ -18,12 +18,12 @@ final class PlacementStability {
     static final long SETTLING_MILLIS = 10_000;
 
     /** @param changes how often something has happened that may have moved the group's partitions */
-    record Place(long changes, boolean unsettled) {}
+    record Status(long changes, boolean unsettled) {}
 
     /** A group's last reported leader, and since when it leads. */
-    private record Led(UniqueAddress leader, long changes, long atNanos) {}
+    private record LeaderSince(UniqueAddress leader, long changes, long atNanos) {}
 
-    private final Map<Integer, Led> groups = new HashMap<>();
+    private final Map<Integer, LeaderSince> groups = new HashMap<>();
     private final Set<Integer> ledFromNowhere = new HashSet<>();
     private StorageNodes nodes = StorageNodes.NONE;
     private long losses;
@@ -45,21 +45,21 @@ final class PlacementStability {
             if (!isReachable(leader)) {
                 ledFromNowhere.add(group);
             }
-            Led before = groups.get(group);
+            LeaderSince before = groups.get(group);
             if (before == null) {
-                groups.put(group, new Led(leader, 0, nowNanos - TimeUnit.MILLISECONDS.toNanos(SETTLING_MILLIS)));
+                groups.put(group, new LeaderSince(leader, 0, nowNanos - TimeUnit.MILLISECONDS.toNanos(SETTLING_MILLIS)));
             } else if (!before.leader.equals(leader)) {
-                groups.put(group, new Led(leader, before.changes + 1, nowNanos));
+                groups.put(group, new LeaderSince(leader, before.changes + 1, nowNanos));
             }
         });
     }
 
-    synchronized Place of(int group, long nowNanos) {
-        Led led = groups.get(group);
+    synchronized Status of(int group, long nowNanos) {
+        LeaderSince led = groups.get(group);
         boolean unsettled = losses > 0 && isRecent(lostAtNanos, nowNanos)
                 || led != null && isRecent(led.atNanos, nowNanos)
                 || ledFromNowhere.contains(group);
-        return new Place(losses + (led == null ? 0 : led.changes), unsettled);
+        return new Status(losses + (led == null ? 0 : led.changes), unsettled);
     }
 
     private boolean isReachable(UniqueAddress leader) {

@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
  * </pre>
  *
  * <p>Pauses double from {@value #MIN_PAUSE_MILLIS} to {@value #MAX_PAUSE_MILLIS} ms, silences from
- * {@value #MIN_SILENCE_MILLIS} ms on; both begin anew when the placement changes. Each copy takes memory of a receiver that may only
- * be slow: silence is broken {@value #MAX_COPIES} times, until the placement changes again. All is bounded by
+ * {@value #MIN_SILENCE_MILLIS} ms on; both begin anew when the placement changes. Each copy takes memory of a receiver that may
+ * only be slow: silence is broken {@value #MAX_COPIES} times, until the placement changes again. All is bounded by
  * {@value #MAX_SENDS}, and by the request's timeout, which its owner watches.
  */
 final class ResendPolicy {
@@ -54,31 +54,31 @@ final class ResendPolicy {
         this.changes = changes;
     }
 
-    void sent(Place place, long nowNanos) {
-        if (place.changes() != changesSeen) {
+    void sent(Status placement, long nowNanos) {
+        if (placement.changes() != changesSeen) {
             sendsHere = 0;
             copiesHere = 0;
         }
         sendsHere++;
         sends++;
         sentAtNanos = nowNanos;
-        changesSeen = place.changes();
+        changesSeen = placement.changes();
     }
 
     /** It was sent again because it was overdue. */
-    void sentAgain(Place place, long nowNanos) {
+    void sentAgain(Status placement, long nowNanos) {
         maybeDone = changes;
         copiesHere++;
-        sent(place, nowNanos);
+        sent(placement, nowNanos);
     }
 
     /** Whether to send it again now, though no answer has come. */
-    boolean isOverdue(Place place, long nowNanos) {
+    boolean isOverdue(Status placement, long nowNanos) {
         if (!repeatable || sends >= MAX_SENDS) {
             return false;
         }
         boolean silent = nowNanos - sentAtNanos >= TimeUnit.MILLISECONDS.toNanos(MIN_SILENCE_MILLIS << copiesHere);
-        return place.changes() != changesSeen || place.unsettled() && !waits && copiesHere < MAX_COPIES && silent;
+        return placement.changes() != changesSeen || placement.unsettled() && !waits && copiesHere < MAX_COPIES && silent;
     }
 
     /** Whether to send it again after a pause, because it was refused. */

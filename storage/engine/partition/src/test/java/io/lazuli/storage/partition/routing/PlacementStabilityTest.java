@@ -26,15 +26,15 @@ class PlacementStabilityTest {
         stability.observe(Map.of(), nodes(A, B, C), 0);
         assertFalse(stability.of(1, 0).unsettled());
         stability.observe(Map.of(1, A), nodes(A, B, C), 0);
-        assertEquals(new Place(0, false), stability.of(1, 0));
+        assertEquals(new Status(0, false), stability.of(1, 0));
     }
 
     @Test
     void aNewLeaderUnsettlesItsGroupForAWhile() {
         stability.observe(Map.of(1, A, 2, B), nodes(A, B, C), 0);
         stability.observe(Map.of(1, C, 2, B), nodes(A, B, C), 5);
-        assertEquals(new Place(1, true), stability.of(1, 5));
-        assertEquals(new Place(0, false), stability.of(2, 5));
+        assertEquals(new Status(1, true), stability.of(1, 5));
+        assertEquals(new Status(0, false), stability.of(2, 5));
         assertFalse(stability.of(1, 5 + SETTLED_NANOS).unsettled());
     }
 
@@ -42,8 +42,8 @@ class PlacementStabilityTest {
     void aLostNodeUnsettlesAllForAWhileAndThoseThatItLeadsUntilAnotherLeads() {
         stability.observe(Map.of(1, A, 2, B), nodes(A, B, C), 0);
         stability.observe(Map.of(1, A, 2, B), nodes(B, C), 5);
-        assertEquals(new Place(1, true), stability.of(1, 5));
-        assertEquals(new Place(1, true), stability.of(2, 5));
+        assertEquals(new Status(1, true), stability.of(1, 5));
+        assertEquals(new Status(1, true), stability.of(2, 5));
         assertTrue(stability.of(1, 5 + SETTLED_NANOS).unsettled());
         assertFalse(stability.of(2, 5 + SETTLED_NANOS).unsettled());
     }
@@ -52,7 +52,7 @@ class PlacementStabilityTest {
     void aNodeThatJoinsChangesNothing() {
         stability.observe(Map.of(1, A), nodes(A), 0);
         stability.observe(Map.of(1, A), nodes(A, B), 5);
-        assertEquals(new Place(0, false), stability.of(1, 5));
+        assertEquals(new Status(0, false), stability.of(1, 5));
     }
 
     @Test
@@ -60,9 +60,9 @@ class PlacementStabilityTest {
         StorageNodes lost = new StorageNodes(Set.of(A, B), Set.of(B));
         stability.observe(Map.of(1, B), nodes(A, B), 0);
         stability.observe(Map.of(1, B), lost, 5);
-        assertEquals(new Place(1, false), stability.of(1, 5 + SETTLED_NANOS));
+        assertEquals(new Status(1, false), stability.of(1, 5 + SETTLED_NANOS));
         stability.observe(Map.of(1, B), nodes(B), 5 + SETTLED_NANOS);
-        assertEquals(new Place(2, true), stability.of(1, 5 + SETTLED_NANOS));
+        assertEquals(new Status(2, true), stability.of(1, 5 + SETTLED_NANOS));
     }
 
     private static StorageNodes nodes(UniqueAddress... nodes) {

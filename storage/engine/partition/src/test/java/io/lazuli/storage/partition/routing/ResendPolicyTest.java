@@ -13,9 +13,9 @@ import org.junit.jupiter.api.Test;
 
 class ResendPolicyTest {
 
-    private static final Place SETTLED = new Place(0, false);
-    private static final Place UNSETTLED = new Place(0, true);
-    private static final Place CHANGED = new Place(1, true);
+    private static final Status SETTLED = new Status(0, false);
+    private static final Status UNSETTLED = new Status(0, true);
+    private static final Status CHANGED = new Status(1, true);
     private static final long HOUR_MILLIS = 3_600_000;
 
     private final ResendPolicy resendPolicy = new ResendPolicy(true, false, true);

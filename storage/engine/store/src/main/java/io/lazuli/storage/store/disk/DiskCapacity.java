@@ -39,8 +39,8 @@ public final class DiskCapacity {
     /**
      * An entry is written to the log, to a file of it, and the same again as rows, with what else goes on meanwhile.
      */
-    private static final int ROOM_PER_ENTRY_BYTE = 32;
-    private static final long LEAST_ROOM_BYTES = 256L << 10;
+    private static final int FREE_BYTES_PER_ENTRY_BYTE = 32;
+    private static final long MIN_FREE_BYTES = 256L << 10;
 
     private final DataDisk disk;
     private final long reserveBytes;
@@ -51,7 +51,7 @@ public final class DiskCapacity {
     public DiskCapacity(DataDisk disk, long configuredReserveBytes) throws IOException {
         this.disk = disk;
         this.reserveBytes = disk.reserveBytes(configuredReserveBytes, RESERVED_PARTS);
-        look();
+        poll();
     }
 
     /** Creates {@code directory}, and measures the disk that holds it. */
@@ -84,7 +84,7 @@ public final class DiskCapacity {
 
     /** Whether any Raft log entry of this size surely fits. A log that runs out of space stops its replica. */
     public boolean hasRoomFor(long entryBytes) {
-        return reserveBytes == 0 || freeBytes >= Math.min(LEAST_ROOM_BYTES, reserveBytes) + ROOM_PER_ENTRY_BYTE * entryBytes;
+        return reserveBytes == 0 || freeBytes >= Math.min(MIN_FREE_BYTES, reserveBytes) + FREE_BYTES_PER_ENTRY_BYTE * entryBytes;
     }
 
     /** Calls {@code listener} after each change of the level, on the polling thread; it must not block. */
@@ -93,7 +93,7 @@ public final class DiskCapacity {
     }
 
     /** Reads the free space from the file system. After a failure the last value stays. */
-    public void look() {
+    public void poll() {
         try {
             freeBytes = disk.freeBytes();
         } catch (IOException e) {

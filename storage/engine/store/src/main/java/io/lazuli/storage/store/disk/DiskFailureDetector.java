@@ -37,7 +37,7 @@ final class DiskFailureDetector {
     }
 
     /** To be called every {@link #POLL_MILLIS}, also while a write hangs. */
-    void look(long nowMillis) {
+    void poll(long nowMillis) {
         if (underWay && ++pollsUnderWay >= LATE_POLLS) {
             troubled(new DiskTrouble("writes take more than " + LATE_POLLS * POLL_MILLIS / 1_000 + " seconds", nowMillis));
         } else if (trouble.isPresent() && ++pollsWithoutTrouble >= RECOVERY_POLLS) {

@@ -67,7 +67,8 @@ public final class DiskHealth implements AutoCloseable {
 
     public void start() {
         writing.scheduleWithFixedDelay(this::write, 0, WRITE_MILLIS, TimeUnit.MILLISECONDS);
-        judging.scheduleWithFixedDelay(this::look, DiskFailureDetector.POLL_MILLIS, DiskFailureDetector.POLL_MILLIS, TimeUnit.MILLISECONDS);
+        judging.scheduleWithFixedDelay(
+                this::poll, DiskFailureDetector.POLL_MILLIS, DiskFailureDetector.POLL_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /**
@@ -111,10 +112,10 @@ public final class DiskHealth implements AutoCloseable {
         return failure instanceof FileSystemException file && file.getReason() != null ? file.getReason() : failure.getMessage();
     }
 
-    private void look() {
+    private void poll() {
         Optional<DiskTrouble> now;
         synchronized (detector) {
-            detector.look(clock.epochMillis());
+            detector.poll(clock.epochMillis());
             now = detector.trouble();
         }
         if (now.equals(trouble)) {

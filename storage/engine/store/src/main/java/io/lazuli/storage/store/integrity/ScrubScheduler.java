@@ -107,14 +107,14 @@ public final class ScrubScheduler extends AbstractBehavior<ScrubScheduler.Comman
         Set<Integer> groups = node.kept();
         repairs.publish(groups);
         schedules.keySet().retainAll(groups);
-        groups.forEach(this::look);
+        groups.forEach(this::inspect);
         if (!node.setAside().isEmpty()) {
             start(new Job(0, Kind.RELEASE), REPAIR_RETRY_MILLIS, checks::releaseSetAside);
         }
         return this;
     }
 
-    private void look(int group) {
+    private void inspect(int group) {
         Optional<RaftGroup> raft = node.raft(group);
         if (raft.isEmpty() || raft.get().status().failure() != null) {
             // DiskSpaceMonitor reopens the replicas that an unhealthy or full disk has stopped.

@@ -60,7 +60,7 @@ final class DiskSpaceMonitor implements AutoCloseable {
     }
 
     void start() {
-        polling.scheduleWithFixedDelay(() -> logged("looking at the disk", this::look), 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+        polling.scheduleWithFixedDelay(() -> logged("looking at the disk", this::poll), 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
         mending.scheduleWithFixedDelay(
                 () -> logged("looking after the disk", this::mend), MEND_MILLIS, MEND_MILLIS, TimeUnit.MILLISECONDS);
     }
@@ -90,8 +90,8 @@ final class DiskSpaceMonitor implements AutoCloseable {
         }
     }
 
-    void look() throws IOException {
-        capacity.look();
+    void poll() throws IOException {
+        capacity.poll();
         if (capacity.level() != Level.AMPLE || isSick()) {
             troubledAtNanos = System.nanoTime();
         }
@@ -107,7 +107,7 @@ final class DiskSpaceMonitor implements AutoCloseable {
     static void makeRoom(DiskCapacity capacity, Ballast ballast) throws IOException {
         if (capacity.freeBytes() < ballast.bytes() / 2 && ballast.giveUp()) {
             LOG.warn("the disk is all but full: the ballast is given up");
-            capacity.look();
+            capacity.poll();
         }
     }
 

@@ -92,7 +92,8 @@ public final class StoreNode implements AutoCloseable {
     private boolean refusesDamage;
     private volatile boolean closed;
 
-    private StoreNode(StoreSettings settings, NodeId node, RaftPeer self, Path directory, ReplicaOpener opener, DiskCapacity capacity) {
+    private StoreNode(
+            StoreSettings settings, NodeId node, RaftPeer self, Path directory, ReplicaOpener opener, DiskCapacity capacity) {
         this.settings = settings;
         this.node = node;
         this.self = self;
@@ -136,7 +137,7 @@ public final class StoreNode implements AutoCloseable {
         DurableFiles.ensureDirectory(directory);
         StoreNode started = new StoreNode(settings, node, new RaftPeer(raftAddress), directory, opener, capacity);
         try {
-            started.spaceMonitor.look();
+            started.spaceMonitor.poll();
             started.setAside.find();
             started.refusesDamage = alone;
             started.directory.adoptRecovered(started.self);
@@ -383,7 +384,7 @@ public final class StoreNode implements AutoCloseable {
         ReplicaHome.Rows rows = home.openRows(resources, opening == Opening.SNAPSHOT_IS_SOUND);
         Optional<String> unusable = opening == Opening.AS_WITNESS
                 ? rows.damage().or(() -> rows.database().flatMap(RowDatabase::damage)) : rows.damage();
-        capacity.look();
+        capacity.poll();
         DurableFiles.ensureDirectory(home.raft());
         if (unusable.isPresent()) {
             rows.database().ifPresent(RowDatabase::close);

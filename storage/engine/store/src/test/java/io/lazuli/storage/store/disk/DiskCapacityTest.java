@@ -24,7 +24,7 @@ class DiskCapacityTest {
         capacity.onChange(() -> told.add(capacity.level()));
         for (long mib : new long[] {2_000, 1_599, 1_000, 799, 10}) {
             freeBytes = mib * MIB;
-            capacity.look();
+            capacity.poll();
         }
         assertEquals(List.of(Level.LOW, Level.FULL), told);
     }
@@ -61,7 +61,7 @@ class DiskCapacityTest {
 
     private Level levelAt(DiskCapacity capacity, long freeMib) {
         freeBytes = freeMib * MIB;
-        capacity.look();
+        capacity.poll();
         return capacity.level();
     }
 

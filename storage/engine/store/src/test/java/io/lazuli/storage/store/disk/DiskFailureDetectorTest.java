@@ -14,9 +14,9 @@ class DiskFailureDetectorTest {
     void aDiskWhoseWritesEndSoonIsWell() {
         for (int i = 0; i < 10; i++) {
             detector.begun();
-            look(DiskFailureDetector.LATE_POLLS - 1);
+            poll(DiskFailureDetector.LATE_POLLS - 1);
             detector.ended();
-            look(3);
+            poll(3);
         }
         assertTrue(detector.trouble().isEmpty());
     }
@@ -24,7 +24,7 @@ class DiskFailureDetectorTest {
     @Test
     void aWriteThatHangsMakesTheDiskSickBeforeItEnds() {
         detector.begun();
-        look(DiskFailureDetector.LATE_POLLS);
+        poll(DiskFailureDetector.LATE_POLLS);
         assertEquals(Optional.of(new DiskTrouble("writes take more than 2 seconds", 7)), detector.trouble());
     }
 
@@ -38,20 +38,20 @@ class DiskFailureDetectorTest {
     @Test
     void aDiskIsWellOnlyAfterAWhileWithoutTrouble() {
         detector.begun();
-        look(1_000);
+        poll(1_000);
         detector.ended();
-        look(DiskFailureDetector.RECOVERY_POLLS - 1);
+        poll(DiskFailureDetector.RECOVERY_POLLS - 1);
         detector.begun();
         detector.failed("I/O error", 5);
-        look(DiskFailureDetector.RECOVERY_POLLS - 1);
+        poll(DiskFailureDetector.RECOVERY_POLLS - 1);
         assertTrue(detector.trouble().isPresent());
-        look(1);
+        poll(1);
         assertTrue(detector.trouble().isEmpty());
     }
 
-    private void look(int times) {
+    private void poll(int times) {
         for (int i = 0; i < times; i++) {
-            detector.look(7);
+            detector.poll(7);
         }
     }
 }

@@ -51,7 +51,8 @@ record HubAccess(Hubs hubs, HubName name, BooleanSupplier creates) {
         return read(rows -> Listing.heads(rows, selection, newestFirst, max, cursor, () -> scanned.set(true)),
                 page -> page.values().isEmpty()).thenApply(page -> {
                     if (scanned.get() && hubs.hasRewindLevel()) {
-                        atPlace(location -> ask(location, HubReply.Overview.class, HubRequest.Describe::new)).exceptionally(failure -> {
+                        atPlace(location -> ask(location, HubReply.Overview.class, HubRequest.Describe::new))
+                                .exceptionally(failure -> {
                             LOG.debug("the hub {} was not woken to build its index: {}", name, failure.toString());
                             return null;
                         });
@@ -87,7 +88,8 @@ record HubAccess(Hubs hubs, HubName name, BooleanSupplier creates) {
     }
 
     <R extends HubReply> CompletionStage<R> ask(
-            HubLocation location, Class<R> expected, Duration timeout, BiFunction<String, ActorRef<HubReply>, HubRequest> request) {
+            HubLocation location, Class<R> expected, Duration timeout,
+            BiFunction<String, ActorRef<HubReply>, HubRequest> request) {
         ActorRef<HubRequest> region = hubs.needs.region().ref()
                 .orElseThrow(() -> new Retries.Passing("this node starts or stops"));
         String entity = location.partition().toString();

@@ -29,8 +29,8 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * The hubs of all accounts. Each account has the partition {@code hubs of ACCOUNT} in group 0, with the rows of {@link HubLifecycle}.
- * A change claims it, which fences other writers. Linearizable. Any thread.
+ * The hubs of all accounts. Each account has the partition {@code hubs of ACCOUNT} in group 0, with the rows of
+ * {@link HubLifecycle}. A change claims it, which fences other writers. Linearizable. Any thread.
  */
 public final class HubDirectory {
 
@@ -62,7 +62,7 @@ public final class HubDirectory {
     }
 
     /** The partitions of hubs that have rows in a group, whether or not an entry names them. */
-    public CompletionStage<List<HubLocation>> placesIn(int group) {
+    public CompletionStage<List<HubLocation>> locationsIn(int group) {
         return partitions(group, HubLocation.PREFIX, new ArrayList<>())
                 .thenApply(found -> found.stream().map(HubLocation::of).toList());
     }
@@ -72,13 +72,13 @@ public final class HubDirectory {
     }
 
     /** Whether the hub of that name has its rows there. */
-    public CompletionStage<Boolean> names(HubLocation place) {
-        return find(place.name()).thenApply(entry -> isAt(entry, place.number()));
+    public CompletionStage<Boolean> names(HubLocation location) {
+        return find(location.name()).thenApply(entry -> isAt(entry, location.number()));
     }
 
     /** Whether a restore may fill that partition. */
-    public CompletionStage<Boolean> stages(HubLocation place) {
-        return find(place.name(), HubLifecycle.STAGED).thenApply(entry -> isAt(entry, place.number()));
+    public CompletionStage<Boolean> stages(HubLocation location) {
+        return find(location.name(), HubLifecycle.STAGED).thenApply(entry -> isAt(entry, location.number()));
     }
 
     /** By name. */
@@ -86,8 +86,8 @@ public final class HubDirectory {
         return list(account, HubLifecycle.LIVE);
     }
 
-    public CompletionStage<List<HubEntry>> list(String account, HubLifecycle standing) {
-        return entries(account, standing, ReadPoint.latest());
+    public CompletionStage<List<HubEntry>> list(String account, HubLifecycle lifecycle) {
+        return entries(account, lifecycle, ReadPoint.latest());
     }
 
     /**
@@ -134,9 +134,10 @@ public final class HubDirectory {
     }
 
     /** Gives up a restore. It does nothing to one that is published. */
-    public CompletionStage<Void> discard(HubLocation place) {
-        return editAndClear(place.name().account(), edit -> edit.named(HubLifecycle.STAGED, place.name().name())
-                .filter(entry -> entry.getNumber() == place.number()).ifPresent(entry -> edit.delete(HubLifecycle.STAGED, entry)));
+    public CompletionStage<Void> discard(HubLocation location) {
+        return editAndClear(location.name().account(), edit -> edit.named(HubLifecycle.STAGED, location.name().name())
+                .filter(entry -> entry.getNumber() == location.number())
+                .ifPresent(entry -> edit.delete(HubLifecycle.STAGED, entry)));
     }
 
     /** Notes that the programs of other accounts have nothing in this hub. It does nothing to a later one of its name. */
@@ -182,7 +183,7 @@ public final class HubDirectory {
         return store.scan(partition(account), RowRange.ascending(new byte[0], null, 1), ReadPoint.latest())
                 .thenComposeAsync(page -> page.rows().isEmpty() ? CompletableFuture.completedStage(null)
                         : editAndClear(account, edit -> edit.found.forEach(
-                                (standing, entries) -> entries.forEach(entry -> edit.delete(standing, entry)))), executor);
+                                (lifecycle, entries) -> entries.forEach(entry -> edit.delete(lifecycle, entry)))), executor);
     }
 
     /** Removes the rows of the account's deleted hubs. Something is left to do only after a crash. */
@@ -199,32 +200,32 @@ public final class HubDirectory {
     }
 
     /** Removes all rows of a partition that no entry names. That fences its actor. */
-    public CompletionStage<Void> clear(HubLocation place) {
+    public CompletionStage<Void> clear(HubLocation location) {
         Mutation<Void> deleteAll = Mutation.of(List.of(new RowOp.DeleteRange(new byte[0], null)));
-        return COMMITS.update(store, place.partition(), claim -> CompletableFuture.completedStage(deleteAll));
+        return COMMITS.update(store, location.partition(), claim -> CompletableFuture.completedStage(deleteAll));
     }
 
     /** One change of an account's entries. */
     private record Edit(Map<HubLifecycle, List<HubEntry>> found, List<RowOp> ops) {
 
-        Optional<HubEntry> named(HubLifecycle standing, String name) {
-            return found.get(standing).stream().filter(entry -> entry.getName().equals(name)).findAny();
+        Optional<HubEntry> named(HubLifecycle lifecycle, String name) {
+            return found.get(lifecycle).stream().filter(entry -> entry.getName().equals(name)).findAny();
         }
 
-        /** Another entry of that name and standing is deleted. */
-        void put(HubLifecycle standing, HubEntry entry) {
-            Optional<HubEntry> former = named(standing, entry.getName());
-            if (former.isEmpty() && found.get(standing).size() >= WorkflowLimits.MAX_HUBS_PER_ACCOUNT) {
+        /** Another entry of that name and lifecycle state is deleted. */
+        void put(HubLifecycle lifecycle, HubEntry entry) {
+            Optional<HubEntry> former = named(lifecycle, entry.getName());
+            if (former.isEmpty() && found.get(lifecycle).size() >= WorkflowLimits.MAX_HUBS_PER_ACCOUNT) {
                 throw new WorkflowException(
                         Reason.LIMIT, "an account has at most " + WorkflowLimits.MAX_HUBS_PER_ACCOUNT + " hubs");
             }
             former.filter(other -> other.getNumber() != entry.getNumber())
                     .ifPresent(other -> ops.add(HubLifecycle.DELETED.put(other)));
-            ops.add(standing.put(entry));
+            ops.add(lifecycle.put(entry));
         }
 
-        void delete(HubLifecycle standing, HubEntry entry) {
-            ops.add(standing.delete(entry));
+        void delete(HubLifecycle lifecycle, HubEntry entry) {
+            ops.add(lifecycle.delete(entry));
             ops.add(HubLifecycle.DELETED.put(entry));
         }
     }
@@ -259,13 +260,13 @@ public final class HubDirectory {
         }, executor);
     }
 
-    private CompletionStage<Optional<HubEntry>> find(HubName hub, HubLifecycle standing) {
-        return store.get(partition(hub.account()), standing.key(hub.name()), ReadPoint.latest())
+    private CompletionStage<Optional<HubEntry>> find(HubName hub, HubLifecycle lifecycle) {
+        return store.get(partition(hub.account()), lifecycle.key(hub.name()), ReadPoint.latest())
                 .thenApplyAsync(row -> row.map(value -> HubRows.parse(HubEntry.parser(), value)), executor);
     }
 
-    private CompletionStage<List<HubEntry>> entries(String account, HubLifecycle standing, ReadPoint at) {
-        return store.scan(partition(account), standing.all(), at).thenApplyAsync(
+    private CompletionStage<List<HubEntry>> entries(String account, HubLifecycle lifecycle, ReadPoint at) {
+        return store.scan(partition(account), lifecycle.all(), at).thenApplyAsync(
                 page -> page.rows().stream().map(row -> HubRows.parse(HubEntry.parser(), row.value())).toList(), executor);
     }
 

@@ -113,12 +113,12 @@ record HubCleanup(Hubs hubs, Supplier<? extends Collection<Integer>> groups, lon
      * order in which entries move. So one that is missing here has been deleted for good.
      */
     private void sweep(int group) {
-        Map<String, List<HubLocation>> found = Blocking.await(hubs.directory().placesIn(group)).stream()
+        Map<String, List<HubLocation>> found = Blocking.await(hubs.directory().locationsIn(group)).stream()
                 .collect(Collectors.groupingBy(location -> location.name().account()));
         found.forEach((account, places) -> {
             Set<HubLocation> unnamed = new HashSet<>(places);
-            for (HubLifecycle standing : HubLifecycle.values()) {
-                Blocking.await(hubs.directory().list(account, standing))
+            for (HubLifecycle lifecycle : HubLifecycle.values()) {
+                Blocking.await(hubs.directory().list(account, lifecycle))
                         .forEach(entry -> unnamed.remove(HubLocation.of(account, entry)));
             }
             for (HubLocation location : unnamed) {

@@ -37,12 +37,15 @@ record HubDiagnosis(HubSurvey survey, Hooks.ScaledRoles scaledRoles) implements 
     @Override
     public HubFacts get() {
         HubSurvey.Result result = survey.take();
-        Map<String, List<String>> scaled = result.observations().stream().allMatch(observation -> observation.unserved().isEmpty())
+        Map<String, List<String>> scaled = result.observations().stream()
+                .allMatch(observation -> observation.unserved().isEmpty())
                 ? Map.of() : scaled();
         long nowMillis = survey.clock().epochMillis();
-        List<HubSurvey.HubObservation> notable = result.observations().stream().map(observation -> withoutWaking(observation, scaled, nowMillis))
+        List<HubSurvey.HubObservation> notable = result.observations().stream()
+                .map(observation -> withoutWaking(observation, scaled, nowMillis))
                 .filter(observation -> observation.header().getPaused()
-                || observation.count(Phase.HELD) > 0 || !observation.unserved().isEmpty() || !longHistories(observation).isEmpty()).toList();
+                || observation.count(Phase.HELD) > 0 || !observation.unserved().isEmpty()
+                || !longHistories(observation).isEmpty()).toList();
         return new HubFacts(result.hubs(), result.hubs() - result.observations().size(), notable.size(),
                 notable.stream().limit(MAX_HUBS).map(this::describe).toList());
     }
@@ -56,19 +59,20 @@ record HubDiagnosis(HubSurvey survey, Hooks.ScaledRoles scaledRoles) implements 
     }
 
     /** Omits the recent backlog of autoscaled roles, whose instance is still starting. */
-    static HubSurvey.HubObservation withoutWaking(HubSurvey.HubObservation observation, Map<String, List<String>> scaled, long nowMillis) {
-        List<String> roles = observation.place().name().deployment().map(scaled::get).orElse(List.of());
+    static HubSurvey.HubObservation withoutWaking(
+            HubSurvey.HubObservation observation, Map<String, List<String>> scaled, long nowMillis) {
+        List<String> roles = observation.location().name().deployment().map(scaled::get).orElse(List.of());
         HubReply.Overview work = observation.work();
         List<HubReply.LaneView> lanes = work.lanes().stream()
                 .filter(lane -> (lane.oldestMillis() > 0 && nowMillis - lane.oldestMillis() >= WAKING_MILLIS)
                         || roles.stream().noneMatch(role -> RoleBacklogs.belongs(lane.episodes(), lane.name(), role))).toList();
-        return new HubSurvey.HubObservation(observation.place(), observation.header(),
+        return new HubSurvey.HubObservation(observation.location(), observation.header(),
                 new HubReply.Overview(work.paused(), work.workers(), work.openEpisodes(), work.openTasks(), lanes),
                 observation.timerLagMillis());
     }
 
     private HubFacts.Hub describe(HubSurvey.HubObservation observation) {
-        HubName name = observation.place().name();
+        HubName name = observation.location().name();
         List<Snapshot> held = observation.count(Phase.HELD) == 0 ? List.of()
                 : Blocking.await(survey.hubs().client(name).list(HELD, false, MAX_EXAMPLES, "", false)).values();
         return new HubFacts.Hub(name.account(), name.name(), observation.header().getPaused(), observation.count(Phase.HELD),
@@ -83,7 +87,7 @@ record HubDiagnosis(HubSurvey survey, Hooks.ScaledRoles scaledRoles) implements 
         if (observation.header().getBytes() == 0) {
             return List.of();
         }
-        HubReader rows = survey.hubs().rows(observation.place());
+        HubReader rows = survey.hubs().rows(observation.location());
         RowRange first = RowRange.ascending(HubRows.first(HubRows.LONG_HISTORY), HubRows.end(HubRows.LONG_HISTORY), MAX_EXAMPLES);
         return Blocking.await(rows.page(first)).rows().stream()
                 .flatMap(row -> Blocking.await(rows.head(HubRows.idOf(row.key()))).stream())

@@ -110,7 +110,8 @@ final class HubRepair {
 
     /** Damage can bring the mark back to a hub that has served for long. */
     private boolean isHalfRestored(HubLocation location) {
-        return store.get(location.partition(), HubRows.restoredUntil()).isPresent() && !store.isHit(location.partition(), KeyRange.ALL);
+        return store.get(location.partition(), HubRows.restoredUntil()).isPresent()
+                && !store.isHit(location.partition(), KeyRange.ALL);
     }
 
     /**
@@ -127,7 +128,8 @@ final class HubRepair {
 
     private static HubLocation renamed(HubLocation location) {
         return new HubLocation(
-                new HubName(location.name().account(), Repair.ADOPTED_PREFIX + location.number()), location.group(), location.number());
+                new HubName(location.name().account(), Repair.ADOPTED_PREFIX + location.number()), location.group(),
+                location.number());
     }
 
     /** @param location where the hub is to serve; if that is not where it was found, its rows move */
@@ -161,9 +163,9 @@ final class HubRepair {
         }
     }
 
-    private List<HubEntry> entries(HubLifecycle standing) {
+    private List<HubEntry> entries(HubLifecycle lifecycle) {
         List<HubEntry> entries = new ArrayList<>();
-        store.scan(directory, standing.all().fromInclusive(), standing.all().toExclusive(),
+        store.scan(directory, lifecycle.all().fromInclusive(), lifecycle.all().toExclusive(),
                 row -> entries.add(HubRows.parse(HubEntry.parser(), row.value())));
         return entries;
     }

@@ -40,7 +40,8 @@ record HubSamples(HubSurvey survey, BooleanSupplier responsible, int maxNames) i
         if (responsible.getAsBoolean()) {
             HubSurvey.Result result = survey.take();
             samples.gauge("lazuli.workflow.hubs", "Hubs of the cloud", result.hubs());
-            named(result.observations(), WEIGHT, look -> look.place().name()).forEach((hub, observations) -> add(samples, hub, observations));
+            named(result.observations(), WEIGHT, look -> look.location().name())
+                    .forEach((hub, observations) -> add(samples, hub, observations));
         }
     }
 
@@ -51,7 +52,8 @@ record HubSamples(HubSurvey survey, BooleanSupplier responsible, int maxNames) i
         }
         samples.flag("lazuli.workflow.hub.paused", "Whether the hub waits to be resumed",
                 observations.stream().anyMatch(look -> look.header().getPaused()), labels(hub));
-        samples.gauge("lazuli.workflow.stored.bytes", "Events and custom statuses", sum(observations, look -> look.header().getBytes()),
+        samples.gauge(
+                "lazuli.workflow.stored.bytes", "Events and custom statuses", sum(observations, look -> look.header().getBytes()),
                 labels(hub));
         String open = "Work that waits for a worker or is out";
         samples.gauge("lazuli.workflow.open.work", open, sum(observations, look -> look.work().openEpisodes()),
@@ -67,7 +69,8 @@ record HubSamples(HubSurvey survey, BooleanSupplier responsible, int maxNames) i
         samples.gauge("lazuli.workflow.oldest.work.age.seconds", "0 if none waits for a worker",
                 (nowMillis - oldestMillis) / MILLIS_PER_SECOND, labels(hub));
         samples.gauge("lazuli.workflow.timer.lag.seconds", "For how long the earliest timer has been due",
-                observations.stream().mapToLong(HubSurvey.HubObservation::timerLagMillis).max().orElse(0) / MILLIS_PER_SECOND, labels(hub));
+                observations.stream().mapToLong(HubSurvey.HubObservation::timerLagMillis).max().orElse(0) / MILLIS_PER_SECOND,
+                labels(hub));
     }
 
     private <T> Map<HubName, List<T>> named(Collection<T> values, Comparator<T> weight, Function<T, HubName> name) {

@@ -44,7 +44,7 @@ record HubSurvey(Hubs hubs, Clock clock) {
      * @param work empty for a paused hub
      * @param timerLagMillis for how long the earliest timer has been due; 0 for a paused hub
      */
-    record HubObservation(HubLocation place, Header header, HubReply.Overview work, long timerLagMillis) {
+    record HubObservation(HubLocation location, Header header, HubReply.Overview work, long timerLagMillis) {
 
         long count(Phase phase) {
             return header.getCountsOrDefault(phase.code(), 0);
@@ -73,16 +73,16 @@ record HubSurvey(Hubs hubs, Clock clock) {
         for (int from = 0; from < locations.size(); from += HUBS_AT_ONCE) {
             Map<HubLocation, CompletableFuture<HubObservation>> round = new LinkedHashMap<>();
             locations.subList(from, Math.min(locations.size(), from + HUBS_AT_ONCE)).stream()
-                    .filter(place -> !failedGroups.contains(place.group()))
-                    .forEach(place ->
-                    round.put(place, look(place).toCompletableFuture().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)));
-            round.forEach((place, observation) -> {
+                    .filter(location -> !failedGroups.contains(location.group()))
+                    .forEach(location ->
+                    round.put(location, look(location).toCompletableFuture().orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)));
+            round.forEach((location, observation) -> {
                 try {
                     observations.add(observation.join());
                 } catch (CompletionException e) {
-                    LOG.debug("the hub {} cannot be surveyed now: {}", place.name(), e.toString());
+                    LOG.debug("the hub {} cannot be surveyed now: {}", location.name(), e.toString());
                     if (!(e.getCause() instanceof WorkflowException)) {
-                        failedGroups.add(place.group());
+                        failedGroups.add(location.group());
                     }
                 }
             });
@@ -90,10 +90,10 @@ record HubSurvey(Hubs hubs, Clock clock) {
         return new Result(count, observations);
     }
 
-    private CompletionStage<HubObservation> look(HubLocation place) {
-        HubReader rows = hubs.rows(place);
+    private CompletionStage<HubObservation> look(HubLocation location) {
+        HubReader rows = hubs.rows(location);
         return rows.header().thenCompose(found -> {
-            HubObservation idle = new HubObservation(place, found.orElse(Header.getDefaultInstance()), IDLE, 0);
+            HubObservation idle = new HubObservation(location, found.orElse(Header.getDefaultInstance()), IDLE, 0);
             if (idle.header.getPaused()
                     || Stream.of(Phase.values()).allMatch(phase -> phase.isFinished() || idle.count(phase) == 0)) {
                 return CompletableFuture.completedStage(idle);
@@ -101,8 +101,9 @@ record HubSurvey(Hubs hubs, Clock clock) {
             CompletionStage<Boolean> open = hasAny(rows, HubRows.TASK)
                     .thenCombine(hasAny(rows, HubRows.OPEN_EPISODE), Boolean::logicalOr);
             return lagMillis(rows, HubRows.MAIL).thenCombine(lagMillis(rows, HubRows.LONG_MAIL), Math::max)
-                    .thenCompose(lag -> open.thenCompose(any -> any || lag > 0 ? hubs.client(place.name()).overview()
-                            : CompletableFuture.completedStage(IDLE)).thenApply(work -> new HubObservation(place, idle.header, work, lag)));
+                    .thenCompose(lag -> open.thenCompose(any -> any || lag > 0 ? hubs.client(location.name()).overview()
+                            : CompletableFuture.completedStage(IDLE))
+                            .thenApply(work -> new HubObservation(location, idle.header, work, lag)));
         });
     }
 

@@ -149,8 +149,8 @@ class HubRepairTest implements Salvage.Findings {
         return HubLocation.of(ACCOUNT, entry).partition();
     }
 
-    private static void list(RecoveredStore store, HubLifecycle standing, HubEntry entry) {
-        store.write(HubDirectory.partition(ACCOUNT), List.of(standing.put(entry)));
+    private static void list(RecoveredStore store, HubLifecycle lifecycle, HubEntry entry) {
+        store.write(HubDirectory.partition(ACCOUNT), List.of(lifecycle.put(entry)));
     }
 
     private static void put(RecoveredStore store, HubEntry entry, byte[] key, byte[] value) {

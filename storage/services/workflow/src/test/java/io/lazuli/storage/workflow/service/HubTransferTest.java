@@ -239,7 +239,8 @@ class HubTransferTest {
             rows.add(new RowOp.Put(HubRows.event("Zoë/" + random.nextInt(50), number), value));
         }
         Blocking.await(
-                source.commit(new RowBatch(location.partition(), Blocking.await(source.claim(location.partition())).epoch(), rows)));
+                source.commit(
+                        new RowBatch(location.partition(), Blocking.await(source.claim(location.partition())).epoch(), rows)));
         return location;
     }
 
@@ -254,7 +255,7 @@ class HubTransferTest {
     }
 
     private List<HubLocation> places() {
-        return Blocking.await(hubs.directory().placesIn(0));
+        return Blocking.await(hubs.directory().locationsIn(0));
     }
 
     /** Without the header, which comes first. */

@@ -85,7 +85,8 @@ class RoleBacklogsTest {
 
     @Test
     void theWorkOfARoleWithARuleIsUnservedOnlyAfterItsTimeToWake() {
-        HubSurvey.HubObservation observation = new HubSurvey.HubObservation(HubLocation.of("team", Blocking.await(hubs.directory().find(HUB)).orElseThrow()),
+        HubSurvey.HubObservation observation =
+                new HubSurvey.HubObservation(HubLocation.of("team", Blocking.await(hubs.directory().find(HUB)).orElseThrow()),
                 Header.getDefaultInstance(), OVERVIEW, 0);
         Map<String, List<String>> scaled = Map.of("shop", List.of("Order"));
         assertEquals(0, HubDiagnosis.withoutWaking(observation, scaled, HubDiagnosis.WAKING_MILLIS).unserved().size());

@@ -17,7 +17,8 @@ class OutdatedStoreTest {
     private static final int MAX_OCCASIONS = 300;
 
     private static RaftTransport start(Starts starts) throws IOException {
-        return RaftTransport.start(RaftSettings.of(ConfigFactory.load(), "ours", "127.0.0.1", 0), LogSpaceGuard.UNLIMITED, starts);
+        return RaftTransport.start(
+                RaftSettings.of(ConfigFactory.load(), "ours", "127.0.0.1", 0), LogSpaceGuard.UNLIMITED, starts);
     }
 
     @Test

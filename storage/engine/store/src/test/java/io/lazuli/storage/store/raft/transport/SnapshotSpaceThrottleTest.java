@@ -10,7 +10,8 @@ class SnapshotSpaceThrottleTest {
 
     @Test
     void theDescriptionOfASnapshotNeedsNoRoomForAllThatTheLibraryAsksFor() {
-        SnapshotSpaceThrottle throttle = new SnapshotSpaceThrottle(bytes -> Math.min(bytes, ROOM_BYTES), bytes -> bytes <= ROOM_BYTES);
+        SnapshotSpaceThrottle throttle =
+                new SnapshotSpaceThrottle(bytes -> Math.min(bytes, ROOM_BYTES), bytes -> bytes <= ROOM_BYTES);
         assertEquals(ROOM_BYTES, throttle.throttledByThroughput(Integer.MAX_VALUE));
         assertEquals(ROOM_BYTES, throttle.throttledByThroughput(ROOM_BYTES));
         assertEquals(0, throttle.throttledByThroughput(ROOM_BYTES + 1));

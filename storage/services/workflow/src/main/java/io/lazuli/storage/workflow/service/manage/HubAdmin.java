@@ -131,7 +131,8 @@ public record HubAdmin(Backing backing, long retentionMillis) implements HubOper
     /** A hub that is deleted meanwhile looks empty. */
     private CompletionStage<HubApi.Hub> describe(String account, HubEntry entry) {
         HubName name = new HubName(account, entry.getName());
-        return backing.hubs().readHeader(HubLocation.of(account, entry)).thenCombine(Backing.overview(backing.hubs().client(name)),
+        return backing.hubs().readHeader(HubLocation.of(account, entry))
+                .thenCombine(Backing.overview(backing.hubs().client(name)),
                 (header, overview) -> new HubApi.Hub(name.name(), name.deployment().orElse(null), entry.getCreatedMillis(),
                         retentionSeconds(entry), header.getPaused(), counts(header), header.getBytes(),
                         overview.map(HubReply.Overview::workers).orElse(null),
