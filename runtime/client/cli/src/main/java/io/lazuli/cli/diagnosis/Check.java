@@ -29,6 +29,7 @@ public record Check(String label) {
         List<Check> order = new ArrayList<>(List.of(NODES, START, COPIES, CLOCKS, DISK_SPEED, DISK_ROOM, PORTS, JDK, FILES,
                 MEMORY, CONFIGURATION, VERSIONS, CERTIFICATES));
         order.addAll(ofServices);
+        // The released output has the isolation right after the access, among the checks of services.
         order.add(order.contains(ACCESS) ? order.indexOf(ACCESS) + 1 : order.size(), ISOLATION);
         order.addAll(List.of(WARNINGS, WORK));
         return order;

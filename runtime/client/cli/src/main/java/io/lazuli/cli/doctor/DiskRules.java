@@ -63,7 +63,7 @@ final class DiskRules {
         }
     }
 
-    private static void room(String node, String name, Disk disk, List<Facts.Room> history, Diagnosis diagnosis) {
+    private static void room(String node, String name, Disk disk, List<Facts.FreeSpace> history, Diagnosis diagnosis) {
         String free = ByteCount.of(disk.freeBytes()) + " of " + ByteCount.of(disk.totalBytes()) + " free";
         String refused = "below " + ByteCount.of(disk.reserveBytes()) + " the node takes no new data; when most copies are on "
                 + "full disks, clients get 507 InsufficientStorage";
@@ -83,22 +83,22 @@ final class DiskRules {
     }
 
     /** By the slower half of the window, so that one large file is no trend. Empty if the disk is not full soon. */
-    private static OptionalLong millisUntilFull(Disk disk, List<Facts.Room> history, Duration window) {
-        List<Facts.Room> samples = new ArrayList<>(history);
+    private static OptionalLong millisUntilFull(Disk disk, List<Facts.FreeSpace> history, Duration window) {
+        List<Facts.FreeSpace> samples = new ArrayList<>(history);
         samples.removeIf(room -> room.ageMillis() > window.toMillis());
-        samples.add(new Facts.Room(0, disk.freeBytes()));
-        Facts.Room first = samples.getFirst();
+        samples.add(new Facts.FreeSpace(0, disk.freeBytes()));
+        Facts.FreeSpace first = samples.getFirst();
         if (samples.size() < 3 || first.ageMillis() < MIN_WINDOW_MILLIS) {
             return OptionalLong.empty();
         }
-        Facts.Room middle = samples.get((samples.size() - 1) / 2);
+        Facts.FreeSpace middle = samples.get((samples.size() - 1) / 2);
         double bytesPerMilli = Math.min(rate(first, middle), rate(middle, samples.getLast()));
         double millis = (disk.freeBytes() - disk.reserveBytes()) / bytesPerMilli;
         return bytesPerMilli > 0 && millis < Math.min(SOON_MILLIS, REACH * first.ageMillis())
                 ? OptionalLong.of((long) millis) : OptionalLong.empty();
     }
 
-    private static double rate(Facts.Room earlier, Facts.Room later) {
+    private static double rate(Facts.FreeSpace earlier, Facts.FreeSpace later) {
         return (double) (earlier.freeBytes() - later.freeBytes()) / Math.max(1, earlier.ageMillis() - later.ageMillis());
     }
 }

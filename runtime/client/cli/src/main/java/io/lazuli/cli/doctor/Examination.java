@@ -40,8 +40,8 @@ final class Examination {
     private static final int MAX_POISON_CAUSES = 10;
 
     private record Told(
-            String build, JvmFacts jvm, List<DiskProbe.Disk> disks, Map<String, List<Facts.Room>> room, List<Facts.Peer> peers,
-            Map<String, String> settings) {}
+            String build, JvmFacts jvm, List<DiskProbe.Disk> disks, Map<String, List<Facts.FreeSpace>> room,
+            List<Facts.Peer> peers, Map<String, String> settings) {}
 
     private record Time(long epochMillis) {}
 

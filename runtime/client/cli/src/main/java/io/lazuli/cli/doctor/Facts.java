@@ -72,13 +72,13 @@ record Facts(long nowMillis, Optional<Cloud> cloud, String silence, List<Node> n
      * @param settings of {@link io.lazuli.kernel.config.AgreedSetting}
      */
     record Measures(
-            String build, Optional<JvmFacts> jvm, List<DiskProbe.Disk> disks, Map<String, List<Room>> room, List<Peer> peers,
-            Map<String, String> settings) {
+            String build, Optional<JvmFacts> jvm, List<DiskProbe.Disk> disks, Map<String, List<FreeSpace>> room,
+            List<Peer> peers, Map<String, String> settings) {
 
         static final Measures NONE = new Measures("", Optional.empty(), List.of(), Map.of(), List.of(), Map.of());
     }
 
-    record Room(long ageMillis, long freeBytes) {}
+    record FreeSpace(long ageMillis, long freeBytes) {}
 
     /** An attempt to connect to a port between nodes. */
     record Peer(String address, String failure) {}
