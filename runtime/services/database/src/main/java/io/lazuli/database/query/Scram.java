@@ -14,6 +14,8 @@ final class Scram {
 
     /** The library has no limit, so a server could keep the thread busy for many minutes. */
     private static final int MAX_ITERATIONS = 999_999;
+    /** A challenge has the nonce, the salt and the iterations. */
+    private static final int CHALLENGE_ATTRIBUTES = 3;
 
     /** Sends a message to the server, and returns its reply. */
     interface RoundTrip {
@@ -29,6 +31,10 @@ final class Scram {
                     .password(password.toCharArray()).stringPreparation(StringPreparation.NO_PREPARATION)
                     .nonceSupplier(() -> nonce).build();
             String challenge = first.send(client.clientFirstMessage().toString());
+            // With assertions on, the library throws an AssertionError for a missing attribute.
+            if (challenge.split(",").length != CHALLENGE_ATTRIBUTES) {
+                throw new IOException("the server's challenge is not one of " + MECHANISM);
+            }
             if (client.serverFirstMessage(challenge).getIterationCount() > MAX_ITERATIONS) {
                 throw new IOException("the server asks for more than " + MAX_ITERATIONS + " iterations of " + MECHANISM);
             }
