@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
  * 5 {@link #UPDATES}, 6 {@link #ROLE_STATE}, 7 {@link #BACKUPS}, 8 {@link #INTEGRITY}, 9 {@link #BATCHES},
  * 10 {@link #WORKFLOWS}, 11 {@link #TEAMS}, 12 {@link #APPLICATIONS}, 13 {@link #SCALING}, 14 {@link #DATABASES},
  * 15 {@link #IDENTITIES}, 16 {@link #REPORTS}, 17 {@link #SYNC}, 18 {@link #ISOLATION},
- * 19 {@link #DATABASE_OPTIONS}, 20 {@link #PROVENANCE}, 21 {@link #REWIND}.
+ * 19 {@link #DATABASE_OPTIONS}, 20 {@link #PROVENANCE}, 21 {@link #REWIND}, 22 {@link #SLOTS}.
  *
  * <p>Each node has one instance, which holds what the node knows. Its parts get it from {@link FormatLevels} or from the store.
  * Any thread may use it. It is kept in the node's directory, from where a restarted node learns it before it writes anything.
@@ -102,6 +102,9 @@ public final class FormatLevel {
      * compensate after a limit, count the crashes of their steps, and may be held by an exception.
      */
     public static final int REWIND = 21;
+
+    /** From here on chunks are placed by slots and not by Raft groups, and storage nodes may have further disks. */
+    public static final int SLOTS = 22;
 
     private final AtomicInteger current = new AtomicInteger(UNDERSTOOD.lowest());
 

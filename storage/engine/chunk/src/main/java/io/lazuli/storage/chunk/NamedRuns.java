@@ -1,5 +1,7 @@
 package io.lazuli.storage.chunk;
 
+import static io.lazuli.storage.chunk.Slots.mix;
+
 import io.lazuli.storage.model.ChunkRun;
 import java.nio.ByteBuffer;
 
@@ -129,13 +131,5 @@ public final class NamedRuns {
     /** Odd, so that no two of a run's bits coincide for the step's sake. */
     private static long step(long hash) {
         return mix(hash ^ 0x9E3779B97F4A7C15L) | 1;
-    }
-
-    /** The finalizer of SplitMix64 (Steele, Lea, Flood 2014). */
-    private static long mix(long value) {
-        long z = value + 0x9E3779B97F4A7C15L;
-        z = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;
-        z = (z ^ (z >>> 27)) * 0x94D049BB133111EBL;
-        return z ^ (z >>> 31);
     }
 }

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -24,6 +25,8 @@ public final class MemoryChunks implements LocalChunks {
     private final Set<ChunkId> garbage = ConcurrentHashMap.newKeySet();
     private volatile FaultListener listener;
     public volatile boolean full;
+    public volatile long capacityBytes = 1L << 30;
+    private final String fileSystem = UUID.randomUUID().toString();
     /** Of this one it does not tell which chunks it holds; -1 if there is none. */
     public volatile int secretiveGroup = -1;
     /** Which chunks are damaged it does not tell. */
@@ -115,6 +118,47 @@ public final class MemoryChunks implements LocalChunks {
     public CompletionStage<Boolean> holds(ChunkId id) {
         Held held = chunks.get(id);
         return CompletableFuture.completedStage(held != null && !held.damaged());
+    }
+
+    @Override
+    public CompletionStage<List<ChunkId>> heldAmong(List<ChunkId> ids) {
+        return CompletableFuture.completedStage(ids.stream().filter(Set.copyOf(held())::contains).toList());
+    }
+
+    @Override
+    public Map<Integer, SlotDigest> slotDigests() {
+        return slotDigests(Long.MAX_VALUE);
+    }
+
+    private Map<Integer, SlotDigest> slotDigests(long beforeMillis) {
+        Map<Integer, SlotDigest> digests = new TreeMap<>();
+        chunks.forEach((id, held) -> {
+            if (!held.damaged() && id.createdMillis() < beforeMillis) {
+                digests.merge(Slots.of(id), SlotDigest.of(id, held.bytes().length), SlotDigest::plus);
+            }
+        });
+        return digests;
+    }
+
+    @Override
+    public CompletionStage<SlotDigest> slotDigest(int slot, long beforeMillis) {
+        return CompletableFuture.completedStage(slotDigests(beforeMillis).getOrDefault(slot, SlotDigest.EMPTY));
+    }
+
+    @Override
+    public CompletionStage<List<ChunkId>> slotIds(int slot, long fromMillis, ChunkId after) {
+        return CompletableFuture.completedStage(held().stream()
+                .filter(id -> Slots.of(id) == slot && id.createdMillis() >= fromMillis)
+                .filter(id -> after == null || Slots.ORDER.compare(id, after) > 0)
+                .sorted(Slots.ORDER)
+                .limit(MAX_PAGE_IDS)
+                .toList());
+    }
+
+    @Override
+    public List<DiskStatus> disks() {
+        long usedBytes = chunks.values().stream().mapToLong(held -> held.bytes().length).sum();
+        return List.of(new DiskStatus("memory", DiskStatus.State.IN_USE, "", fileSystem, capacityBytes - usedBytes, 0, usedBytes, 0));
     }
 
     @Override

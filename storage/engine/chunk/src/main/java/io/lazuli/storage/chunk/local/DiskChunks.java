@@ -7,10 +7,13 @@ import io.lazuli.storage.chunk.BucketDigest;
 import io.lazuli.storage.chunk.ChunkBuffers;
 import io.lazuli.storage.chunk.ChunkId;
 import io.lazuli.storage.chunk.ChunkPart;
+import io.lazuli.storage.chunk.DiskStatus;
 import io.lazuli.storage.chunk.DropReport;
 import io.lazuli.storage.chunk.LocalStatus;
 import io.lazuli.storage.chunk.NamedRuns;
 import io.lazuli.storage.chunk.ScrubReport;
+import io.lazuli.storage.chunk.SlotDigest;
+import io.lazuli.storage.chunk.Slots;
 import io.lazuli.storage.model.ChunkRun;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
@@ -22,8 +25,10 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -133,6 +138,46 @@ public final class DiskChunks implements LocalChunks {
             IndexEntry entry = index.get(id);
             return entry != null && !entry.damaged();
         });
+    }
+
+    @Override
+    public CompletionStage<List<ChunkId>> heldAmong(List<ChunkId> ids) {
+        return reader.ask(() -> ids.stream().filter(id -> index.get(id) instanceof IndexEntry entry && !entry.damaged()).toList());
+    }
+
+    @Override
+    public Map<Integer, SlotDigest> slotDigests() {
+        return slotDigests(Long.MAX_VALUE);
+    }
+
+    private Map<Integer, SlotDigest> slotDigests(long beforeMillis) {
+        Map<Integer, SlotDigest> digests = new HashMap<>();
+        index.scan(null, (id, entry) -> {
+            if (!entry.damaged() && id.createdMillis() < beforeMillis) {
+                digests.merge(Slots.of(id), SlotDigest.of(id, entry.lengthBytes()), SlotDigest::plus);
+            }
+            return true;
+        });
+        return digests;
+    }
+
+    @Override
+    public CompletionStage<SlotDigest> slotDigest(int slot, long beforeMillis) {
+        return reader.ask(() -> slotDigests(beforeMillis).getOrDefault(slot, SlotDigest.EMPTY));
+    }
+
+    @Override
+    public CompletionStage<List<ChunkId>> slotIds(int slot, long fromMillis, ChunkId after) {
+        return reader.ask(() -> {
+            TreeSet<ChunkId> ids = new TreeSet<>(Slots.ORDER);
+            index.scan(null, (id, entry) -> entry.damaged() || Slots.of(id) != slot || id.createdMillis() < fromMillis || ids.add(id));
+            return (after == null ? ids : ids.tailSet(after, false)).stream().limit(MAX_PAGE_IDS).toList();
+        });
+    }
+
+    @Override
+    public List<DiskStatus> disks() {
+        return List.of(new DiskStatus("", DiskStatus.State.IN_USE, "", "", space.freeBytes(), 0, index.tallies().chunkBytes(), 0));
     }
 
     @Override

@@ -4,11 +4,16 @@ import io.lazuli.storage.chunk.BucketDigest;
 import io.lazuli.storage.chunk.ChunkBuffers;
 import io.lazuli.storage.chunk.ChunkId;
 import io.lazuli.storage.chunk.ChunkPart;
+import io.lazuli.storage.chunk.DiskStatus;
 import io.lazuli.storage.chunk.DropReport;
 import io.lazuli.storage.chunk.LocalStatus;
 import io.lazuli.storage.chunk.NamedRuns;
+import io.lazuli.storage.chunk.SlotDigest;
+import io.lazuli.storage.chunk.Slots;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -52,6 +57,30 @@ public interface LocalChunks extends AutoCloseable {
     /** Whether a good copy is held, as far as is known. */
     CompletionStage<Boolean> holds(ChunkId id);
 
+    /** As {@link #holds}, for up to {@link #MAX_PAGE_IDS} ids. Returns those that are held. */
+    CompletionStage<List<ChunkId>> heldAmong(List<ChunkId> ids);
+
+    /** Returns the digests of the slots that have sound chunks, from memory. */
+    Map<Integer, SlotDigest> slotDigests();
+
+    /** Returns the digest of the slot's chunks with {@code createdMillis < beforeMillis}. The cost grows with the newer ones. */
+    CompletionStage<SlotDigest> slotDigest(int slot, long beforeMillis);
+
+    /**
+     * Returns the sound chunks of a slot with {@code fromMillis <= createdMillis}, each once, in {@link Slots#ORDER}. The page begins
+     * behind {@code after}, unless that is null. It is the last one if it has fewer than {@link #MAX_PAGE_IDS}.
+     */
+    CompletionStage<List<ChunkId>> slotIds(int slot, long fromMillis, ChunkId after);
+
+    /** Returns the disks from memory. The first is that of the data directory. */
+    List<DiskStatus> disks();
+
+    /**
+     * Tells the id of the cloud, when the node has read its first slot table. Further disks that have waited for it are
+     * {@link DiskStatus.State#OPENING} when this returns. It does not block.
+     */
+    default void joinCloud(UUID cloudId) {}
+
     /** What is held of a group, oldest first; from memory. Damaged chunks do not count: whoever compares finds them lacking. */
     List<BucketDigest> digests(int group);
 
@@ -64,7 +93,10 @@ public interface LocalChunks extends AutoCloseable {
     /** Chunks of any group that are damaged or were lost and wait for {@link #append} to bring them again, in order, as {@link #ids}. */
     CompletionStage<List<ChunkId>> damaged(ChunkId after, int maxIds);
 
-    /** Holds the chunk no more. It is no error if it is not there. */
+    /**
+     * Holds the chunk no more. It is no error if it is not there. Once this has completed, well or not, it removes no copy that a
+     * later call has seen or stored.
+     */
     CompletionStage<Void> forget(ChunkId id);
 
     /**

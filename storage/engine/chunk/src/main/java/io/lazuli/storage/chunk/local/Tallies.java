@@ -1,5 +1,7 @@
 package io.lazuli.storage.chunk.local;
 
+import static io.lazuli.storage.chunk.Slots.mix;
+
 import io.lazuli.storage.chunk.BucketDigest;
 import io.lazuli.storage.chunk.ChunkId;
 import java.util.ArrayList;
@@ -105,12 +107,5 @@ final class Tallies {
     /** Compared between nodes of different versions: never change it. The finalizer of SplitMix64 over the parts of the id. */
     private static long hash(ChunkId id) {
         return mix(mix(mix(id.createdMillis()) ^ id.nonce()) ^ id.index());
-    }
-
-    private static long mix(long value) {
-        long z = value + 0x9E3779B97F4A7C15L;
-        z = (z ^ (z >>> 30)) * 0xBF58476D1CE4E5B9L;
-        z = (z ^ (z >>> 27)) * 0x94D049BB133111EBL;
-        return z ^ (z >>> 31);
     }
 }
