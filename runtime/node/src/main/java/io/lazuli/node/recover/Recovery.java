@@ -12,6 +12,8 @@ import io.lazuli.node.Services;
 import io.lazuli.service.Salvage;
 import io.lazuli.storage.chunk.local.RecoveredChunks;
 import io.lazuli.storage.chunk.node.ChunkSettings;
+import io.lazuli.storage.chunk.placement.SlotTable;
+import io.lazuli.storage.chunk.placement.SlotTableRows;
 import io.lazuli.storage.store.StoreSettings;
 import io.lazuli.storage.store.recovery.GroupHistory;
 import io.lazuli.storage.store.recovery.RecoveredStore;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
@@ -83,6 +86,10 @@ final class Recovery {
                 repair(store, chosen, chunks, report);
                 report.consequences(chunks.tally(), config, keys.report(NodeKeyring.masterKeyId(store)));
                 if (writes) {
+                    if (level >= FormatLevel.SLOTS) {
+                        // The old table names nodes that are gone. The new id keeps their further disks out.
+                        store.write(SlotTableRows.PARTITION, List.copyOf(SlotTableRows.puts(SlotTable.empty(UUID.randomUUID()))));
+                    }
                     store.finish(level);
                     chunks.finish();
                     DurableFiles.replace(node.resolve(FORMAT_LEVEL_FILE), level + "\n");
