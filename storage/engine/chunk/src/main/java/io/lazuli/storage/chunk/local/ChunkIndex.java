@@ -3,6 +3,7 @@ package io.lazuli.storage.chunk.local;
 import io.lazuli.storage.chunk.ChunkId;
 import io.lazuli.storage.chunk.DropReport;
 import io.lazuli.storage.chunk.NamedRuns;
+import io.lazuli.storage.chunk.SlotDigest;
 import io.lazuli.storage.model.PartitionId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -26,6 +27,7 @@ import org.rocksdb.WriteBatch;
  * p ext. offset 8                 all records of this extent before this offset are in the index
  * s      {@link ScrubPlace}       how far the scrubber is
  * a id   {@link IndexEntry}       a receipt: this record was synced, and a crash has taken its entry
+ * o ...  {@link SlotOrder}        a sound chunk, by slot
  * </pre>
  *
  * <p>Nothing here has to survive a crash: entries are in the extents too, a place that is older than the last one only makes more of them
@@ -49,6 +51,7 @@ final class ChunkIndex implements AutoCloseable {
     private static final int STEP_ROWS = 1000;
 
     private final IndexDatabase rows;
+    private final SlotOrder slotOrder;
     private final Tallies tallies = new Tallies();
     private final AtomicLong wanted = new AtomicLong();
 
@@ -60,6 +63,7 @@ final class ChunkIndex implements AutoCloseable {
 
     ChunkIndex(IndexDatabase rows) {
         this.rows = rows;
+        slotOrder = new SlotOrder(rows);
     }
 
     /**
@@ -83,6 +87,7 @@ final class ChunkIndex implements AutoCloseable {
             }
             return true;
         });
+        slotOrder.reconcile(this);
         return before;
     }
 
@@ -166,6 +171,7 @@ final class ChunkIndex implements AutoCloseable {
                 counted.add(put);
                 before.add(old);
                 batch.put(IndexEntry.key(CHUNK, put.id()), put.entry().encode());
+                SlotOrder.update(batch, put.id(), old, put.entry());
                 batch.delete(IndexEntry.key(RECEIPT, put.id()));
                 byte[] want = IndexEntry.key(WANTED, put.id());
                 if (put.entry().damaged()) {
@@ -214,6 +220,7 @@ final class ChunkIndex implements AutoCloseable {
         }
         try (WriteBatch batch = new WriteBatch()) {
             batch.put(IndexEntry.key(CHUNK, id), old.asDamaged().encode());
+            SlotOrder.update(batch, id, old, old.asDamaged());
             want(batch, id);
             rows.write(batch);
         } catch (RocksDBException e) {
@@ -230,6 +237,7 @@ final class ChunkIndex implements AutoCloseable {
         byte[] want = IndexEntry.key(WANTED, id);
         try (WriteBatch batch = new WriteBatch()) {
             batch.delete(IndexEntry.key(CHUNK, id));
+            SlotOrder.update(batch, id, old, null);
             if (lost && old != null) {
                 want(batch, id);
             } else if (!lost && wanted.get() > 0 && rows.get(want) != null) {
@@ -311,6 +319,22 @@ final class ChunkIndex implements AutoCloseable {
     /** See {@link LocalChunks#ids}. */
     List<ChunkId> ids(int group, long fromMillis, long toMillis, ChunkId after, int maxIds) {
         return ids(CHUNK, group, fromMillis, group, toMillis, after, maxIds, true);
+    }
+
+    /** See {@link LocalChunks#slotDigest}. */
+    SlotDigest slotDigest(int slot, long beforeMillis) {
+        SlotDigest total;
+        IndexDatabase.Range newer;
+        synchronized (this) {
+            total = tallies.slotDigest(slot);
+            newer = slotOrder.since(slot, beforeMillis);
+        }
+        return total.minus(SlotOrder.digest(newer));
+    }
+
+    /** See {@link LocalChunks#slotIds}. */
+    List<ChunkId> slotIds(int slot, long fromMillis, ChunkId after) {
+        return slotOrder.ids(slot, fromMillis, after);
     }
 
     /** See {@link LocalChunks#damaged}. */

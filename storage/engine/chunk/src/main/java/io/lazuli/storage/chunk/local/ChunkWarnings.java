@@ -2,30 +2,35 @@ package io.lazuli.storage.chunk.local;
 
 import io.lazuli.kernel.NodeWarnings;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** Tells the operator which files of a node's chunks are damaged, for as long as that has consequences. Any thread. */
+/** Tells the operator what is wrong with one directory of chunks, for as long as that has consequences. Any thread. */
 final class ChunkWarnings {
 
     private static final String EXTENTS_CAUSE = "chunk-extents";
     private static final String INDEX_CAUSE = "chunk-index";
+    private static final String DISK_CAUSE = "chunk-syncs";
     private static final int MAX_NAMED_FILES = 3;
 
     private final NodeWarnings warnings;
     private final Path directory;
     private final Extents extents;
     private final ChunkIndex index;
+    private final SyncHealth health;
     /** The numbers of the extents that were found damaged since no chunk was wanted. */
     private final SortedSet<Integer> damagedExtents;
     /** Why the start made the index anew; null if it did not, or all chunks have been verified since. */
     private String rebuiltFor;
 
-    ChunkWarnings(NodeWarnings warnings, Path directory, Extents extents, Recovery.Recovered recovered) {
+    ChunkWarnings(NodeWarnings warnings, Path directory, Extents extents, Recovery.Recovered recovered, SyncHealth health) {
         this.warnings = warnings;
         this.directory = directory;
         this.extents = extents;
+        this.health = health;
         index = recovered.index();
         damagedExtents = new TreeSet<>(recovered.damagedExtents());
         rebuiltFor = recovered.indexDamage().orElse(null);
@@ -45,22 +50,46 @@ final class ChunkWarnings {
     /** Raises what holds now, and clears the rest. */
     synchronized void review() {
         if (index.wanted() > 0) {
-            warnings.raise(EXTENTS_CAUSE, "bytes of blobs in " + namedFiles() + " are damaged or lost; other nodes replace them"
+            raise(EXTENTS_CAUSE, "bytes of blobs in " + namedFiles() + " are damaged or lost; other nodes replace them"
                     + " if they have a copy; otherwise restore the blobs that cannot be read from a backup, or delete them");
         } else {
             damagedExtents.clear();
-            warnings.clear(EXTENTS_CAUSE);
+            clear(EXTENTS_CAUSE);
         }
         String ofIndex = "the chunk index in " + directory.resolve("index");
         if (index.damage().isPresent()) {
-            warnings.raise(INDEX_CAUSE, ofIndex + " is damaged (" + index.damage().orElseThrow()
+            raise(INDEX_CAUSE, ofIndex + " is damaged (" + index.damage().orElseThrow()
                     + "); its chunks do not count as copies; restart this node, which makes the index anew");
         } else if (rebuiltFor != null) {
-            warnings.raise(INDEX_CAUSE, ofIndex + " was damaged (" + rebuiltFor
+            raise(INDEX_CAUSE, ofIndex + " was damaged (" + rebuiltFor
                     + "); it has been made anew, and all chunks are being verified; look after this disk");
         } else {
-            warnings.clear(INDEX_CAUSE);
+            clear(INDEX_CAUSE);
         }
+        Optional<String> failure = health.failure();
+        if (failure.isPresent()) {
+            raise(DISK_CAUSE, "the disk of " + directory + " keeps failing (" + failure.orElseThrow()
+                    + "); it takes no bytes of blobs; check its mount and the system's log, or replace it");
+        } else if (health.isSlow()) {
+            raise(DISK_CAUSE, "the disk of " + directory + " is slow: its syncs take more than " + SyncHealth.SLOW_MILLIS
+                    + " ms; uploads that need it wait; stop other programs that use it, or replace it");
+        } else {
+            clear(DISK_CAUSE);
+        }
+    }
+
+    /** The directory is no longer in use. */
+    synchronized void clearAll() {
+        List.of(EXTENTS_CAUSE, INDEX_CAUSE, DISK_CAUSE).forEach(this::clear);
+    }
+
+    /** A node's disks share its warnings, so each cause includes the directory. */
+    private void raise(String cause, String text) {
+        warnings.raise(cause + " " + directory, text);
+    }
+
+    private void clear(String cause) {
+        warnings.clear(cause + " " + directory);
     }
 
     private String namedFiles() {

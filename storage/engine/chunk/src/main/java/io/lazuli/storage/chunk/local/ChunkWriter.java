@@ -1,5 +1,6 @@
 package io.lazuli.storage.chunk.local;
 
+import io.lazuli.kernel.Clock;
 import io.lazuli.storage.chunk.ChunkId;
 import io.lazuli.storage.chunk.local.WriteLane.Job;
 import java.io.IOException;
@@ -29,9 +30,16 @@ final class ChunkWriter implements AutoCloseable {
     });
 
     /** @param toContinue extents that are to be continued at their sizes, at most one for each lane */
-    ChunkWriter(Extents extents, ChunkIndex index, DiskSpace space, LocalSettings settings, List<Extent> toContinue) throws IOException {
-        for (int i = 0; i < settings.writeLanes(); i++) {
-            lanes.add(new WriteLane(i + 1, extents, index, space, settings, answers, i < toContinue.size() ? toContinue.get(i) : null));
+    ChunkWriter(Extents extents, ChunkIndex index, DiskSpace space, SyncHealth health, Clock clock, LocalSettings settings,
+            List<Extent> toContinue) throws IOException {
+        try {
+            for (int i = 0; i < settings.writeLanes(); i++) {
+                Extent continued = i < toContinue.size() ? toContinue.get(i) : null;
+                lanes.add(new WriteLane(i + 1, extents, index, space, health, clock, settings, answers, continued));
+            }
+        } catch (IOException e) {
+            lanes.forEach(WriteLane::closeChannel);
+            throw e;
         }
     }
 

@@ -48,6 +48,12 @@ final class Compactor {
         }
     }
 
+    /** Returns the garbage in the extents that may be compacted. */
+    long garbageBytes() {
+        return extents.list().stream().filter(extent -> !extent.isUnread() && !index.tallies().hasDamaged(extent.number))
+                .mapToLong(extent -> Math.max(0, extent.sizeBytes() - index.tallies().liveBytes(extent.number))).sum();
+    }
+
     private boolean worthIt(Extent extent) {
         long live = index.tallies().liveBytes(extent.number);
         return !index.tallies().hasDamaged(extent.number) && (live == 0 || (extent.sizeBytes() - live) * 100 >= extent.sizeBytes() * garbagePercent);

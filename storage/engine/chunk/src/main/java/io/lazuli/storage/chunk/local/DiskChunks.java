@@ -13,10 +13,10 @@ import io.lazuli.storage.chunk.LocalStatus;
 import io.lazuli.storage.chunk.NamedRuns;
 import io.lazuli.storage.chunk.ScrubReport;
 import io.lazuli.storage.chunk.SlotDigest;
-import io.lazuli.storage.chunk.Slots;
 import io.lazuli.storage.model.ChunkRun;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
+import io.lazuli.storage.store.disk.DiskHealth;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -25,10 +25,9 @@ import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeSet;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -47,6 +46,7 @@ import org.slf4j.LoggerFactory;
  * lock       held while it is open
  * extents/   append-only files of records ({@link RecordFormat}); the truth
  * index/     a RocksDB that finds them ({@link ChunkIndex}); can be made anew from the extents
+ * disk-probe is written to measure a disk that gets no chunks
  * </pre>
  *
  * <p>A few threads write, a few read, and three look after what is there: space and files, compaction, scrubbing. A
@@ -64,6 +64,10 @@ public final class DiskChunks implements LocalChunks {
     /** What a drop found to be garbage stays garbage: nothing so old is ever named again. */
     private record Garbage(NamedRuns named, long begunBeforeMillis) {}
 
+    private final Path directory;
+    private final String fileSystem;
+    private final Clock clock;
+    private final SyncHealth health = new SyncHealth();
     private final FileChannel lock;
     private final Extents extents;
     private final ChunkIndex index;
@@ -96,19 +100,31 @@ public final class DiskChunks implements LocalChunks {
     }
 
     DiskChunks(Path directory, LocalSettings settings, Clock clock, DataDisk disk, NodeWarnings nodeWarnings) throws IOException {
+        this.directory = directory;
+        this.clock = clock;
         lock = lock(directory);
-        extents = Extents.open(directory.resolve("extents"));
-        Recovery.Recovered recovered = Recovery.run(directory.resolve("index"), extents, settings);
-        index = recovered.index();
-        space = new DiskSpace(disk, settings.reserveBytes());
-        warnings = new ChunkWarnings(nodeWarnings, directory, extents, recovered);
+        Recovery.Recovered recovered = null;
+        try {
+            fileSystem = FileSystemIdentity.of(directory);
+            extents = Extents.open(directory.resolve("extents"));
+            recovered = Recovery.run(directory.resolve("index"), extents, settings);
+            index = recovered.index();
+            space = new DiskSpace(disk, settings.reserveBytes());
+            warnings = new ChunkWarnings(nodeWarnings, directory, extents, recovered, health);
+            faults = new Faults(index, warnings);
+            faults.lostBefore(recovered.lostChunks());
+            reader = new ChunkReader(index, extents, faults, settings);
+            scrubber = new Scrubber(index, reader, clock, settings, new Pace(settings.scrubBytesPerSecond(), closing));
+            writer = new ChunkWriter(extents, index, space, health, clock, settings, recovered.toContinue());
+            compactor = new Compactor(extents, index, reader, writer, settings, new Pace(settings.compactBytesPerSecond(), closing));
+        } catch (IOException | RuntimeException | Error e) {
+            if (recovered != null) {
+                recovered.index().close();
+            }
+            unlock();
+            throw e;
+        }
         warnings.review();
-        faults = new Faults(index, warnings);
-        faults.lostBefore(recovered.lostChunks());
-        writer = new ChunkWriter(extents, index, space, settings, recovered.toContinue());
-        reader = new ChunkReader(index, extents, faults, settings);
-        compactor = new Compactor(extents, index, reader, writer, settings, new Pace(settings.compactBytesPerSecond(), closing));
-        scrubber = new Scrubber(index, reader, clock, settings, new Pace(settings.scrubBytesPerSecond(), closing));
         AtomicInteger number = new AtomicInteger();
         care = new ScheduledThreadPoolExecutor(CARE_THREADS, task -> {
             Thread thread = new Thread(task, "lazuli-chunk-care-" + number.incrementAndGet());
@@ -134,50 +150,47 @@ public final class DiskChunks implements LocalChunks {
 
     @Override
     public CompletionStage<Boolean> holds(ChunkId id) {
-        return reader.ask(() -> {
-            IndexEntry entry = index.get(id);
-            return entry != null && !entry.damaged();
-        });
+        return reader.ask(() -> isHeld(id));
     }
 
     @Override
     public CompletionStage<List<ChunkId>> heldAmong(List<ChunkId> ids) {
-        return reader.ask(() -> ids.stream().filter(id -> index.get(id) instanceof IndexEntry entry && !entry.damaged()).toList());
+        return reader.ask(() -> ids.stream().filter(this::isHeld).toList());
+    }
+
+    private boolean isHeld(ChunkId id) {
+        return index.damage().isEmpty() && index.get(id) instanceof IndexEntry entry && !entry.damaged();
     }
 
     @Override
     public Map<Integer, SlotDigest> slotDigests() {
-        return slotDigests(Long.MAX_VALUE);
-    }
-
-    private Map<Integer, SlotDigest> slotDigests(long beforeMillis) {
-        Map<Integer, SlotDigest> digests = new HashMap<>();
-        index.scan(null, (id, entry) -> {
-            if (!entry.damaged() && id.createdMillis() < beforeMillis) {
-                digests.merge(Slots.of(id), SlotDigest.of(id, entry.lengthBytes()), SlotDigest::plus);
-            }
-            return true;
-        });
-        return digests;
+        return index.damage().isPresent() ? Map.of() : index.tallies().slotDigests();
     }
 
     @Override
     public CompletionStage<SlotDigest> slotDigest(int slot, long beforeMillis) {
-        return reader.ask(() -> slotDigests(beforeMillis).getOrDefault(slot, SlotDigest.EMPTY));
+        return reader.ask(() -> index.damage().isPresent() ? SlotDigest.EMPTY : index.slotDigest(slot, beforeMillis));
     }
 
     @Override
     public CompletionStage<List<ChunkId>> slotIds(int slot, long fromMillis, ChunkId after) {
-        return reader.ask(() -> {
-            TreeSet<ChunkId> ids = new TreeSet<>(Slots.ORDER);
-            index.scan(null, (id, entry) -> entry.damaged() || Slots.of(id) != slot || id.createdMillis() < fromMillis || ids.add(id));
-            return (after == null ? ids : ids.tailSet(after, false)).stream().limit(MAX_PAGE_IDS).toList();
-        });
+        return reader.ask(() -> index.damage().isPresent() ? List.of() : index.slotIds(slot, fromMillis, after));
     }
 
     @Override
     public List<DiskStatus> disks() {
-        return List.of(new DiskStatus("", DiskStatus.State.IN_USE, "", "", space.freeBytes(), 0, index.tallies().chunkBytes(), 0));
+        String path = directory.toString();
+        Optional<String> failure = failure();
+        if (failure.isPresent()) {
+            return List.of(new DiskStatus(path, DiskStatus.State.OFFLINE, failure.orElseThrow(), fileSystem, 0, 0, 0, 0));
+        }
+        String problem = health.isSlow() ? "slow: syncs take more than " + SyncHealth.SLOW_MILLIS + " ms" : "";
+        return List.of(new DiskStatus(path, DiskStatus.State.IN_USE, problem, fileSystem, space.freeBytes(), space.reserveBytes(),
+                index.tallies().recordBytes(), compactor.garbageBytes()));
+    }
+
+    private Optional<String> failure() {
+        return index.damage().map(damage -> "its index is damaged").or(() -> health.failure().map(why -> "disk failing: " + why));
     }
 
     @Override
@@ -246,7 +259,7 @@ public final class DiskChunks implements LocalChunks {
         ScrubReport scrub = new ScrubReport(
                 place.passBeganMillis(), place.passChunks(), place.lastPassEndedMillis(), scrubber.verifiedChunks(), scrubber.verifiedBytes(),
                 faults.damaged(), faults.lost(), writer.repaired(), index.wanted());
-        String notWritable = index.damage().isPresent() ? "its index is damaged" : space.notWritable();
+        String notWritable = failure().orElseGet(space::notWritable);
         return new LocalStatus(
                 notWritable, index.tallies().chunkBytes(), index.tallies().chunksByGroup(), files.size(),
                 files.stream().mapToLong(Extent::sizeBytes).sum(), space.freeBytes(), writer.appends(), writer.forces(), scrub);
@@ -266,11 +279,19 @@ public final class DiskChunks implements LocalChunks {
         }
         writer.close();
         reader.close();
-        if (index.damage().isEmpty()) {
-            index.flush(true);
+        try {
+            if (index.damage().isEmpty()) {
+                index.flush(true);
+            }
+        } finally {
+            index.close();
+            extents.close();
+            warnings.clearAll();
+            unlock();
         }
-        index.close();
-        extents.close();
+    }
+
+    private void unlock() {
         try {
             lock.close();
         } catch (IOException e) {
@@ -280,12 +301,27 @@ public final class DiskChunks implements LocalChunks {
 
     /** Looks at free space, for files that have vanished, and whether the warnings still hold. */
     void lookAround() throws IOException {
-        warnings.review();
         space.ask();
-        for (Extent vanished : extents.missing()) {
-            writer.leave(vanished).join();
-            extents.delete(vanished);
-            faults.lost(vanished);
+        try {
+            for (Extent vanished : extents.missing()) {
+                writer.leave(vanished).join();
+                extents.delete(vanished);
+                faults.lost(vanished);
+            }
+            while (health.needsProbe()) {
+                long beganNanos = clock.nanos();
+                DiskHealth.fileIn(directory).write();
+                health.probed(clock.nanos() - beganNanos);
+            }
+        } catch (IOException e) {
+            if (!space.meansFull(e)) {
+                health.failed(e, clock.nanos());
+                throw e;
+            }
+            LOG.debug("the full disk of {} cannot be probed: {}", directory, e.toString());
+        } finally {
+            health.poll(clock.nanos());
+            warnings.review();
         }
     }
 

@@ -43,6 +43,10 @@ final class DiskSpace {
         return !full.isEmpty();
     }
 
+    long reserveBytes() {
+        return reserveBytes;
+    }
+
     long freeBytes() {
         return Math.max(0, freeBytes - writtenBytes.get());
     }
@@ -77,12 +81,17 @@ final class DiskSpace {
     /** A write has failed; until {@link #ask} finds room no further one is begun. */
     void failed(IOException e) {
         String message = String.valueOf(e.getMessage());
-        // Only its English text tells that a user's quota is used up. In other languages that disk counts as failing.
-        if (SystemErrors.isNoSpace(e) || isBelowReserve() || message.contains("quota exceeded")) {
+        if (meansFull(e)) {
             full = "disk full: " + message;
         } else {
             failure = "disk failing: " + message;
         }
+    }
+
+    /** Whether a write has failed for lack of room. */
+    boolean meansFull(IOException e) {
+        // Only its English text tells that a user's quota is used up. In other languages that disk counts as failing.
+        return SystemErrors.isNoSpace(e) || isBelowReserve() || String.valueOf(e.getMessage()).contains("quota exceeded");
     }
 
     private boolean isBelowReserve() {

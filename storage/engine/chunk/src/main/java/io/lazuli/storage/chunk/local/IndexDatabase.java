@@ -107,16 +107,48 @@ final class IndexDatabase implements AutoCloseable {
 
     /** Rows with {@code from <= key < to}, in order, as of one moment. */
     void scan(byte[] from, byte[] to, RowReader reader) {
-        try (Slice upper = new Slice(to);
-                ReadOptions reads = new ReadOptions().setIterateUpperBound(upper);
-                RocksIterator rows = rocks.newIterator(reads)) {
-            rows.seek(from);
-            while (rows.isValid() && reader.row(rows.key(), rows.value())) {
-                rows.next();
+        try (Range range = range(from, to)) {
+            range.scan(reader);
+        }
+    }
+
+    /** Fixes the rows with {@code from <= key < to} as they are now, without reading them. */
+    Range range(byte[] from, byte[] to) {
+        return new Range(from, to);
+    }
+
+    /** Rows as of the moment of its creation. For one thread. */
+    final class Range implements AutoCloseable {
+
+        private final byte[] from;
+        private final Slice upper;
+        private final ReadOptions reads;
+        private final RocksIterator rows;
+
+        private Range(byte[] from, byte[] to) {
+            this.from = from;
+            upper = new Slice(to);
+            reads = new ReadOptions().setIterateUpperBound(upper);
+            rows = rocks.newIterator(reads);
+        }
+
+        void scan(RowReader reader) {
+            try {
+                rows.seek(from);
+                while (rows.isValid() && reader.row(rows.key(), rows.value())) {
+                    rows.next();
+                }
+                rows.status();
+            } catch (RocksDBException e) {
+                throw failed(e);
             }
-            rows.status();
-        } catch (RocksDBException e) {
-            throw failed(e);
+        }
+
+        @Override
+        public void close() {
+            rows.close();
+            reads.close();
+            upper.close();
         }
     }
 

@@ -109,6 +109,11 @@ final class Recovery {
             }
             LOG.warn("the chunk index in {} cannot be read: making it anew from {} extents", directory, extents.list().size(), e);
             return Optional.of(String.valueOf((e.getCause() == null ? e : e.getCause()).getMessage()));
+        } catch (RuntimeException e) {
+            if (rows != null) {
+                rows.close();
+            }
+            throw e;
         }
     }
 
@@ -121,8 +126,13 @@ final class Recovery {
         } catch (RocksDBException e) {
             throw new IOException("cannot make an index in " + directory, e);
         }
-        replay(Collections.emptySortedMap(), true, settings);
-        index.flush(true);
+        try {
+            replay(Collections.emptySortedMap(), true, settings);
+            index.flush(true);
+        } catch (RuntimeException e) {
+            index.close();
+            throw new IOException("cannot make an index in " + directory, e);
+        }
     }
 
     /** Then the index may be whole, and there would be no room for a new one. */

@@ -4,6 +4,8 @@ import static io.lazuli.storage.chunk.Slots.mix;
 
 import io.lazuli.storage.chunk.BucketDigest;
 import io.lazuli.storage.chunk.ChunkId;
+import io.lazuli.storage.chunk.SlotDigest;
+import io.lazuli.storage.chunk.Slots;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -18,7 +20,9 @@ final class Tallies {
 
     private final Map<Integer, Extent> extents = new HashMap<>();
     private final Map<Integer, Group> groups = new HashMap<>();
+    private final Map<Integer, SlotDigest> slots = new HashMap<>();
     private long chunkBytes;
+    private long recordBytes;
 
     private static final class Extent {
 
@@ -61,6 +65,19 @@ final class Tallies {
         return chunkBytes;
     }
 
+    /** As {@link #chunkBytes}, with headers and padding. */
+    synchronized long recordBytes() {
+        return recordBytes;
+    }
+
+    synchronized SlotDigest slotDigest(int slot) {
+        return slots.getOrDefault(slot, SlotDigest.EMPTY);
+    }
+
+    synchronized Map<Integer, SlotDigest> slotDigests() {
+        return new HashMap<>(slots);
+    }
+
     synchronized Map<Integer, Long> chunksByGroup() {
         Map<Integer, Long> chunks = new TreeMap<>();
         groups.forEach((group, tally) -> chunks.put(group, tally.chunks));
@@ -88,9 +105,13 @@ final class Tallies {
             extents.remove(entry.extent());
         }
         chunkBytes += (long) sign * entry.lengthBytes();
+        recordBytes += (long) sign * entry.recordBytes();
         Group group = groups.computeIfAbsent(id.group(), number -> new Group());
         group.chunks += sign;
         if (!entry.damaged()) {
+            SlotDigest chunk = SlotDigest.of(id, entry.lengthBytes());
+            slots.merge(Slots.of(id), sign > 0 ? chunk : SlotDigest.EMPTY.minus(chunk),
+                    (sum, change) -> sum.chunks() + change.chunks() == 0 ? null : sum.plus(change));
             long from = id.createdMillis() - id.createdMillis() % BucketDigest.BUCKET_MILLIS;
             Bucket bucket = group.buckets.computeIfAbsent(from, time -> new Bucket());
             bucket.chunks += sign;

@@ -1,5 +1,6 @@
 package io.lazuli.storage.chunk.local;
 
+import io.lazuli.kernel.Clock;
 import io.lazuli.storage.chunk.ChunkDamagedException;
 import io.lazuli.storage.chunk.ChunkId;
 import io.lazuli.storage.chunk.Slices;
@@ -43,6 +44,8 @@ final class WriteLane {
     private final Extents extents;
     private final ChunkIndex index;
     private final DiskSpace space;
+    private final SyncHealth health;
+    private final Clock clock;
     private final LocalSettings settings;
     private final Executor answers;
     private final ByteBuffer headers = ByteBuffer.allocateDirect(MAX_BATCH * RecordFormat.MAX_HEADER_BYTES);
@@ -69,11 +72,13 @@ final class WriteLane {
      * @param answers runs what follows an answer, so that the disk need not wait for it
      * @param extent to be continued at its size; may be null
      */
-    WriteLane(int number, Extents extents, ChunkIndex index, DiskSpace space, LocalSettings settings, Executor answers, Extent extent)
-            throws IOException {
+    WriteLane(int number, Extents extents, ChunkIndex index, DiskSpace space, SyncHealth health, Clock clock,
+            LocalSettings settings, Executor answers, Extent extent) throws IOException {
         this.extents = extents;
         this.index = index;
         this.space = space;
+        this.health = health;
+        this.clock = clock;
         this.settings = settings;
         this.answers = answers;
         if (extent != null) {
@@ -147,12 +152,16 @@ final class WriteLane {
             } catch (IOException e) {
                 LOG.error("cannot write chunks to {}", extent == null ? "a new extent" : extent.path, e);
                 space.failed(e);
+                if (!space.isFull()) {
+                    health.failed(e, clock.nanos());
+                }
                 abandonExtent();
                 StorageException failure = new StorageException(refusal());
                 replies.clear();
                 batch.forEach(job -> replies.add(() -> job.result().completeExceptionally(failure)));
             } catch (Throwable e) {
                 LOG.error("cannot enter chunks in the index", e);
+                health.failed(e, clock.nanos());
                 abandonExtent();
                 replies.clear();
                 batch.forEach(job -> replies.add(() -> job.result().completeExceptionally(new StorageException(StorageErrorCode.INTERNAL_ERROR))));
@@ -275,12 +284,16 @@ final class WriteLane {
             }
         }
         unwritten.clear();
+        long beganNanos = clock.nanos();
         channel.force(false);
+        long tookNanos = clock.nanos() - beganNanos;
+        long syncedBytes = writtenBytes - extent.sizeBytes();
         forces.incrementAndGet();
-        space.written(writtenBytes - extent.sizeBytes());
+        space.written(syncedBytes);
         extent.size(writtenBytes);
         index.synced(unsynced);
         repaired.addAndGet(index.put(unsynced, new ChunkIndex.Place(extent.number, writtenBytes)));
+        health.synced(syncedBytes, tookNanos);
         appends.addAndGet(unsynced.size());
         unsynced.clear();
     }
@@ -315,7 +328,8 @@ final class WriteLane {
         closeChannel();
     }
 
-    private void closeChannel() {
+    /** Other threads may call this only on a lane that was never started. */
+    void closeChannel() {
         if (extent == null) {
             return;
         }

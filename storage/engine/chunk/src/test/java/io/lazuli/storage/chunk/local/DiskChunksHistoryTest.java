@@ -16,6 +16,7 @@ import io.lazuli.storage.chunk.ChunkId;
 import io.lazuli.storage.chunk.ChunkMissingException;
 import io.lazuli.storage.chunk.NamedRuns;
 import io.lazuli.storage.chunk.Slices;
+import io.lazuli.storage.chunk.SlotDigest;
 import io.lazuli.storage.model.ChunkRun;
 import io.lazuli.testsupport.TestSeed;
 import java.io.IOException;
@@ -243,6 +244,12 @@ class DiskChunksHistoryTest {
             long digested = chunks.digests(group).stream().mapToLong(BucketDigest::chunks).sum();
             assertEquals(await(chunks.ids(group, 0, Long.MAX_VALUE, null, 4096)).size(), digested);
         }
+        List<ChunkId> bySlot = new ArrayList<>();
+        for (int slot : chunks.slotDigests().keySet()) {
+            bySlot.addAll(await(chunks.slotIds(slot, 3, null)));
+            assertEquals(SlotDigest.EMPTY, await(chunks.slotDigest(slot, 0)));
+        }
+        assertEquals(listed, Set.copyOf(bySlot));
         assertTrue(listed.containsAll(held.keySet()));
         listed.removeAll(held.keySet());
         listed.removeAll(dropped);
