@@ -82,7 +82,7 @@ public final class CloudCapacity {
     }
 
     /**
-     * Returns the bytes of room that the other nodes lack to take over this one's chunks, or 0 if they suffice. The node may be dead.
+     * Returns the bytes of room that the others lack to take over the node's chunks, or 0 if they suffice. It may be dead.
      *
      * @param fewerCopies whether one copy on each remaining node is enough where there are more copies now
      */
@@ -95,7 +95,7 @@ public final class CloudCapacity {
             // The others are holders of all slots already, and need only what they have not fetched yet.
             copies = others.size();
             takeOverBytes = Math.min(takeOverBytes,
-                    others.stream().filter(statuses::containsKey).map(statuses::get).mapToLong(CloudCapacity::incomingBytes).sum());
+                    others.stream().filter(statuses::containsKey).mapToLong(other -> incomingBytes(statuses.get(other))).sum());
         }
         return Math.clamp(copies * contentBytes - layoutOf(others).storableBytes(contentBytes), 0, takeOverBytes);
     }

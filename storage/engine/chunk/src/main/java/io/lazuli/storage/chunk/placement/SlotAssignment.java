@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
 import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 
 /**
  * The working state of the {@link SlotPlanner}, which moves copies of slots until nodes have their {@link SlotQuotas}. A node is
@@ -89,15 +91,19 @@ final class SlotAssignment {
                 assign(copy, receiver == NONE ? emptiestReceiver(copy) : receiver);
             }
         }
-        evenOut(true);
+        evenOut(Arrays.stream(shuffledCopies).filter(copy -> holderOf[copy] != NONE && moving[copy]).toArray());
         return this;
     }
 
-    /** Brings all nodes to their quotas, unless all are within the tolerance. */
-    SlotAssignment rebalance() {
+    /**
+     * Brings all nodes to their quotas, unless all are within the tolerance.
+     *
+     * @param before the holders of the previous table
+     */
+    SlotAssignment rebalance(List<List<NodeId>> before) {
         for (int node = 0; node < nodes.size(); node++) {
             if (Math.abs(surplus[node]) * 100 > quota[node] * TOLERANCE_PERCENT) {
-                evenOut(false);
+                evenOut(repairsLast(before));
                 break;
             }
         }
@@ -121,10 +127,22 @@ final class SlotAssignment {
         return holders;
     }
 
+    /** Returns the copies of slots that need no repair, then those that a repair makes, and last its sources. */
+    private int[] repairsLast(List<List<NodeId>> before) {
+        boolean[] kept = new boolean[holderOf.length];
+        boolean[] repaired = new boolean[Slots.COUNT];
+        int[] held = Arrays.stream(shuffledCopies).filter(copy -> holderOf[copy] != NONE).toArray();
+        for (int copy : held) {
+            kept[copy] = before.get(copy / COPIES).contains(nodes.get(holderOf[copy]));
+            repaired[copy / COPIES] |= !kept[copy];
+        }
+        return Stream.<IntPredicate>of(
+                        copy -> !repaired[copy / COPIES], copy -> !kept[copy], copy -> repaired[copy / COPIES] && kept[copy])
+                .flatMapToInt(kind -> Arrays.stream(held).filter(kind)).toArray();
+    }
+
     /** Makes the cheapest moves first: back from nodes that have not fetched yet, to nodes that have the chunks, and to any. */
-    private void evenOut(boolean onlyMoving) {
-        int[] movable = Arrays.stream(shuffledCopies).filter(copy -> holderOf[copy] != NONE && (moving[copy] || !onlyMoving))
-                .toArray();
+    private void evenOut(int[] movable) {
         for (int copy : movable) {
             if (!stores[holderOf[copy]][copy / COPIES]) {
                 moveIfSurplus(copy, true);

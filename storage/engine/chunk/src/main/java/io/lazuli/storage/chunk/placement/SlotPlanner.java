@@ -45,7 +45,7 @@ public final class SlotPlanner {
                 && SlotQuotas.copiesPerDomain(established) == SlotQuotas.copiesPerDomain(candidates)
                 && anyIsLost(slotCounts.keySet(), sorted);
         List<List<NodeId>> start = repairFirst ? new SlotAssignment(holders, established, stored).fillGaps().holders() : holders;
-        List<List<NodeId>> assigned = new SlotAssignment(start, candidates, stored).fillGaps().rebalance().holders();
+        List<List<NodeId>> assigned = new SlotAssignment(start, candidates, stored).fillGaps().rebalance(holders).holders();
 
         List<SlotMember> retainable = sorted.stream()
                 .filter(member -> !member.isActive() && (member.state() != State.DISPENSABLE || candidates.isEmpty()))
