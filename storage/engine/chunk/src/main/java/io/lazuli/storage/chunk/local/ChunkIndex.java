@@ -54,9 +54,17 @@ final class ChunkIndex implements AutoCloseable {
     private final SlotOrder slotOrder;
     private final Tallies tallies = new Tallies();
     private final AtomicLong wanted = new AtomicLong();
+    private final AtomicLong removals = new AtomicLong();
 
     /** All records of the extent before the offset are in the index. */
-    record Place(int extent, long offset) {}
+    record Place(int extent, long offset) {
+
+        /**
+         * The offset for an extent that compaction truncates. A start neither reads it again nor appends to it, also in earlier
+         * releases. So no offset ever names two records.
+         */
+        static final long TRUNCATED = Long.MAX_VALUE;
+    }
 
     /** A new place for a chunk; counts only if it lies, undamaged, at {@code from}, unless that is null. */
     record Put(ChunkId id, IndexEntry entry, IndexEntry from) {}
@@ -144,6 +152,11 @@ final class ChunkIndex implements AutoCloseable {
     /** Damaged and lost chunks that have not come again. */
     long wanted() {
         return wanted.get();
+    }
+
+    /** Counts the entries that were removed since the start. */
+    long removals() {
+        return removals.get();
     }
 
     /** Null if the chunk is not held. */
@@ -250,6 +263,7 @@ final class ChunkIndex implements AutoCloseable {
         }
         if (old != null) {
             tallies.remove(id, old);
+            removals.incrementAndGet();
         }
         return old;
     }

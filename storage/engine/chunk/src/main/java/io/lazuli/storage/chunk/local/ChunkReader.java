@@ -99,21 +99,32 @@ final class ChunkReader implements AutoCloseable {
     IndexEntry fill(ChunkId id, IndexEntry known, int from, ByteBuffer into) {
         IndexEntry entry = known;
         for (int lookups = 0; lookups < MAX_LOOKUPS && entry != null; lookups++) {
+            String fault = null;
+            boolean unreadable = false;
             try {
                 FileChannel channel = extents.acquire(entry.extent());
                 if (channel != null) {
                     try {
-                        fill(id, entry, channel, from, into);
+                        Extent.read(channel, into.duplicate(), entry.position(from));
                     } finally {
                         extents.release(entry.extent());
                     }
-                    return entry;
+                    if (Slices.match(into, entry.checksums(), from / Slices.BYTES)) {
+                        return entry;
+                    }
+                    fault = "a checksum of its slices from " + from + " on is wrong";
                 }
             } catch (IOException e) {
-                faults.damaged(id, entry, e.toString());
-                throw new ChunkDamagedException(id, "on disk: it cannot be read");
+                fault = e.toString();
+                unreadable = true;
             }
-            entry = index.get(id);
+            // Compaction truncates only what the index no longer names, so a fault at another place is no damage.
+            IndexEntry now = index.get(id);
+            if (fault != null && now != null && now.liesAt(entry)) {
+                faults.damaged(id, entry, fault);
+                throw new ChunkDamagedException(id, unreadable ? "on disk: it cannot be read" : "on disk");
+            }
+            entry = now;
         }
         throw new ChunkMissingException(id);
     }
@@ -142,16 +153,6 @@ final class ChunkReader implements AutoCloseable {
         RecordFormat.Header header = RecordFormat.decodeHeader(scratch.flip(), extent.salt);
         if (header == null || !header.id().equals(id) || !Arrays.equals(header.checksums(), entry.checksums())) {
             faults.damaged(id, entry, "its header is not good");
-        }
-    }
-
-    private void fill(ChunkId id, IndexEntry entry, FileChannel channel, int from, ByteBuffer into) throws IOException {
-        int begin = into.position();
-        Extent.read(channel, into, entry.position(from));
-        into.position(begin);
-        if (!Slices.match(into, entry.checksums(), from / Slices.BYTES)) {
-            faults.damaged(id, entry, "a checksum of its slices from " + from + " on is wrong");
-            throw new ChunkDamagedException(id, "on disk");
         }
     }
 

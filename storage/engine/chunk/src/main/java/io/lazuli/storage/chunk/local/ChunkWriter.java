@@ -57,9 +57,9 @@ final class ChunkWriter implements AutoCloseable {
         return lane(id).submit(new Job(id, from.checksums(), bytes.duplicate(), from, new CompletableFuture<>()));
     }
 
-    /** Goes on in another extent, because the file of this one has vanished. */
-    CompletableFuture<Void> leave(Extent vanished) {
-        IndexEntry nowhere = new IndexEntry(vanished.number, 0, 0, null, false);
+    /** Goes on in another extent, because this one is to be compacted or its file has vanished. */
+    CompletableFuture<Void> leave(Extent left) {
+        IndexEntry nowhere = new IndexEntry(left.number, 0, 0, null, false);
         return CompletableFuture.allOf(lanes.stream()
                 .map(lane -> lane.submit(new Job(null, null, ByteBuffer.allocate(0), nowhere, new CompletableFuture<>())))
                 .toArray(CompletableFuture[]::new));

@@ -1,109 +1,145 @@
 package io.lazuli.storage.chunk.local;
 
-import io.lazuli.storage.chunk.ChunkDamagedException;
-import io.lazuli.storage.chunk.ChunkMissingException;
-import io.lazuli.storage.model.ChunkRun;
+import io.lazuli.kernel.Clock;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.util.concurrent.CompletionException;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
- * Gives room back: what an extent with much garbage still holds is appended again as any chunk is, and when all of it is on disk elsewhere
- * the file is deleted. A crash in between leaves chunks twice, of which the later copy counts. The index is flushed before a file goes, so
- * that a crash brings back no entries of dropped chunks without their bytes, which would look like a loss. An extent with damaged chunks is left alone: the
- * repair makes them garbage, and without one their good slices are still worth something; so is one that could not be read when the node started:
- * the next start may read it. Runs on one thread at a time.
+ * Gives room back: hands the extents that {@link CompactionPolicy} finds worth it to the {@link ExtentShrinker}, the best first.
+ * An extent with damaged chunks is left alone: the repair makes them garbage, and without one their good slices are still worth
+ * something; so is one that could not be read when the node started: the next start may read it. Runs on one thread at a time.
  */
 final class Compactor {
 
-    private static final Logger LOG = LoggerFactory.getLogger(Compactor.class);
+    /** Drops count as going on for so long after the last one. */
+    private static final long DROPPING_NANOS = TimeUnit.SECONDS.toNanos(10);
+    /** An extent whose compaction has failed is passed over for so long. */
+    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
+    /** Some file systems report freed space only after a moment. */
+    private static final long FREEING_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private record Usage(Extent extent, long sizeBytes, long garbageBytes) {
+
+        double garbagePercent() {
+            return sizeBytes == 0 ? 100 : 100.0 * garbageBytes / sizeBytes;
+        }
+    }
 
     private final Extents extents;
     private final ChunkIndex index;
-    private final ChunkReader reader;
     private final ChunkWriter writer;
-    private final int garbagePercent;
+    private final DiskSpace space;
+    private final Clock clock;
+    private final CompactionPolicy policy;
     private final Pace pace;
-    private final ByteBuffer chunk = ByteBuffer.allocateDirect(ChunkRun.CHUNK_BYTES);
+    private final ExtentShrinker shrinker;
+    private final Map<Extent, Long> failedAtNanos = new HashMap<>();
+    private boolean lastFailed;
+    private long droppedAtNanos;
+    private long freedAtNanos;
+    private long seenRefusals;
+    private volatile long seenRemovals;
+    private volatile boolean roomComing;
 
-    Compactor(Extents extents, ChunkIndex index, ChunkReader reader, ChunkWriter writer, LocalSettings settings, Pace pace) {
+    Compactor(Extents extents, ChunkIndex index, ChunkReader reader, ChunkWriter writer, DiskSpace space, Clock clock,
+            CompactionPolicy policy, Pace pace) {
         this.extents = extents;
         this.index = index;
-        this.reader = reader;
         this.writer = writer;
-        garbagePercent = settings.compactGarbagePercent();
+        this.space = space;
+        this.clock = clock;
+        this.policy = policy;
         this.pace = pace;
+        shrinker = new ExtentShrinker(extents, index, reader, writer, space, policy, pace);
+        droppedAtNanos = clock.nanos() - DROPPING_NANOS;
+        freedAtNanos = clock.nanos() - FREEING_NANOS;
+        survey();
     }
 
     /** Compacts whatever is worth it. */
     void run() throws IOException {
-        for (Extent extent : extents.list()) {
-            // The last one's number must not be used again after a start, so it stays.
-            if (!extent.isOpen() && !extent.isUnread() && extent != extents.last() && worthIt(extent) && !compact(extent)) {
+        while (pace.worked(0)) {
+            space.ask();
+            List<Usage> chosen = choose(survey());
+            if (chosen.isEmpty() || !compactBest(chosen)) {
                 return;
             }
         }
     }
 
-    /** Returns the garbage in the extents that may be compacted. */
-    long garbageBytes() {
-        return extents.list().stream().filter(extent -> !extent.isUnread() && !index.tallies().hasDamaged(extent.number))
-                .mapToLong(extent -> Math.max(0, extent.sizeBytes() - index.tallies().liveBytes(extent.number))).sum();
+    /** Whether a write that finds the disk full should try again. Drops since the last survey count until the next. Any thread. */
+    boolean isRoomComing() {
+        return seenRemovals != index.removals() || roomComing;
     }
 
-    private boolean worthIt(Extent extent) {
-        long live = index.tallies().liveBytes(extent.number);
-        return !index.tallies().hasDamaged(extent.number) && (live == 0 || (extent.sizeBytes() - live) * 100 >= extent.sizeBytes() * garbagePercent);
+    /** Returns the garbage that a full disk would give back. Any thread. */
+    long garbageBytes() {
+        return compactable().mapToLong(Usage::garbageBytes).sum();
+    }
+
+    private Stream<Usage> compactable() {
+        Extent last = extents.last();
+        return extents.list().stream()
+                .filter(extent -> !extent.isUnread() && !index.tallies().hasDamaged(extent.number))
+                .map(extent -> {
+                    // The size is read first and grows last, so an append under way never looks like garbage.
+                    long sizeBytes = extent.sizeBytes();
+                    return new Usage(extent, sizeBytes, Math.max(0, sizeBytes - index.tallies().liveBytes(extent.number)));
+                })
+                .filter(usage -> usage.sizeBytes() > 0 || (!usage.extent().isOpen() && usage.extent() != last))
+                .filter(usage -> usage.garbagePercent() >= CompactionPolicy.MIN_GARBAGE_PERCENT);
+    }
+
+    /** Returns the extents that can be compacted now, and notes whether that would make room for a chunk. */
+    private List<Usage> survey() {
+        long nowNanos = clock.nanos();
+        long removals = index.removals();
+        if (removals != seenRemovals) {
+            droppedAtNanos = nowNanos;
+        }
+        failedAtNanos.values().removeIf(nanos -> nowNanos - nanos >= RETRY_NANOS);
+        List<Usage> usages = compactable().filter(usage -> !failedAtNanos.containsKey(usage.extent())).toList();
+        long garbageBytes = usages.stream().mapToLong(Usage::garbageBytes).sum();
+        long lackingBytes = space.reserveBytes() + ExtentShrinker.BATCH_BYTES - space.freeBytes();
+        boolean stalled = lastFailed && !failedAtNanos.isEmpty();
+        roomComing = !stalled && (garbageBytes >= Math.max(1, lackingBytes) || nowNanos - freedAtNanos < FREEING_NANOS);
+        seenRemovals = removals;
+        return usages;
+    }
+
+    private List<Usage> choose(List<Usage> usages) {
+        long refusals = space.refusals();
+        boolean refusing = refusals != seenRefusals;
+        seenRefusals = refusals;
+        if (refusing || policy.isShort(space.freeBytes(), index.tallies().recordBytes())) {
+            int percent = policy.shortPercent(space.freeBytes(), clock.nanos() - droppedAtNanos < DROPPING_NANOS, refusing);
+            return usages.stream().filter(usage -> usage.garbagePercent() >= percent).toList();
+        }
+        return usages.stream()
+                .filter(usage -> !usage.extent().isOpen() && usage.garbagePercent() >= policy.garbagePercent()).toList();
     }
 
     /** @return whether to go on */
-    private boolean compact(Extent extent) throws IOException {
-        long movedBytes = 0;
-        if (index.tallies().liveBytes(extent.number) > 0) {
-            FileChannel channel = extents.acquire(extent.number);
-            if (channel == null) {
-                return true;
-            }
-            try {
-                ExtentScan scan = new ExtentScan(channel, extent.salt, 0);
-                ExtentScan.Found found;
-                while ((found = scan.next()) != null) {
-                    int moved = move(extent, found);
-                    movedBytes += moved;
-                    if (!pace.worked(moved + RecordFormat.MAX_HEADER_BYTES)) {
-                        return false;
-                    }
-                }
-            } catch (ChunkDamagedException | ChunkMissingException e) {
-                LOG.info("{} stays: {}", extent.path, e.getMessage());
-                return true;
-            } catch (CompletionException e) {
-                LOG.info("{} stays for now", extent.path, e.getCause());
-                return false;
-            } finally {
-                extents.release(extent.number);
+    private boolean compactBest(List<Usage> chosen) throws IOException {
+        Usage best = chosen.stream().max(Comparator.comparingDouble(Usage::garbagePercent)).orElseThrow();
+        lastFailed = true;
+        try {
+            // All are closed first, so that no chunk moves into an extent that is compacted next.
+            chosen.stream().map(Usage::extent).filter(Extent::isOpen).forEach(open -> writer.leave(open).join());
+            lastFailed = !shrinker.shrink(best.extent()) && !index.tallies().hasDamaged(best.extent().number);
+        } finally {
+            if (lastFailed) {
+                failedAtNanos.put(best.extent(), clock.nanos());
+                roomComing = false;
+            } else if (best.garbageBytes() > 0) {
+                freedAtNanos = clock.nanos();
             }
         }
-        if (index.tallies().liveBytes(extent.number) == 0) {
-            index.flush(true);
-            extents.delete(extent);
-            index.forget(extent);
-            LOG.info("{} of {} bytes is deleted; {} bytes of it moved", extent.path, extent.sizeBytes(), movedBytes);
-        }
-        return true;
-    }
-
-    private int move(Extent extent, ExtentScan.Found found) {
-        IndexEntry entry = index.get(found.header().id());
-        if (entry == null || entry.extent() != extent.number || entry.offset() != found.offset()) {
-            return 0;
-        }
-        chunk.clear().limit(entry.lengthBytes());
-        IndexEntry read = reader.fill(found.header().id(), entry, 0, chunk);
-        writer.move(found.header().id(), read, chunk).join();
-        return entry.recordBytes();
+        return !lastFailed;
     }
 }

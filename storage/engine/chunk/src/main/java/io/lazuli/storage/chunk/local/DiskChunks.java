@@ -16,6 +16,7 @@ import io.lazuli.storage.chunk.SlotDigest;
 import io.lazuli.storage.model.ChunkRun;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
+import io.lazuli.storage.store.disk.DiskCapacity;
 import io.lazuli.storage.store.disk.DiskHealth;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -57,8 +58,10 @@ public final class DiskChunks implements LocalChunks {
     private static final Logger LOG = LoggerFactory.getLogger(DiskChunks.class);
     /** Care, compaction and scrubbing never wait for one another. */
     private static final int CARE_THREADS = 3;
-    /** How often it is asked whether a pass of the scrubber or a compaction is due. */
+    /** How often it is asked whether a pass of the scrubber is due. */
     private static final long DUE_MILLIS = 5_000;
+    /** Writers wait for this on a full disk. */
+    private static final long COMPACTION_DUE_MILLIS = 1_000;
     private static final long CLOSE_WAIT_MILLIS = 30_000;
 
     /** What a drop found to be garbage stays garbage: nothing so old is ever named again. */
@@ -114,9 +117,13 @@ public final class DiskChunks implements LocalChunks {
             faults = new Faults(index, warnings);
             faults.lostBefore(recovered.lostChunks());
             reader = new ChunkReader(index, extents, faults, settings);
-            scrubber = new Scrubber(index, reader, clock, settings, new Pace(settings.scrubBytesPerSecond(), closing));
+            scrubber = new Scrubber(index, reader, clock, settings, closing);
+            CompactionPolicy policy = new CompactionPolicy(settings.compactGarbagePercent(), space.reserveBytes(),
+                    new DiskCapacity(disk, settings.rowReserveBytes()).reserveBytes());
             writer = new ChunkWriter(extents, index, space, health, clock, settings, recovered.toContinue());
-            compactor = new Compactor(extents, index, reader, writer, settings, new Pace(settings.compactBytesPerSecond(), closing));
+            compactor = new Compactor(
+                    extents, index, reader, writer, space, clock, policy, new Pace(settings.compactBytesPerSecond(), closing));
+            space.expectRoom(compactor::isRoomComing);
         } catch (IOException | RuntimeException | Error e) {
             if (recovered != null) {
                 recovered.index().close();
@@ -259,7 +266,7 @@ public final class DiskChunks implements LocalChunks {
         ScrubReport scrub = new ScrubReport(
                 place.passBeganMillis(), place.passChunks(), place.lastPassEndedMillis(), scrubber.verifiedChunks(), scrubber.verifiedBytes(),
                 faults.damaged(), faults.lost(), writer.repaired(), index.wanted());
-        String notWritable = failure().orElseGet(space::notWritable);
+        String notWritable = failure().orElseGet(() -> space.notWritable(RecordFormat.recordBytes(ChunkRun.CHUNK_BYTES)));
         return new LocalStatus(
                 notWritable, index.tallies().chunkBytes(), index.tallies().chunksByGroup(), files.size(),
                 files.stream().mapToLong(Extent::sizeBytes).sum(), space.freeBytes(), writer.appends(), writer.forces(), scrub);
@@ -326,7 +333,9 @@ public final class DiskChunks implements LocalChunks {
     }
 
     void compact() throws IOException {
-        compactor.run();
+        if (index.damage().isEmpty()) {
+            compactor.run();
+        }
     }
 
     void scrub() {
@@ -336,7 +345,7 @@ public final class DiskChunks implements LocalChunks {
 
     private void lookAfter(LocalSettings settings) {
         repeat("looking after free space and files", settings.careIntervalMillis(), this::lookAround);
-        repeat("compaction", DUE_MILLIS, this::compact);
+        repeat("compaction", COMPACTION_DUE_MILLIS, this::compact);
         repeat("scrubbing", DUE_MILLIS, this::scrub);
     }
 

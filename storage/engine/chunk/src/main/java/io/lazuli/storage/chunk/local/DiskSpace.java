@@ -2,8 +2,10 @@ package io.lazuli.storage.chunk.local;
 
 import io.lazuli.kernel.DataDisk;
 import io.lazuli.kernel.files.SystemErrors;
+import io.lazuli.storage.model.StorageErrorCode;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -24,6 +26,8 @@ final class DiskSpace {
     private final DataDisk disk;
     private final long reserveBytes;
     private final AtomicLong writtenBytes = new AtomicLong();
+    private final AtomicLong refusals = new AtomicLong();
+    private volatile BooleanSupplier roomComing = () -> false;
     private volatile long freeBytes;
     private volatile String full = "";
     private volatile String failure = "";
@@ -43,6 +47,32 @@ final class DiskSpace {
         return !full.isEmpty();
     }
 
+    /** As {@link #notWritable}, but a disk without room for so many bytes is full although no write has tried. */
+    String notWritable(long bytes) {
+        String known = notWritable();
+        return known.isEmpty() && freeBytes() - bytes < reserveBytes ? "disk full: " + (freeBytes() >> 20) + " MiB free" : known;
+    }
+
+    /** @param coming tells without blocking whether compaction is about to give room */
+    void expectRoom(BooleanSupplier coming) {
+        roomComing = coming;
+    }
+
+    /** Returns the answer to a write that the disk has not taken. It is final only if no room has come or is coming. */
+    StorageErrorCode refuse() {
+        boolean coming = roomComing.getAsBoolean();
+        if (!isFull()) {
+            return failure.isEmpty() ? StorageErrorCode.SERVER_BUSY : StorageErrorCode.INTERNAL_ERROR;
+        }
+        refusals.incrementAndGet();
+        return coming ? StorageErrorCode.SERVER_BUSY : StorageErrorCode.INSUFFICIENT_STORAGE;
+    }
+
+    /** Counts the writes that have found the disk full. */
+    long refusals() {
+        return refusals.get();
+    }
+
     long reserveBytes() {
         return reserveBytes;
     }
@@ -52,7 +82,7 @@ final class DiskSpace {
     }
 
     /** Asks now; what had been marked full or failing may be written to again if there is room. */
-    void ask() {
+    synchronized void ask() {
         try {
             freeBytes = disk.freeBytes();
             writtenBytes.set(0);
@@ -64,7 +94,7 @@ final class DiskSpace {
     }
 
     /** Before a write of chunks of users: whether there is room. */
-    boolean roomFor(long bytes) {
+    synchronized boolean roomFor(long bytes) {
         if (writtenBytes.get() > ASK_AFTER_BYTES || freeBytes() - bytes < reserveBytes) {
             ask();
             if (freeBytes() - bytes < reserveBytes) {

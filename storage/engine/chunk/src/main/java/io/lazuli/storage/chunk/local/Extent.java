@@ -9,7 +9,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * One file of records, appended to until it is full and then only read and deleted. Its name carries its number, which is never used again,
+ * One file of records, appended to until it is full and then only read, truncated and deleted. Its name carries its number, which is never used again,
  * and its salt. What changes here is guarded by {@link Extents}.
  */
 final class Extent {

@@ -134,7 +134,8 @@ final class Extents implements AutoCloseable {
     List<Extent> missing() throws IOException {
         List<Extent> known = list();
         Set<Path> names = list(directory).stream().map(Path::getFileName).collect(Collectors.toSet());
-        return known.stream().filter(extent -> !names.contains(extent.path.getFileName())).toList();
+        // Compaction may have deleted one meanwhile.
+        return known.stream().filter(extent -> !names.contains(extent.path.getFileName()) && get(extent.number) != null).toList();
     }
 
     @Override

@@ -19,8 +19,13 @@ final class Pace {
 
     /** Pauses for as long as so much work may take. @return whether to go on */
     boolean worked(long bytes) {
+        return pause(TimeUnit.SECONDS.toNanos(bytes) / bytesPerSecond, closing);
+    }
+
+    /** @return whether to go on */
+    static boolean pause(long nanos, CountDownLatch closing) {
         try {
-            return !closing.await(bytes * TimeUnit.SECONDS.toMicros(1) / bytesPerSecond, TimeUnit.MICROSECONDS);
+            return !closing.await(nanos, TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;

@@ -184,7 +184,7 @@ final class Recovery {
             long from = places.getOrDefault(extent.number, 0L);
             long lostBytes = syncedBytes.getOrDefault(extent.number, 0L) - extent.sizeBytes();
             try {
-                if (lostBytes > 0) {
+                if (lostBytes > 0 && from != ChunkIndex.Place.TRUNCATED) {
                     // What followed a header that lost its bytes would be taken for these.
                     LOG.error("{} has lost its end, {} bytes; nothing is appended to it any more", extent.path, lostBytes);
                 }

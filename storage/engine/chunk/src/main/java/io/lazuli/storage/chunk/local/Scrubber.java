@@ -9,6 +9,7 @@ import io.lazuli.storage.model.ChunkRun;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,18 +27,20 @@ final class Scrubber {
     private final ChunkReader reader;
     private final Clock clock;
     private final long intervalMillis;
-    private final Pace pace;
+    private final long bytesPerSecond;
+    private final CountDownLatch closing;
     private final ByteBuffer chunk = ByteBuffer.allocateDirect(ChunkRun.CHUNK_BYTES);
     private volatile ScrubPlace place;
     private volatile long verifiedChunks;
     private volatile long verifiedBytes;
 
-    Scrubber(ChunkIndex index, ChunkReader reader, Clock clock, LocalSettings settings, Pace pace) {
+    Scrubber(ChunkIndex index, ChunkReader reader, Clock clock, LocalSettings settings, CountDownLatch closing) {
         this.index = index;
         this.reader = reader;
         this.clock = clock;
         intervalMillis = settings.scrubIntervalMillis();
-        this.pace = pace;
+        bytesPerSecond = settings.scrubBytesPerSecond();
+        this.closing = closing;
         place = ScrubPlace.decode(index.scrubPlace());
     }
 
@@ -70,6 +73,7 @@ final class Scrubber {
     }
 
     private void pass() {
+        ScrubSchedule schedule = new ScrubSchedule(bytesPerSecond, clock.nanos());
         while (true) {
             Map<ChunkId, IndexEntry> step = new LinkedHashMap<>();
             index.scan(place.after(), (id, entry) -> {
@@ -85,7 +89,8 @@ final class Scrubber {
             for (Map.Entry<ChunkId, IndexEntry> next : step.entrySet()) {
                 last = next.getKey();
                 verify(last, next.getValue());
-                if (!pace.worked(next.getValue().lengthBytes())) {
+                long pauseNanos = schedule.pauseNanos(next.getValue().lengthBytes(), index.tallies().chunkBytes(), clock.nanos());
+                if (!Pace.pause(pauseNanos, closing)) {
                     return;
                 }
             }

@@ -111,7 +111,7 @@ final class WriteLane {
             if (closing) {
                 refusal = StorageErrorCode.INTERNAL_ERROR;
             } else if (user && !space.notWritable().isEmpty()) {
-                refusal = refusal();
+                refusal = space.refuse();
             } else if (user && (queue.size() >= settings.maxPendingAppends() / settings.writeLanes()
                     || queuedBytes + job.bytes().remaining() > settings.maxPendingBytes() / settings.writeLanes())) {
                 refusal = StorageErrorCode.SERVER_BUSY;
@@ -139,10 +139,6 @@ final class WriteLane {
         return !thread.isAlive();
     }
 
-    private StorageErrorCode refusal() {
-        return space.isFull() ? StorageErrorCode.INSUFFICIENT_STORAGE : StorageErrorCode.INTERNAL_ERROR;
-    }
-
     private void run() {
         List<Job> batch = new ArrayList<>();
         while (take(batch)) {
@@ -156,7 +152,7 @@ final class WriteLane {
                     health.failed(e, clock.nanos());
                 }
                 abandonExtent();
-                StorageException failure = new StorageException(refusal());
+                StorageException failure = new StorageException(space.refuse());
                 replies.clear();
                 batch.forEach(job -> replies.add(() -> job.result().completeExceptionally(failure)));
             } catch (Throwable e) {
@@ -209,7 +205,8 @@ final class WriteLane {
                     seal();
                 }
             } else if (job.from() == null && !room) {
-                replies.add(() -> result.completeExceptionally(new StorageException(refusal())));
+                StorageException refusal = new StorageException(space.refuse());
+                replies.add(() -> result.completeExceptionally(refusal));
                 continue;
             } else if (!whole(job)) {
                 replies.add(() -> result.completeExceptionally(new ChunkDamagedException(job.id(), "when it comes")));
@@ -290,9 +287,12 @@ final class WriteLane {
         long syncedBytes = writtenBytes - extent.sizeBytes();
         forces.incrementAndGet();
         space.written(syncedBytes);
-        extent.size(writtenBytes);
-        index.synced(unsynced);
-        repaired.addAndGet(index.put(unsynced, new ChunkIndex.Place(extent.number, writtenBytes)));
+        try {
+            index.synced(unsynced);
+            repaired.addAndGet(index.put(unsynced, new ChunkIndex.Place(extent.number, writtenBytes)));
+        } finally {
+            extent.size(writtenBytes);
+        }
         health.synced(syncedBytes, tookNanos);
         appends.addAndGet(unsynced.size());
         unsynced.clear();

@@ -31,7 +31,7 @@ public record ChunkSettings(
                 reader.bytesIn("max-buffered-bytes", 4L * ChunkRun.CHUNK_BYTES, 1L << 40),
                 reader.intIn("max-waiting-for-buffers", 1, 1_000_000),
                 reader.millisIn("buffer-timeout", 10, 600_000),
-                LocalSettings.of(reader.under("local")),
+                LocalSettings.of(reader.under("local"), new SettingsReader(config).bytesIn("lazuli.store.reserve", 0, 1L << 50)),
                 TransportSettings.of(reader.under("transport"), tls),
                 ReplicationSettings.of(reader.under("replication")));
     }

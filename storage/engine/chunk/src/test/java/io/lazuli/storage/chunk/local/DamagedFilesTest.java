@@ -165,7 +165,7 @@ class DamagedFilesTest {
             fill(chunks, 0, 2);
         }
         LocalSettings uncached =
-                new LocalSettings(1 << 20, 1, 64 << 20, 4096, 2, 1000, 0, 1 << 20, 1 << 20, 1000, 50, 1, 1, 1000);
+                new LocalSettings(1 << 20, 1, 64 << 20, 4096, 2, 1000, 0, 1 << 20, 1 << 20, 1000, 50, 1, 1, 1000, 0);
         try (DiskChunks chunks = new DiskChunks(directory, uncached, clock, () -> 1L << 40, warnings)) {
             ChunkFile.TABLE.damage(directory, Damage.ZERO, random);
             assertThrows(IllegalStateException.class, () -> read(chunks, id(1, 0), CHUNK_BYTES));

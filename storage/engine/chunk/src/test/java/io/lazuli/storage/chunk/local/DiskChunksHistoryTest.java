@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
  */
 class DiskChunksHistoryTest {
 
-    private static final int HISTORIES = 3;
+    private static final int HISTORIES = 4;
     private static final int STEPS = 60;
     private static final int GROUPS = 3;
     private static final int MAX_LANES = 3;
@@ -61,6 +61,7 @@ class DiskChunksHistoryTest {
     private Path directory;
     private Path olderIndex;
     private int directories;
+    private long freeBytes;
 
     @Test
     void whateverHappensWhatWasAcknowledgedIsThere() throws Exception {
@@ -76,6 +77,8 @@ class DiskChunksHistoryTest {
 
     private void run(long seed) throws Exception {
         random = new Random(seed);
+        // With little room, compaction also takes open extents and truncates them.
+        freeBytes = seed % HISTORIES == 0 ? CompactionPolicy.MIN_FREE_BYTES + (2 << 20) : 1L << 40;
         held = new LinkedHashMap<>();
         dropped = new HashSet<>();
         olderIndex = null;
@@ -278,7 +281,7 @@ class DiskChunksHistoryTest {
     }
 
     private DiskChunks open() throws IOException {
-        return new DiskChunks(directory, settings(400 << 10, 1 + random.nextInt(MAX_LANES), 64 << 20, 4096), clock, () -> 1L << 40);
+        return new DiskChunks(directory, settings(400 << 10, 1 + random.nextInt(MAX_LANES), 64 << 20, 4096), clock, () -> freeBytes);
     }
 
     private Path nextDirectory() throws IOException {

@@ -34,7 +34,7 @@ final class TestChunks {
 
     static LocalSettings settings(long extentBytes, int writeLanes, long maxPendingBytes, int maxPending) {
         return new LocalSettings(
-                extentBytes, writeLanes, maxPendingBytes, maxPending, 2, 1000, 1 << 20, 1 << 20, 1 << 20, 1000, 50, 1L << 40, 1L << 40, 1000);
+                extentBytes, writeLanes, maxPendingBytes, maxPending, 2, 1000, 1 << 20, 1 << 20, 1 << 20, 1000, 50, 1L << 40, 1L << 40, 1000, 0);
     }
 
     static ChunkId id(int group, int number) {
