@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class FormatLevel {
 
     /** What this version of Lazuli can take part in. */
-    public static final FormatRange UNDERSTOOD = new FormatRange(2, 21);
+    public static final FormatRange UNDERSTOOD = new FormatRange(2, 22);
     /** Of data beside which no level is kept. */
     public static final int FIRST = 2;
     /**

@@ -1,5 +1,7 @@
 package io.lazuli.storage.chunk;
 
+import io.lazuli.kernel.NodeId;
+
 /**
  * Whole slices of a chunk, verified when they left the disk. Whoever reads asks for bytes within them, verifies again and cuts off the rest.
  *
@@ -8,4 +10,14 @@ package io.lazuli.storage.chunk;
  * @param checksums of these slices
  * @param chunkBytes length of the whole chunk
  */
-public record ChunkPart(int offset, ChunkBuffer buffer, int[] checksums, int chunkBytes) {}
+public record ChunkPart(int offset, ChunkBuffer buffer, int[] checksums, int chunkBytes) {
+
+    /** @throws ChunkDamagedException unless this is a whole chunk that has its checksums; the buffer is released then */
+    public ChunkPart requireWhole(ChunkId id, NodeId source) {
+        if (buffer.bytes().remaining() != chunkBytes || !Slices.match(buffer.bytes(), checksums, 0)) {
+            buffer.release();
+            throw new ChunkDamagedException(id, "as it came from " + source);
+        }
+        return this;
+    }
+}

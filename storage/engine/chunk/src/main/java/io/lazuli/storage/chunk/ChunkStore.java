@@ -1,20 +1,20 @@
 package io.lazuli.storage.chunk;
 
-import io.lazuli.storage.chunk.node.Chunks;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.storage.model.ChunkRun;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The bytes of blobs as their users on any node see them: written as runs of chunks to the storage nodes of a group, read from any of these
- * nodes whose copy is good. Any thread. Fails with {@link io.lazuli.storage.model.StorageException}: ServerBusy (too much under way, no
- * majority reachable in time), InsufficientStorage (no majority has room), InternalError (no good copy can be reached).
+ * The bytes of blobs as their users on any node see them: written as runs of chunks to three storage nodes each, read from any of the
+ * nodes whose copy is good. Any thread. Fails with {@link io.lazuli.storage.model.StorageException}: ServerBusy (too much under way, too
+ * few nodes reachable in time), InsufficientStorage (too few have room), InternalError (no good copy can be reached).
  */
 public interface ChunkStore {
 
     /** The memory for what is written and read. */
     ChunkBuffers buffers();
 
-    /** Begins a run on the storage nodes of the group. */
+    /** Begins a run. From {@link FormatLevel#SLOTS} on the group is only a part of its name. */
     RunWriter begin(int group);
 
     /**
@@ -31,7 +31,7 @@ public interface ChunkStore {
 
         /**
          * Adds one chunk: the bytes from position to limit, 1 to {@link ChunkRun#CHUNK_BYTES}; only the last one of a run may be short. The
-         * buffer is given away. Completes when the chunk is on disk on a majority of the group's storage nodes. The caller has at most
+         * buffer is given away. Completes when the chunk is on disk on enough storage nodes. The caller has at most
          * {@link #MAX_UNDER_WAY} of them under way.
          */
         CompletionStage<Void> append(ChunkBuffer chunk);

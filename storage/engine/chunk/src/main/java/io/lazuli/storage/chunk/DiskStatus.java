@@ -1,5 +1,7 @@
 package io.lazuli.storage.chunk;
 
+import java.util.List;
+
 /**
  * One disk on which a node keeps chunks. The numbers are 0 while it is not {@linkplain State#serves serving}.
  *
@@ -14,6 +16,10 @@ package io.lazuli.storage.chunk;
 public record DiskStatus(
         String path, State state, String problem, String fileSystem, long freeBytes, long reserveBytes, long usedBytes,
         long garbageBytes) {
+
+    public static boolean anyOpening(List<DiskStatus> disks) {
+        return disks.stream().anyMatch(disk -> disk.state() == State.OPENING);
+    }
 
     /** The constants travel by name. */
     public enum State {

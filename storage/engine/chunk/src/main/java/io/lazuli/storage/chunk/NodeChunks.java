@@ -42,6 +42,9 @@ public interface NodeChunks {
     /** Asks it to look soon whether it lacks chunks; whether it hears that is not known. */
     void compareSoon();
 
+    /** Its calls about slots, which older nodes do not understand. */
+    SlotPeer slots();
+
     /** What a sweep did on one node. */
     record NodeSweep(long droppedChunks, long droppedBytes) {}
 

@@ -3,9 +3,7 @@ package io.lazuli.storage.service;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.kernel.DevelopmentMode;
 import io.lazuli.kernel.FormatLevel;
-import io.lazuli.kernel.PeerRoutes;
 import io.lazuli.net.client.OutsideClient;
-import io.lazuli.net.tls.CloudTls;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
@@ -17,8 +15,6 @@ import io.lazuli.service.ServiceContext;
 import io.lazuli.service.backup.ContainerItems;
 import io.lazuli.service.periodic.Periodic;
 import io.lazuli.service.usage.Meter;
-import io.lazuli.storage.chunk.node.ChunkNode;
-import io.lazuli.storage.chunk.node.ChunkSettings;
 import io.lazuli.storage.chunk.node.Chunks;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.partition.PartitionSettings;
@@ -76,11 +72,7 @@ public final class NodeStorage implements Service {
     @Override
     public void start(ServiceContext node) {
         LeaderBoard leaders = node.stores().leaderBoard();
-        CloudTls tls = node.require(CloudTls.class);
-        Chunks chunks = Chunks.start(node.system(), ChunkSettings.of(node.config(), tls.nodes()), node.place().cloudName(),
-                node.place().id(), leaders, node.all(ChunkNode.class).stream().findAny(), node.require(PeerRoutes.class),
-                node.clock());
-        node.closeBeforeActors(chunks);
+        Chunks chunks = ChunkService.start(node);
         CopySourceSettings copying = CopySourceSettings.of(node.config());
         RemoteSources copySources = new RemoteSources(node.require(OutsideClient.class),
                 DevelopmentMode.isOpen(node.config()) ? copying.fromAnywhere() : copying, node.clock());

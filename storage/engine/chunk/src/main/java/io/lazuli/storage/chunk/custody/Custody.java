@@ -1,6 +1,7 @@
 package io.lazuli.storage.chunk.custody;
 
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.storage.chunk.BucketDigest;
 import io.lazuli.storage.chunk.ChunkBuffers;
@@ -11,6 +12,8 @@ import io.lazuli.storage.chunk.ChunkNodeStatus.RepairTally;
 import io.lazuli.storage.chunk.NodeChunks;
 import io.lazuli.storage.chunk.PeerUnreachableException;
 import io.lazuli.storage.chunk.local.LocalChunks;
+import io.lazuli.storage.chunk.local.PagedIds;
+import io.lazuli.storage.chunk.moves.DropFence;
 import io.lazuli.storage.chunk.replication.Peers;
 import io.lazuli.storage.chunk.replication.ReplicationSettings;
 import java.util.ArrayList;
@@ -47,6 +50,8 @@ import org.slf4j.LoggerFactory;
  * A node that does not tell what it holds delays nothing but what only it has.
  * Chunks that a sweep found to be garbage are not fetched from nodes that still have them. Nothing survives a crash: the next pass finds
  * what is left to do.
+ *
+ * <p>It works only below {@link FormatLevel#SLOTS}.
  */
 public final class Custody implements AutoCloseable {
 
@@ -94,7 +99,9 @@ public final class Custody implements AutoCloseable {
 
     public void start() {
         own.keptBy(this);
-        thread.start();
+        if (!isClosed()) {
+            thread.start();
+        }
     }
 
     /** There may be something to do. Any thread. */
@@ -119,6 +126,12 @@ public final class Custody implements AutoCloseable {
         return Map.copyOf(whole);
     }
 
+    /** The voters of the groups of which this node is one. */
+    Map<Integer, Set<NodeId>> votersOfOwnGroups() {
+        return peers.nodes().replicas().values().stream().filter(group -> group.nodes().contains(own.node()))
+                .collect(Collectors.toMap(group -> group.group(), group -> Set.copyOf(group.nodes())));
+    }
+
     /** All groups that are heard of. */
     Set<Integer> knownGroups() {
         return peers.nodes().replicas().keySet();
@@ -133,14 +146,18 @@ public final class Custody implements AutoCloseable {
                 fetcher.fetchedChunks(), fetcher.fetchedBytes(), fetcher.failedFetches(), handedOver.get()), own.refusedForClock());
     }
 
-    /** Ends the pass that is under way. */
-    @Override
-    public void close() {
+    /** Ends the pass that is under way, and does not wait for that. No further one begins. */
+    public void stop() {
         synchronized (signal) {
             closed = true;
             signal.notifyAll();
         }
         thread.interrupt();
+    }
+
+    @Override
+    public void close() {
+        stop();
         try {
             thread.join(CLOSE_MILLIS);
         } catch (InterruptedException e) {
@@ -373,7 +390,7 @@ public final class Custody implements AutoCloseable {
                     new OrderedDifference(page.iterator(), ids(voter, group, bucket.fromMillis(), last)).forEachRemaining(safe::remove);
                 }
                 for (ChunkId id : safe) {
-                    if (answer(chunks.forget(id).thenApply(done -> true)).orElse(false)) {
+                    if (answer(own.slots().fence().drop(DropFence.NO_TABLE, id)).orElse(false)) {
                         handedOver.incrementAndGet();
                     }
                 }

@@ -3,16 +3,13 @@ package io.lazuli.storage.chunk.custody;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.pacing.ByteRate;
 import io.lazuli.storage.chunk.ChunkBuffers;
-import io.lazuli.storage.chunk.ChunkDamagedException;
 import io.lazuli.storage.chunk.ChunkId;
 import io.lazuli.storage.chunk.ChunkPart;
 import io.lazuli.storage.chunk.Lane;
 import io.lazuli.storage.chunk.NodeChunks;
 import io.lazuli.storage.chunk.SharedBuffer;
-import io.lazuli.storage.chunk.Slices;
 import io.lazuli.storage.chunk.replication.ReplicationSettings;
 import io.lazuli.storage.model.ChunkRun;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -97,11 +94,7 @@ final class Fetcher {
     }
 
     private CompletionStage<Integer> store(ChunkId id, ChunkPart part, NodeChunks from) {
-        int bytes = part.buffer().bytes().remaining();
-        if (bytes != part.chunkBytes() || !Slices.match(part.buffer().bytes(), part.checksums(), 0)) {
-            part.buffer().release();
-            return CompletableFuture.failedStage(new ChunkDamagedException(id, "as it came from " + from.node()));
-        }
+        int bytes = part.requireWhole(id, from.node()).chunkBytes();
         SharedBuffer shared = SharedBuffer.of(part.buffer());
         CompletionStage<Integer> stored = own.store(id, part.checksums(), shared).thenApply(done -> bytes);
         shared.release();

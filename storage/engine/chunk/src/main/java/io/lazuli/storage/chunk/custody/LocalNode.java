@@ -2,6 +2,7 @@ package io.lazuli.storage.chunk.custody;
 
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.storage.chunk.BucketDigest;
 import io.lazuli.storage.chunk.ChunkBuffers;
@@ -17,7 +18,10 @@ import io.lazuli.storage.chunk.NodeChunks;
 import io.lazuli.storage.chunk.PeerUnreachableException;
 import io.lazuli.storage.chunk.SharedBuffer;
 import io.lazuli.storage.chunk.local.LocalChunks;
+import io.lazuli.storage.chunk.moves.LocalSlots;
 import io.lazuli.storage.chunk.replication.ClockLimits;
+import io.lazuli.storage.model.StorageErrorCode;
+import io.lazuli.storage.model.StorageException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -30,7 +34,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** This node's own chunks as all nodes of the cloud call them; tells its {@link Custody} what it has to see to. Any thread. */
+/** This node's own chunks as all nodes of the cloud call them; tells its {@link Custody} or reconciler what to see to. Any thread. */
 public final class LocalNode implements NodeChunks {
 
     private static final Logger LOG = LoggerFactory.getLogger(LocalNode.class);
@@ -38,15 +42,19 @@ public final class LocalNode implements NodeChunks {
 
     private final NodeId node;
     private final LocalChunks chunks;
+    private final LocalSlots slots;
+    private final FormatLevel level;
     private final ClockLimits clockLimits;
     private final Clock clock;
     private final AtomicLong refusedForClock = new AtomicLong();
     private final AtomicLong warnedNanos;
     private volatile Custody custody;
 
-    public LocalNode(NodeId node, LocalChunks chunks, ClockLimits clockLimits, Clock clock) {
+    public LocalNode(NodeId node, LocalChunks chunks, LocalSlots slots, FormatLevel level, ClockLimits clockLimits, Clock clock) {
         this.node = node;
         this.chunks = chunks;
+        this.slots = slots;
+        this.level = level;
         this.clockLimits = clockLimits;
         this.clock = clock;
         this.warnedNanos = new AtomicLong(clock.nanos() - WARN_INTERVAL_NANOS);
@@ -59,11 +67,14 @@ public final class LocalNode implements NodeChunks {
             @Override
             public void damaged(ChunkId id) {
                 keeper.lacks(id.group());
+                slots.compareSoon();
             }
 
             @Override
             public void lost(int group) {
                 keeper.lacks(group);
+                slots.progress().lost();
+                slots.compareSoon();
             }
         });
     }
@@ -86,7 +97,9 @@ public final class LocalNode implements NodeChunks {
         } catch (ClockDiffersException e) {
             return refused(e);
         }
-        return store(id, checksums, bytes);
+        return slots.refuses(id)
+                ? CompletableFuture.failedStage(new StorageException(StorageErrorCode.SERVER_BUSY))
+                : store(id, checksums, bytes);
     }
 
     /** A chunk that another node holds already, however old. */
@@ -101,7 +114,7 @@ public final class LocalNode implements NodeChunks {
         CompletableFuture<ChunkPart> result = new CompletableFuture<>();
         chunks.read(id, offset, maxBytes, buffers).whenComplete((part, failure) -> {
             if (failure != null) {
-                noteMissing(failure);
+                noteMissing(id, failure);
                 result.completeExceptionally(failure);
             } else if (!result.complete(part)) {
                 part.buffer().release();
@@ -148,21 +161,39 @@ public final class LocalNode implements NodeChunks {
         Custody keeper = custody;
         return CompletableFuture.completedStage(keeper == null
                 ? new ChunkNodeStatus(chunks.status(), List.of(), new RepairTally(0, 0, 0, 0), refusedForClock())
-                : keeper.status());
+                : statusWith(keeper));
+    }
+
+    private ChunkNodeStatus statusWith(Custody keeper) {
+        ChunkNodeStatus byGroups = keeper.status();
+        if (!level.hasReached(FormatLevel.SLOTS)) {
+            return byGroups;
+        }
+        return new ChunkNodeStatus(byGroups.local(), slots.progress().byGroup(keeper.knownGroups(), byGroups.local().chunksByGroup()),
+                slots.progress().addedTo(byGroups.repairs()), refusedForClock());
+    }
+
+    @Override
+    public LocalSlots slots() {
+        return slots;
     }
 
     @Override
     public void compareSoon() {
+        slots.compareSoon();
         Custody keeper = custody;
         if (keeper != null) {
             keeper.lookSoon();
         }
     }
 
-    /** See {@link Custody#wholeGroups}. */
+    /** See {@link Custody#wholeGroups}. With slots a group has no chunks of its own, so each of its voters is whole. */
     public Map<Integer, Set<NodeId>> wholeGroups() {
         Custody keeper = custody;
-        return keeper == null ? Map.of() : keeper.wholeGroups();
+        if (keeper == null) {
+            return Map.of();
+        }
+        return level.hasReached(FormatLevel.SLOTS) ? keeper.votersOfOwnGroups() : keeper.wholeGroups();
     }
 
     LocalChunks chunks() {
@@ -183,10 +214,10 @@ public final class LocalNode implements NodeChunks {
         return CompletableFuture.failedStage(why);
     }
 
-    /** Somebody names a chunk that is not here: it was missed or lost, unless it is on another group's nodes. */
-    private void noteMissing(Throwable failure) {
+    /** Somebody names a chunk that is not here: it was missed or lost, unless it belongs to other nodes. */
+    private void noteMissing(ChunkId id, Throwable failure) {
         Throwable cause = Failures.cause(failure);
-        if (cause instanceof ChunkMissingException) {
+        if (cause instanceof ChunkMissingException && !slots.belongsElsewhere(id)) {
             compareSoon();
         }
     }

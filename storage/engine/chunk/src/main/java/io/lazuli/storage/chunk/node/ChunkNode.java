@@ -6,8 +6,10 @@ import io.lazuli.kernel.NodeId;
 import io.lazuli.storage.chunk.ChunkBuffers;
 import io.lazuli.storage.chunk.ChunkNodeStatus;
 import io.lazuli.storage.chunk.PooledBuffers;
+import io.lazuli.storage.chunk.SlotStatus;
 import io.lazuli.storage.chunk.custody.LocalNode;
 import io.lazuli.storage.chunk.local.LocalChunks;
+import io.lazuli.storage.chunk.moves.LocalSlots;
 import io.lazuli.storage.chunk.transport.CallTimer;
 import io.lazuli.storage.chunk.transport.ChunkServer;
 import java.io.IOException;
@@ -43,9 +45,10 @@ public final class ChunkNode implements AutoCloseable {
      */
     public static ChunkNode start(ChunkSettings settings, String cloudName, FormatLevel level, NodeId node, String host, int port,
             LocalChunks chunks, Clock clock) throws IOException {
-        LocalNode local = new LocalNode(node, chunks, settings.replication().clockLimits(), clock);
         PooledBuffers served = new PooledBuffers(
                 settings.transport().maxServedBytes(), settings.maxWaitingForBuffers(), settings.bufferTimeoutMillis());
+        LocalSlots slots = new LocalSlots(node, chunks, served, settings.replication(), clock);
+        LocalNode local = new LocalNode(node, chunks, slots, level, settings.replication().clockLimits(), clock);
         CallTimer timer = new CallTimer();
         try {
             ChunkServer server = ChunkServer.start(host, port, cloudName, level, local, served, settings.transport(), timer);
@@ -78,6 +81,10 @@ public final class ChunkNode implements AutoCloseable {
 
     public CompletionStage<ChunkNodeStatus> status() {
         return local.status();
+    }
+
+    public CompletionStage<SlotStatus> slotStatus() {
+        return local.slots().status();
     }
 
     LocalNode local() {

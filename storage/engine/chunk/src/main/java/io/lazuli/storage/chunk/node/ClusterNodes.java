@@ -43,4 +43,17 @@ final class ClusterNodes {
         }
         return new StorageNodes(sites, replicas);
     }
+
+    /** The storage nodes that are members, and that the cluster reaches. */
+    static Map<NodeId, MemberFacts> reachable(ActorSystem<?> system) {
+        CurrentClusterState state = Cluster.get(system).state();
+        Map<NodeId, MemberFacts> reachable = new TreeMap<>();
+        for (Member member : state.getMembers()) {
+            MemberFacts facts = MemberFacts.ofClusterRoles(member.getRoles());
+            if (facts.raftAddress().isPresent() && PRESENT.contains(member.status()) && !state.getUnreachable().contains(member)) {
+                reachable.put(facts.node(), facts);
+            }
+        }
+        return reachable;
+    }
 }

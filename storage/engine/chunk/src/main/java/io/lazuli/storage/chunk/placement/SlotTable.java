@@ -64,6 +64,11 @@ public record SlotTable(UUID cloudId, long version, SortedMap<NodeId, SlotMember
         return member != null && member.isActive();
     }
 
+    /** Whether the node is lost or leaves, and is no holder of the slot. It takes no further chunk of it. */
+    public boolean isRetiredFrom(NodeId node, int slot) {
+        return members.containsKey(node) && !isActive(node) && !holdersOf(slot).contains(node);
+    }
+
     /** Returns the member's fault domain. A node that is no member is a domain of its own. */
     public String faultDomainOf(NodeId node) {
         SlotMember member = members.get(node);

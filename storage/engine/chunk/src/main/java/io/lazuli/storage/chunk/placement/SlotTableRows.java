@@ -6,6 +6,7 @@ import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.store.MalformedEntryException;
 import io.lazuli.storage.store.ReadPoint;
+import io.lazuli.storage.store.RowBatch;
 import io.lazuli.storage.store.RowOp;
 import io.lazuli.storage.store.RowStore;
 import java.io.ByteArrayInputStream;
@@ -62,7 +63,14 @@ public final class SlotTableRows {
                         : read(store, ReadPoint.latest()));
     }
 
-    static CompletionStage<Optional<SlotTable>> read(RowStore store, ReadPoint at) {
+    /** Stores the table if the stored one is still {@code former}. Returns whether it did. */
+    public static CompletionStage<Boolean> replace(RowStore store, Optional<SlotTable> former, SlotTable next) {
+        return store.claim(PARTITION).thenCompose(claim -> read(store, claim.at()).thenCompose(stored -> stored.equals(former)
+                ? store.commit(new RowBatch(PARTITION, claim.epoch(), List.copyOf(puts(next)))).thenApply(at -> true)
+                : CompletableFuture.completedStage(false)));
+    }
+
+    private static CompletionStage<Optional<SlotTable>> read(RowStore store, ReadPoint at) {
         return store.get(PARTITION, TABLE_KEY, at).thenApply(value -> value.map(SlotTableRows::decode));
     }
 

@@ -3,13 +3,12 @@ package io.lazuli.storage.chunk.replication;
 import io.lazuli.kernel.Failures;
 import io.lazuli.storage.chunk.ChunkBuffer;
 import io.lazuli.storage.chunk.ChunkBuffers;
-import io.lazuli.storage.chunk.ChunkDamagedException;
 import io.lazuli.storage.chunk.ChunkId;
-import io.lazuli.storage.chunk.ChunkMissingException;
 import io.lazuli.storage.chunk.ChunkPart;
 import io.lazuli.storage.chunk.Lane;
 import io.lazuli.storage.chunk.NodeChunks;
 import io.lazuli.storage.chunk.Slices;
+import io.lazuli.storage.chunk.placement.SlotTable;
 import io.lazuli.storage.model.ChunkRun;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
@@ -19,6 +18,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
@@ -26,14 +27,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds a good copy of a part of a chunk: the nodes of the group one after the other, each for a short time; then all other storage nodes,
- * and again those that were slow, for longer. Nodes that find a copy of theirs missing or damaged see to its repair themselves.
+ * Finds a good copy of a part of a chunk: it asks the holders one after the other, each for a short time, and then all other storage
+ * nodes. A move can overtake that search, so a second round asks all again, and waits longer. A further one follows if the slot table has
+ * changed meanwhile. Nodes that find a copy of theirs missing or damaged see to its repair themselves.
  */
 final class ChunkRead {
 
     private static final Logger LOG = LoggerFactory.getLogger(ChunkRead.class);
     /** How much longer the second round waits for a node. */
     private static final int SECOND_ROUND_FACTOR = 4;
+    private static final int MAX_ROUNDS = 4;
 
     private record Attempt(NodeChunks node, long timeoutMillis) {}
 
@@ -53,11 +56,11 @@ final class ChunkRead {
     private final int wantedBytes;
     private final CompletableFuture<ChunkBuffer> result = new CompletableFuture<>();
     private final Deque<Attempt> attempts = new ArrayDeque<>();
-    private final List<NodeChunks> undecided = new ArrayList<>();
     private final AtomicReference<ChunkBuffer> reserved = new AtomicReference<>();
-    /** The nodes of the first round. */
-    private List<NodeChunks> voters;
-    private boolean secondRound;
+    private List<NodeChunks> holders;
+    /** 0 while only the holders are asked. */
+    private int round;
+    private Optional<Long> tableVersionOfRound;
     private volatile boolean noMemory;
 
     /** @param chunkBytes the whole chunk's, of which {@code wantedBytes} from {@code offset} on are wanted */
@@ -70,16 +73,18 @@ final class ChunkRead {
     }
 
     CompletionStage<ChunkBuffer> start() {
-        voters = store.placementOf(id.group()).map(Peers.Placement::nodes).orElse(List.of());
-        add(voters, store.readTimeoutMillis());
+        holders = store.holdersOf(id);
+        add(ReadOrder.of(holders, store::isOwn, NodeChunks::down, id.index() + (int) id.nonce()), store.readTimeoutMillis());
         reserve();
         return result;
     }
 
+    /** Nodes that are down may cost a timeout, so only the later rounds ask them, at their end. */
     private void add(Collection<NodeChunks> nodes, long timeoutMillis) {
-        int turn = id.index() + (int) id.nonce();
-        for (NodeChunks node : ReadOrder.of(nodes, store::isOwn, NodeChunks::down, turn)) {
-            attempts.add(new Attempt(node, timeoutMillis));
+        List<Attempt> down = new ArrayList<>();
+        nodes.forEach(node -> (node.down() ? down : attempts).add(new Attempt(node, timeoutMillis)));
+        if (round > 1) {
+            attempts.addAll(down);
         }
     }
 
@@ -99,13 +104,17 @@ final class ChunkRead {
 
     private void next() {
         Attempt attempt = attempts.poll();
-        if (attempt == null && !secondRound) {
-            secondRound = true;
-            store.refreshNodes().thenRun(this::beginSecondRound);
+        if (attempt == null && round == 0) {
+            beginRound();
+            return;
+        }
+        if (attempt == null && (round == 1 || round < MAX_ROUNDS && !tableVersion().equals(tableVersionOfRound))) {
+            store.refreshNodes().thenRun(this::beginRound);
             return;
         }
         if (attempt == null) {
             LOG.error("no good copy of chunk {} can be reached", id);
+            store.readFailed();
             ChunkBuffer unused = reserved.getAndSet(null);
             if (unused != null) {
                 unused.release();
@@ -118,12 +127,19 @@ final class ChunkRead {
                 .whenComplete((part, failure) -> answered(node, part, failure));
     }
 
-    private void beginSecondRound() {
-        List<NodeChunks> rest = new ArrayList<>(store.allNodes());
-        rest.removeAll(voters);
-        rest.addAll(undecided);
-        add(rest, store.readTimeoutMillis() * SECOND_ROUND_FACTOR);
+    private void beginRound() {
+        round++;
+        tableVersionOfRound = tableVersion();
+        Set<NodeChunks> nodes = store.searchOrderOf(id);
+        if (round == 1) {
+            holders.forEach(nodes::remove);
+        }
+        add(nodes, store.readTimeoutMillis() * (round == 1 ? 1 : SECOND_ROUND_FACTOR));
         next();
+    }
+
+    private Optional<Long> tableVersion() {
+        return store.peers().table().map(SlotTable::version);
     }
 
     /** What is reserved, once; then more. Remembers whether memory was refused: no other replica helps then. */
@@ -145,9 +161,6 @@ final class ChunkRead {
                 return;
             }
             LOG.debug("chunk {} was not read from node {}: {}", id, node.node(), cause.toString());
-            if (!(cause instanceof ChunkMissingException || cause instanceof ChunkDamagedException)) {
-                undecided.add(node);
-            }
             next();
             return;
         }
@@ -158,9 +171,11 @@ final class ChunkRead {
         if (!whole) {
             part.buffer().release();
             LOG.warn("chunk {} came damaged from node {}", id, node.node());
-            undecided.add(node);
             next();
             return;
+        }
+        if (!holders.contains(node)) {
+            store.foundElsewhere(id, node.node());
         }
         if (skipped == 0) {
             bytes.limit(bytes.position() + wantedBytes);

@@ -14,17 +14,18 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Brings one chunk to the nodes of its group: all at once, done when a majority has it, and asked again as long as it takes to get one. What
- * has been told to the caller is told once.
+ * Brings one chunk to the nodes of its {@link WritePlan}, all at once. The next candidate takes the place of a node that is down,
+ * full or slow, or that fails, also after the acknowledgement. Until then, nodes that have failed are asked again.
  *
  * <pre>
- * open --majority, few bytes lag--> told --all have answered--> over
- * open --majority, many lag-------> waiting for the slowest --all have answered, or patience ends--> told
- * open --no room, or too late----------------------------------------------------------------------> told
+ * open --enough copies, few bytes lag--> told --all have answered--> over
+ * open --enough copies, many lag-------> waiting for the slowest --all have answered, or patience ends--> told
+ * open --no room, or too late---------------------------------------------------------------------------> told
  * </pre>
  *
  * <p>Its own hold of the bytes ends when no node will be asked again; each node that is being asked holds them for itself, for as long as one
@@ -33,19 +34,29 @@ import org.slf4j.LoggerFactory;
 final class ChunkWrite {
 
     private static final Logger LOG = LoggerFactory.getLogger(ChunkWrite.class);
+
     private static final long RETRY_MILLIS = 200;
+    /** When all nodes are loaded, a node gets so many times as long as the first one took before it counts as slow. */
+    private static final int SLOW_FACTOR = 2;
 
     private final ReplicatedChunkStore store;
     private final ChunkId id;
     private final int[] checksums;
     private final SharedBuffer bytes;
     private final int lengthBytes;
+    private final long beganNanos;
     private final CompletableFuture<Void> told = new CompletableFuture<>();
     private final WriteVotes votes = new WriteVotes();
     private final Map<NodeId, NodeChunks> nodes = new HashMap<>();
     private Future<?> deadline;
+    /** Null unless nodes are being timed. */
+    private Future<?> slowTimer;
+    /** 0 until the first node has stored the chunk. */
+    private long slowAfterMillis;
     /** Nobody will be asked any more. */
     private boolean settled;
+    /** What the caller is told is known. */
+    private boolean decided;
     private boolean lagging;
     private boolean retryScheduled;
     private Throwable lastFailure;
@@ -57,106 +68,123 @@ final class ChunkWrite {
         this.checksums = checksums;
         this.bytes = bytes;
         this.lengthBytes = bytes.lengthBytes();
+        this.beganNanos = store.clock().nanos();
     }
 
     CompletionStage<Void> start() {
-        synchronized (this) {
+        step(false, () -> {
             deadline = store.timer().after(store.settings().appendTimeoutMillis(), this::tooLate);
-        }
-        ask(true);
+            place();
+        });
         return told;
     }
 
-    /** @param first whether nodes that are known to be down are spared */
-    private void ask(boolean first) {
-        List<NodeChunks> asked = new ArrayList<>();
+    /**
+     * Applies an event and decides under the lock. Calls to nodes and to the caller follow outside of it.
+     *
+     * @param retries whether nodes are asked that are down or have failed
+     */
+    private void step(boolean retries, Runnable event) {
+        List<Runnable> effects = new ArrayList<>();
         synchronized (this) {
-            retryScheduled = false;
-            if (settled) {
-                return;
+            event.run();
+            if (!settled && votes.verdict() != WriteVotes.Verdict.NO_ROOM) {
+                ask(retries && !decided, effects);
             }
-            store.placementOf(id.group()).ifPresent(placement -> {
-                placement.nodes().forEach(node -> nodes.put(node.node(), node));
-                votes.place(placement.voters(), placement.majority(), placement.nodes().stream().map(NodeChunks::node).toList());
-            });
-            boolean enoughUp = votes.toAsk().stream().anyMatch(node -> !nodes.get(node).down());
-            for (NodeId node : votes.toAsk()) {
-                if (!first || !enoughUp || !nodes.get(node).down()) {
-                    votes.asked(node);
-                    bytes.retain();
-                    asked.add(nodes.get(node));
-                }
+            if (!decided) {
+                decide(effects);
+            }
+            if (lagging) {
+                followUp(effects);
+            }
+            timeAwaited();
+        }
+        effects.forEach(Runnable::run);
+    }
+
+    private void place() {
+        store.writePlanOf(id).ifPresent(plan -> {
+            store.peers().among(plan.candidates()).forEach(node -> nodes.put(node.node(), node));
+            votes.place(plan);
+        });
+    }
+
+    private List<NodeId> toAsk() {
+        return votes.toAsk(this::isDown, store::isAvoided);
+    }
+
+    private boolean isDown(NodeId node) {
+        return !nodes.containsKey(node) || nodes.get(node).down();
+    }
+
+    private void ask(boolean retries, List<Runnable> effects) {
+        for (NodeId node : toAsk()) {
+            NodeChunks peer = nodes.get(node);
+            if (peer != null && (retries || !peer.down() && !votes.hasFailed(node))) {
+                votes.asked(node);
+                bytes.retain();
+                effects.add(() -> {
+                    peer.append(id, checksums, bytes).whenComplete((stored, failure) -> step(false, () -> answered(node, failure)));
+                    bytes.release();
+                });
             }
         }
-        for (NodeChunks node : asked) {
-            node.append(id, checksums, bytes).whenComplete((stored, failure) -> answered(node.node(), failure));
-            bytes.release();
-        }
-        decide();
     }
 
     private void answered(NodeId node, Throwable failure) {
-        synchronized (this) {
-            if (failure == null) {
-                votes.stored(node);
-            } else if (Failures.cause(failure) instanceof StorageException refused && refused.error() == StorageErrorCode.INSUFFICIENT_STORAGE) {
-                votes.noRoom(node);
-            } else {
-                LOG.debug("chunk {} is not on node {} yet: {}", id, node, failure.toString());
-                lastFailure = failure;
-                votes.failed(node);
+        if (failure == null) {
+            votes.stored(node);
+            if (slowAfterMillis == 0) {
+                long tookMillis = TimeUnit.NANOSECONDS.toMillis(store.clock().nanos() - beganNanos);
+                slowAfterMillis = Math.max(store.settings().slowAfterMillis(), SLOW_FACTOR * tookMillis);
             }
+        } else if (Failures.cause(failure) instanceof StorageException refused
+                && refused.error() == StorageErrorCode.INSUFFICIENT_STORAGE) {
+            votes.noRoom(node);
+            store.avoid(node);
+        } else {
+            LOG.debug("chunk {} is not on node {} yet: {}", id, node, failure.toString());
+            lastFailure = failure;
+            votes.failed(node);
         }
-        decide();
     }
 
-    private void decide() {
-        Runnable then = () -> { };
-        synchronized (this) {
-            boolean over = votes.allAnswered();
-            if (settled) {
-                if (over && lagging) {
-                    lagging = false;
-                    store.lags(-lengthBytes);
-                    then = () -> {
-                        told.complete(null);
-                        tellLacking();
-                    };
-                }
-            } else {
-                switch (votes.verdict()) {
-                    case STORED -> {
-                        settle();
-                        if (over) {
-                            then = () -> {
-                                told.complete(null);
-                                tellLacking();
-                            };
-                        } else {
-                            lagging = true;
-                            boolean patient = store.lags(lengthBytes) > store.settings().maxLaggingBytes();
-                            then = () -> afterMajority(patient);
-                        }
-                    }
-                    case NO_ROOM -> {
-                        settle();
-                        then = () -> told.completeExceptionally(new StorageException(StorageErrorCode.INSUFFICIENT_STORAGE));
-                    }
-                    case OPEN -> {
-                        if (store.isClosed() && over) {
-                            settle();
-                            then = () -> told.completeExceptionally(new StorageException(StorageErrorCode.SERVER_BUSY));
-                        } else {
-                            retryLater();
-                        }
-                    }
+    private void decide(List<Runnable> effects) {
+        switch (votes.verdict()) {
+            case STORED -> {
+                decided = true;
+                lagging = true;
+                boolean patient = store.lags(lengthBytes) > store.settings().maxLaggingBytes();
+                effects.add(() -> acknowledge(patient));
+            }
+            case NO_ROOM -> effects.add(refuse(StorageErrorCode.INSUFFICIENT_STORAGE));
+            case OPEN -> {
+                if (store.isClosed() && votes.allAnswered()) {
+                    effects.add(refuse(StorageErrorCode.SERVER_BUSY));
+                } else {
+                    retryLater();
                 }
             }
         }
-        then.run();
     }
 
-    private void afterMajority(boolean patient) {
+    /** Runs from the moment when there are enough copies until all nodes have answered. */
+    private void followUp(List<Runnable> effects) {
+        boolean complete = votes.allAnswered() || votes.hasAllCopies();
+        if (complete || !votes.hasSpare()) {
+            settle();
+        }
+        if (complete) {
+            effects.add(() -> told.complete(null));
+        }
+        if (votes.allAnswered()) {
+            lagging = false;
+            store.lags(-lengthBytes);
+            store.peers().among(votes.lacking()).forEach(node -> effects.add(() -> store.lacks(node)));
+        }
+    }
+
+    private void acknowledge(boolean patient) {
         if (patient) {
             Future<?> patience = store.timer().after(store.settings().lagPatienceMillis(), () -> told.complete(null));
             told.whenComplete((done, failure) -> patience.cancel(false));
@@ -165,35 +193,54 @@ final class ChunkWrite {
         }
     }
 
+    private void timeAwaited() {
+        if (settled || slowTimer != null || slowAfterMillis == 0 || !votes.hasSpare() || votes.awaited().isEmpty()) {
+            return;
+        }
+        List<NodeId> awaited = votes.awaited();
+        slowTimer = store.timer().after(slowAfterMillis, () -> step(false, () -> {
+            slowTimer = null;
+            awaited.stream().filter(votes::markOverdue).forEach(store::avoid);
+        }));
+    }
+
     private void retryLater() {
-        if (!retryScheduled && (votes.allAnswered() || !votes.toAsk().isEmpty())) {
+        if (!retryScheduled && (votes.allAnswered() || !toAsk().isEmpty())) {
             retryScheduled = true;
-            store.timer().after(RETRY_MILLIS, () -> ask(false));
+            store.timer().after(RETRY_MILLIS, () -> step(true, () -> {
+                retryScheduled = false;
+                place();
+            }));
         }
     }
 
     private void tooLate() {
+        Runnable refusal;
         synchronized (this) {
-            if (settled) {
+            if (decided) {
+                settle();
                 return;
             }
-            settle();
-            LOG.warn("chunk {} found no majority in time: {}", id, String.valueOf(lastFailure));
+            LOG.warn("chunk {} got too few copies in time: {}", id, String.valueOf(lastFailure));
+            refusal = refuse(StorageErrorCode.SERVER_BUSY);
         }
-        told.completeExceptionally(new StorageException(StorageErrorCode.SERVER_BUSY));
+        refusal.run();
+    }
+
+    private Runnable refuse(StorageErrorCode error) {
+        decided = true;
+        settle();
+        return () -> told.completeExceptionally(new StorageException(error));
     }
 
     private void settle() {
-        settled = true;
-        deadline.cancel(false);
-        bytes.release();
-    }
-
-    private void tellLacking() {
-        List<NodeChunks> lacking;
-        synchronized (this) {
-            lacking = votes.lacking().stream().map(nodes::get).toList();
+        if (!settled) {
+            settled = true;
+            deadline.cancel(false);
+            if (slowTimer != null) {
+                slowTimer.cancel(false);
+            }
+            bytes.release();
         }
-        lacking.forEach(store::lacks);
     }
 }

@@ -2,12 +2,16 @@ package io.lazuli.storage.chunk.replication;
 
 import io.lazuli.kernel.NodeId;
 import io.lazuli.storage.chunk.NodeChunks;
+import io.lazuli.storage.chunk.SlotPeer;
+import io.lazuli.storage.chunk.placement.SlotTable;
 import io.lazuli.storage.chunk.transport.RemoteNode;
 import io.lazuli.storage.store.LeaderBoard.Replicas;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -23,6 +27,7 @@ public final class Peers implements AutoCloseable {
     private final Map<NodeId, RemoteNode> remotes = new TreeMap<>();
     private volatile StorageNodes nodes = StorageNodes.NONE;
     private volatile Map<NodeId, NodeChunks> peers;
+    private volatile Optional<SlotTable> table = Optional.empty();
     private boolean closed;
 
     /**
@@ -78,6 +83,28 @@ public final class Peers implements AutoCloseable {
 
     public StorageNodes nodes() {
         return nodes;
+    }
+
+    /** Takes a table that was read from group 0, unless a newer one is known. */
+    public synchronized void learn(SlotTable read) {
+        if (table.isEmpty() || table.get().version() < read.version()) {
+            table = Optional.of(read);
+        }
+    }
+
+    /** Empty until a table with members has been read. */
+    public Optional<SlotTable> table() {
+        return table.filter(known -> !known.members().isEmpty());
+    }
+
+    /** Those of the nodes that are members, in the same order. */
+    List<NodeChunks> among(Collection<NodeId> ids) {
+        return ids.stream().map(peers::get).filter(Objects::nonNull).toList();
+    }
+
+    /** This node, if it is a storage node, and the others that the cluster reaches. */
+    public List<SlotPeer> reachableSlots() {
+        return all().stream().filter(peer -> isOwn(peer) || nodes.isReachable(peer.node())).map(NodeChunks::slots).toList();
     }
 
     public boolean isOwn(NodeChunks chunks) {

@@ -1,6 +1,7 @@
 package io.lazuli.storage.chunk.replication;
 
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.storage.chunk.ChunkBuffer;
 import io.lazuli.storage.chunk.ChunkBuffers;
@@ -9,21 +10,25 @@ import io.lazuli.storage.chunk.ChunkStore;
 import io.lazuli.storage.chunk.NodeChunks;
 import io.lazuli.storage.chunk.SharedBuffer;
 import io.lazuli.storage.chunk.Slices;
+import io.lazuli.storage.chunk.Slots;
 import io.lazuli.storage.chunk.transport.CallTimer;
 import io.lazuli.storage.model.ChunkRun;
 import java.nio.ByteBuffer;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
 /**
- * The {@link ChunkStore} of a cloud: chunks written to the nodes of their group ({@link ChunkWrite}) and read from any of them
+ * The {@link ChunkStore} of a cloud: chunks written to the holders of their slot ({@link ChunkWrite}) and read from any of them
  * ({@link ChunkRead}). Keeps nothing but what is under way; bounded by the memory that chunks are taken from.
  */
 public final class ReplicatedChunkStore implements ChunkStore, AutoCloseable {
@@ -31,7 +36,11 @@ public final class ReplicatedChunkStore implements ChunkStore, AutoCloseable {
     /** A node that missed chunks is told so at most this often. */
     private static final long TELL_LACKING_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** Writes prefer other nodes for so long after one was slow or full. */
+    private static final long AVOID_NANOS = TimeUnit.SECONDS.toNanos(2);
+
     private final Peers peers;
+    private final FormatLevel level;
     private final Runnable updatePeers;
     private final ChunkBuffers buffers;
     private final ReplicationSettings settings;
@@ -41,6 +50,10 @@ public final class ReplicatedChunkStore implements ChunkStore, AutoCloseable {
     private final LongSupplier nonces;
     private final AtomicLong laggingBytes = new AtomicLong();
     private final Map<NodeId, Long> toldLackingNanos = new ConcurrentHashMap<>();
+    private final Map<NodeId, Long> avoidedSinceNanos = new ConcurrentHashMap<>();
+    /** By slot, the node that last gave a chunk which the holders lacked. */
+    private final Map<Integer, NodeId> lastSources = new ConcurrentHashMap<>();
+    private final AtomicLong failedReads = new AtomicLong();
     private volatile boolean closed;
 
     /**
@@ -50,8 +63,9 @@ public final class ReplicatedChunkStore implements ChunkStore, AutoCloseable {
      */
     public ReplicatedChunkStore(
             Peers peers, Runnable updatePeers, ChunkBuffers buffers, ReplicationSettings settings, long readTimeoutMillis,
-            CallTimer timer, Clock clock, LongSupplier nonces) {
+            CallTimer timer, Clock clock, LongSupplier nonces, FormatLevel level) {
         this.peers = peers;
+        this.level = level;
         this.updatePeers = updatePeers;
         this.buffers = buffers;
         this.settings = settings;
@@ -104,8 +118,59 @@ public final class ReplicatedChunkStore implements ChunkStore, AutoCloseable {
         return timer;
     }
 
-    Optional<Peers.Placement> placementOf(int group) {
-        return peers.placementOf(group);
+    Clock clock() {
+        return clock;
+    }
+
+    Peers peers() {
+        return peers;
+    }
+
+    /** Empty while too little is known of the cloud. */
+    Optional<WritePlan> writePlanOf(ChunkId id) {
+        StorageNodes nodes = peers.nodes();
+        if (!level.hasReached(FormatLevel.SLOTS)) {
+            return nodes.replicasOf(id.group()).map(group -> WritePlan.ofVoters(group.voters(), group.nodes()));
+        }
+        return peers.table().map(table -> WritePlan.ofSlot(table, Slots.of(id), nodes))
+                .or(() -> WritePlan.withoutTable(id.group(), nodes));
+    }
+
+    void avoid(NodeId node) {
+        avoidedSinceNanos.put(node, clock.nanos());
+    }
+
+    boolean isAvoided(NodeId node) {
+        Long sinceNanos = avoidedSinceNanos.get(node);
+        return sinceNanos != null && clock.nanos() - sinceNanos < AVOID_NANOS;
+    }
+
+    /** The nodes that should have the chunk. */
+    List<NodeChunks> holdersOf(ChunkId id) {
+        return peers.among(
+                peers.table().map(table -> table.holdersOf(Slots.of(id))).orElseGet(() -> peers.nodes().votersOf(id.group())));
+    }
+
+    /** All storage nodes. The likely places of a chunk that has not reached its holders come first. */
+    Set<NodeChunks> searchOrderOf(ChunkId id) {
+        int slot = Slots.of(id);
+        Set<NodeChunks> order = new LinkedHashSet<>(peers.among(Stream.ofNullable(lastSources.get(slot)).toList()));
+        peers.table().ifPresent(table -> order.addAll(peers.among(table.preferenceOrder(slot))));
+        order.addAll(peers.all());
+        return order;
+    }
+
+    void foundElsewhere(ChunkId id, NodeId node) {
+        lastSources.put(Slots.of(id), node);
+    }
+
+    void readFailed() {
+        failedReads.incrementAndGet();
+    }
+
+    /** The reads that have found no sound copy. */
+    public long failedReads() {
+        return failedReads.get();
     }
 
     /**
@@ -121,10 +186,6 @@ public final class ReplicatedChunkStore implements ChunkStore, AutoCloseable {
         return refreshed.completeOnTimeout(null, readTimeoutMillis, TimeUnit.MILLISECONDS);
     }
 
-    List<NodeChunks> allNodes() {
-        return peers.all();
-    }
-
     boolean isOwn(NodeChunks node) {
         return peers.isOwn(node);
     }
@@ -134,7 +195,7 @@ public final class ReplicatedChunkStore implements ChunkStore, AutoCloseable {
         return laggingBytes.addAndGet(moreBytes);
     }
 
-    /** The node has missed a chunk that a majority has. */
+    /** The node has missed a chunk that is acknowledged. */
     void lacks(NodeChunks node) {
         long now = clock.nanos();
         Long told = toldLackingNanos.get(node.node());

@@ -14,10 +14,12 @@ import io.lazuli.kernel.SettingsReader;
  */
 public record ReplicationSettings(
         long appendTimeoutMillis, long maxLaggingBytes, long lagPatienceMillis, long lookIntervalMillis, long compareIntervalMillis,
-        long settleMillis, long fetchBytesPerSecond, int fetchesInFlight, ClockLimits clockLimits) {
+        long settleMillis, long fetchBytesPerSecond, int fetchesInFlight, ClockLimits clockLimits,
+        long rebalanceBytesPerSecond, long slowAfterMillis, long reweighAfterMillis) {
 
     /** @param reader of {@code lazuli.chunk.replication} */
     public static ReplicationSettings of(SettingsReader reader) {
+        long fetchBytesPerSecond = reader.bytesIn("fetch-per-second", 1L << 20, 16L << 30);
         return new ReplicationSettings(
                 reader.millisIn("append-timeout", 100, 300_000),
                 reader.bytesIn("max-lagging-bytes", 0, 16L << 30),
@@ -25,10 +27,13 @@ public record ReplicationSettings(
                 reader.millisIn("look-interval", 20, 60_000),
                 reader.millisIn("compare-interval", 20, 24L * 3_600_000),
                 reader.millisIn("settle", 0, 600_000),
-                reader.bytesIn("fetch-per-second", 1L << 20, 16L << 30),
+                fetchBytesPerSecond,
                 reader.intIn("fetches-in-flight", 1, 8),
                 new ClockLimits(
                         reader.millisIn("max-clock-difference", 60_000, 6L * 3_600_000),
-                        reader.millisIn("max-upload-time", 60_000, 365L * 86_400_000)));
+                        reader.millisIn("max-upload-time", 60_000, 365L * 86_400_000)),
+                Math.min(fetchBytesPerSecond, reader.bytesIn("rebalance-per-second", 64L << 10, 16L << 30)),
+                reader.millisIn("slow-after", 10, 300_000),
+                reader.millisIn("reweigh-after", 0, 30L * 86_400_000));
     }
 }

@@ -2,6 +2,7 @@ package io.lazuli.storage.chunk.replication;
 
 import io.lazuli.kernel.NodeId;
 import io.lazuli.storage.store.LeaderBoard.Replicas;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -23,6 +24,15 @@ public record StorageNodes(SortedMap<NodeId, Site> sites, Map<Integer, Replicas>
 
     public Optional<Replicas> replicasOf(int group) {
         return Optional.ofNullable(replicas.get(group));
+    }
+
+    boolean isReachable(NodeId node) {
+        return sites.containsKey(node) && sites.get(node).reachable();
+    }
+
+    /** The voters of the group that are known by name. */
+    List<NodeId> votersOf(int group) {
+        return replicasOf(group).map(Replicas::nodes).orElse(List.of());
     }
 
     public boolean isVoter(NodeId node, int group) {

@@ -151,7 +151,13 @@ final class InboundConnection {
                 context.chunks().compareSoon();
                 reply(new Reply(FrameType.DONE, call, new byte[0], null, acquire(MIN_REQUEST_BYTES)));
             }
-            case DONE, PART, DIGEST_LIST, ID_LIST, SWEPT, STATUS_REPORT, FAILED ->
+            case COPY -> readCopy(call, body(length, Bodies.CHUNK_ID_BYTES + 1));
+            case INVENTORY, SLOT_DIGEST, SLOT_IDS, HELD_AMONG, CONFIRM, SLOT_STATUS -> {
+                var request = Bodies.decode(body(length, SlotBodies.MAX_REQUEST_BYTES), in -> SlotBodies.readRequest(type, in));
+                answer(call, acquire(SlotBodies.MAX_REQUEST_BYTES), () -> request.apply(context.chunks().slots()),
+                        FrameType.SLOT_REPLY, Function.identity());
+            }
+            case DONE, PART, DIGEST_LIST, ID_LIST, SWEPT, STATUS_REPORT, FAILED, SLOT_REPLY ->
                     throw new ProtocolViolation(type + " where a request is due");
         }
     }
@@ -206,6 +212,17 @@ final class InboundConnection {
         int permits = acquire(wanted.maxBytes());
         CompletionStage<ChunkPart> reading = context.chunks().read(
                 wanted.id(), wanted.offset(), wanted.maxBytes(), context.buffers(), Lane.READS, context.settings().readTimeoutMillis());
+        answerPart(call, permits, reading);
+    }
+
+    private void readCopy(int call, byte[] body) throws IOException, InterruptedException {
+        record Wanted(ChunkId id, boolean repair) {}
+        Wanted wanted = Bodies.decode(body, in -> new Wanted(Bodies.readId(in), in.readBoolean()));
+        int permits = acquire(ChunkRun.CHUNK_BYTES);
+        answerPart(call, permits, context.chunks().slots().copy(wanted.id(), wanted.repair(), context.buffers()));
+    }
+
+    private void answerPart(int call, int permits, CompletionStage<ChunkPart> reading) {
         reading.whenComplete((part, failure) -> {
             if (failure != null) {
                 fail(call, permits, failure);

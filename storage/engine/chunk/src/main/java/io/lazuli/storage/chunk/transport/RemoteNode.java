@@ -14,6 +14,7 @@ import io.lazuli.storage.chunk.Lane;
 import io.lazuli.storage.chunk.NodeChunks;
 import io.lazuli.storage.chunk.SharedBuffer;
 import io.lazuli.storage.chunk.Slices;
+import io.lazuli.storage.chunk.SlotPeer;
 import io.lazuli.storage.model.ChunkRun;
 import java.net.InetSocketAddress;
 import java.util.EnumMap;
@@ -31,7 +32,7 @@ public final class RemoteNode implements NodeChunks, AutoCloseable {
     private final Map<Lane, PeerLink> links = new EnumMap<>(Lane.class);
     private volatile boolean unreachable;
 
-    private interface Decoding<T> {
+    interface Decoding<T> {
         T decode(byte[] body) throws ProtocolViolation;
     }
 
@@ -92,13 +93,7 @@ public final class RemoteNode implements NodeChunks, AutoCloseable {
                 out.writeInt(offset);
                 out.writeInt(maxBytes);
             });
-            Call call = new Call(FrameType.READ, head, null, buffer);
-            return ask(lane, call, FrameType.PART, id, timeoutMillis, body -> part(body, buffer))
-                    .whenComplete((part, failure) -> {
-                        if (failure != null) {
-                            buffer.release();
-                        }
-                    });
+            return askPart(lane, new Call(FrameType.READ, head, null, buffer), id, timeoutMillis);
         });
     }
 
@@ -148,11 +143,26 @@ public final class RemoteNode implements NodeChunks, AutoCloseable {
     }
 
     @Override
+    public SlotPeer slots() {
+        return new RemoteSlots(this, settings.upkeepTimeoutMillis());
+    }
+
+    @Override
     public void close() {
         links.values().forEach(PeerLink::close);
     }
 
-    private <T> CompletionStage<T> ask(
+    /** Releases the call's target if it fails. */
+    CompletionStage<ChunkPart> askPart(Lane lane, Call call, ChunkId id, long timeoutMillis) {
+        return ask(lane, call, FrameType.PART, id, timeoutMillis, body -> part(body, call.target()))
+                .whenComplete((part, failure) -> {
+                    if (failure != null) {
+                        call.target().release();
+                    }
+                });
+    }
+
+    <T> CompletionStage<T> ask(
             Lane lane, Call call, FrameType expected, ChunkId id, long timeoutMillis, Decoding<T> decoding) {
         return links.get(lane).send(call, timeoutMillis).thenApply(answer -> {
             try {

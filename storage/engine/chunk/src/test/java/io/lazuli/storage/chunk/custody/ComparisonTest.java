@@ -6,6 +6,7 @@ import io.lazuli.kernel.pacing.ByteRate;
 import io.lazuli.storage.chunk.BucketDigest;
 import io.lazuli.storage.chunk.ChunkId;
 import io.lazuli.storage.chunk.local.LocalChunks;
+import io.lazuli.storage.chunk.local.PagedIds;
 import io.lazuli.testsupport.TestSeed;
 import java.util.ArrayList;
 import java.util.List;

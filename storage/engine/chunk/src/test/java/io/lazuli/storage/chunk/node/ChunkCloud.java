@@ -11,7 +11,11 @@ import io.lazuli.storage.chunk.ChunkId;
 import io.lazuli.storage.chunk.ChunkStore;
 import io.lazuli.storage.chunk.MemoryChunks;
 import io.lazuli.storage.chunk.PooledBuffers;
+import io.lazuli.storage.chunk.Slots;
 import io.lazuli.storage.chunk.local.LocalChunks;
+import io.lazuli.storage.chunk.placement.SlotMember;
+import io.lazuli.storage.chunk.placement.SlotPlanner;
+import io.lazuli.storage.chunk.placement.SlotTable;
 import io.lazuli.storage.chunk.replication.StorageNodes;
 import io.lazuli.storage.chunk.replication.StorageNodes.Site;
 import io.lazuli.storage.model.ChunkRun;
@@ -28,14 +32,20 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
 
 /** Several nodes' chunk stores in one JVM, at real ports; the test says who is a member and who a voter. Group 0 unless told. */
 final class ChunkCloud implements AutoCloseable {
@@ -60,6 +70,10 @@ final class ChunkCloud implements AutoCloseable {
     private final Map<Integer, Long> aheadMillisByNode = new ConcurrentHashMap<>();
     private volatile StorageNodes known = StorageNodes.NONE;
     private volatile boolean hidden;
+    private final FormatLevel level = new FormatLevel();
+    private final Map<Integer, ScheduledExecutorService> reconcilers = new HashMap<>();
+    private final SortedMap<NodeId, SlotMember> members = new TreeMap<>();
+    private SlotTable table = SlotTable.empty(new UUID(1, 1));
 
     /** Gives a node its chunks, open. */
     interface Opening {
@@ -136,7 +150,7 @@ final class ChunkCloud implements AutoCloseable {
         while (true) {
             LocalChunks local = opening.open();
             try {
-                return new Opened(ChunkNode.start(settings, NAME, new FormatLevel(), id, "127.0.0.1", port, local, clock), local);
+                return new Opened(ChunkNode.start(settings, NAME, level, id, "127.0.0.1", port, local, clock), local);
             } catch (IOException taken) {
                 if (System.nanoTime() - start > TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS)) {
                     throw taken;
@@ -155,6 +169,7 @@ final class ChunkCloud implements AutoCloseable {
     /** Stops answering; the others still think it a member. */
     void stop(int number) {
         Node node = nodes.remove(number);
+        Optional.ofNullable(reconcilers.remove(number)).ifPresent(ScheduledExecutorService::shutdownNow);
         node.chunks.close();
         node.chunkNode.ifPresent(ChunkNode::close);
     }
@@ -163,6 +178,43 @@ final class ChunkCloud implements AutoCloseable {
         Map<Integer, Replicas> replicas = new TreeMap<>(known.replicas());
         replicas.put(group, new Replicas(group, 1, numbers.length, Arrays.stream(numbers).mapToObj(ChunkCloud::id).toList()));
         known = new StorageNodes(known.sites(), replicas);
+    }
+
+    /** Gives these nodes a state, and tells the next slot table to all that run. The first call raises the format level. */
+    SlotTable plan(SlotMember.State state, int... numbers) throws Exception {
+        for (Node node : nodes.values()) {
+            awaitThat("it knows all nodes", () -> node.chunks.peers().nodes().equals(known));
+        }
+        level.learn(FormatLevel.SLOTS);
+        for (int number : numbers) {
+            members.put(id(number), new SlotMember(id(number), "raft-" + number, "rack-" + number, 1L << 30, state));
+        }
+        table = new SlotTable(
+                table.cloudId(), table.version() + 1, members, SlotPlanner.plan(table.holders(), members.values(), Map.of()));
+        nodes.values().forEach(node -> node.chunks.learn(table));
+        return table;
+    }
+
+    /** From now on the nodes that run move chunks by slots. */
+    void reconcile() {
+        nodes.forEach((number, node) -> reconcilers.computeIfAbsent(number, key -> {
+            ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
+            node.chunks.learn(table);
+            thread.scheduleWithFixedDelay(node.chunks::reconcileIfDue, 0, POLL_MILLIS, TimeUnit.MILLISECONDS);
+            return thread;
+        }));
+    }
+
+    /** The nodes that run and have a sound copy. */
+    Set<NodeId> copiesOf(ChunkId id) {
+        return nodes.values().stream().filter(node -> node.local != null && node.local.holds(id).toCompletableFuture().join())
+                .map(node -> node.id).collect(Collectors.toSet());
+    }
+
+    void awaitOnHoldersOnly(List<ChunkId> ids) throws Exception {
+        for (ChunkId id : ids) {
+            awaitThat("exactly its holders have " + id, () -> copiesOf(id).equals(Set.copyOf(table.holdersOf(Slots.of(id)))));
+        }
     }
 
     /** While they are hidden, a node that looks sees no members and no voters, as before it has joined. */
@@ -259,7 +311,7 @@ final class ChunkCloud implements AutoCloseable {
     }
 
     private Chunks start(NodeId id, Optional<ChunkNode> chunkNode, Clock clock) {
-        return new Chunks(settings, NAME, new FormatLevel(), id, chunkNode, () -> hidden ? StorageNodes.NONE : known,
+        return new Chunks(settings, NAME, level, id, chunkNode, () -> hidden ? StorageNodes.NONE : known,
                 PeerRoutes.DIRECT, clock);
     }
 

@@ -19,7 +19,11 @@ class WriteVotesTest {
     private final WriteVotes votes = new WriteVotes();
 
     private void place(NodeId... nodes) {
-        votes.place(nodes.length, nodes.length / 2 + 1, List.of(nodes));
+        votes.place(WritePlan.ofVoters(nodes.length, List.of(nodes)));
+    }
+
+    private List<NodeId> toAsk() {
+        return votes.toAsk(node -> false, node -> false);
     }
 
     private void store(NodeId... nodes) {
@@ -52,12 +56,12 @@ class WriteVotesTest {
         store(A, B);
         place(B, C, D);
         assertEquals(Verdict.OPEN, votes.verdict());
-        assertEquals(List.of(C, D), votes.toAsk());
+        assertEquals(List.of(C, D), toAsk());
     }
 
     @Test
     void aVoterThatIsNotKnownCountsForTheMajorityAllTheSame() {
-        votes.place(3, 2, List.of(A));
+        votes.place(WritePlan.ofVoters(3, List.of(A)));
         store(A);
         assertEquals(Verdict.OPEN, votes.verdict());
     }
@@ -68,7 +72,7 @@ class WriteVotesTest {
         votes.asked(A);
         votes.noRoom(A);
         assertEquals(Verdict.OPEN, votes.verdict());
-        assertEquals(List.of(B, C), votes.toAsk());
+        assertEquals(List.of(B, C), toAsk());
         votes.asked(B);
         votes.noRoom(B);
         assertEquals(Verdict.NO_ROOM, votes.verdict());
@@ -79,10 +83,10 @@ class WriteVotesTest {
         place(A, B, C);
         votes.asked(A);
         votes.asked(B);
-        assertEquals(List.of(C), votes.toAsk());
+        assertEquals(List.of(C), toAsk());
         assertFalse(votes.allAnswered());
         votes.failed(A);
-        assertEquals(List.of(A, C), votes.toAsk());
+        assertEquals(List.of(A, C), toAsk());
         votes.failed(B);
         assertTrue(votes.allAnswered());
     }

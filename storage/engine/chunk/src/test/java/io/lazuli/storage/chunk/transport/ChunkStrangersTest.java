@@ -25,6 +25,7 @@ import io.lazuli.storage.chunk.PeerUnreachableException;
 import io.lazuli.storage.chunk.PooledBuffers;
 import io.lazuli.storage.chunk.SharedBuffer;
 import io.lazuli.storage.chunk.Slices;
+import io.lazuli.storage.chunk.SlotPeer;
 import io.lazuli.storage.model.ChunkRun;
 import io.lazuli.testsupport.TestSeed;
 import java.io.ByteArrayOutputStream;
@@ -122,6 +123,11 @@ class ChunkStrangersTest {
 
         @Override
         public void compareSoon() {}
+
+        @Override
+        public SlotPeer slots() {
+            throw new UnsupportedOperationException("this node has no slots");
+        }
     }
 
     @BeforeEach

@@ -93,6 +93,9 @@ final class CloudPlanner {
         if (present.contains(retirement.address())) {
             return retirement.kind() == Retirement.Kind.REPLACED;
         }
+        if (board.chunkHolders().map(holders -> holders.contains(retirement.address())).orElse(true)) {
+            return false;
+        }
         return Stream.concat(Stream.of(0), groups.stream()).allMatch(group -> board.replicasOf(group)
                 .filter(known -> known.nodes().size() == known.voters())
                 .filter(known -> known.nodes().stream().noneMatch(voter -> voter.value().equals(retirement.name())))

@@ -3,6 +3,7 @@ package io.lazuli.storage.store.keeper;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.storage.store.LeaderBoard;
 import io.lazuli.storage.store.access.GroupAccess;
+import io.lazuli.storage.store.disk.LeadershipBan;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -16,6 +17,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** The {@link LeaderBoard} that {@link LeaderBoardActor} fills: an immutable picture, exchanged whole with each change. */
@@ -28,6 +30,7 @@ public final class LiveLeaderBoard implements LeaderBoard {
     private final CopyOnWriteArrayList<Consumer<Leader>> listeners = new CopyOnWriteArrayList<>();
     private volatile Picture picture = EMPTY;
     private volatile Set<Integer> changingHere = Set.of();
+    private volatile Supplier<Optional<Set<String>>> chunkHolders = () -> Optional.of(Set.of());
 
     /** @param access how to call the leader, of no use on the leader itself */
     public record Entry(Leader leader, GroupAccess access) {}
@@ -113,6 +116,15 @@ public final class LiveLeaderBoard implements LeaderBoard {
     /** Tells which groups' voters this node is changing now. */
     void changeHere(Set<Integer> groups) {
         changingHere = Set.copyOf(groups);
+    }
+
+    /** The Raft addresses of the nodes that may hold chunks, whether they are voters or not; empty while that is unknown. */
+    public Optional<Set<String>> chunkHolders() {
+        return chunkHolders.get();
+    }
+
+    public void trackChunkHolders(Supplier<Optional<Set<String>>> source) {
+        chunkHolders = source;
     }
 
     /** The newest that was heard of. */

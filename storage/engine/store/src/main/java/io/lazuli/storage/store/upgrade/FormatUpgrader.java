@@ -68,28 +68,35 @@ public final class FormatUpgrader extends AbstractBehavior<FormatUpgrader.Comman
     private final StoreNode node;
     private final RowStore store;
     private final Supplier<CompletionStage<StoreStatus>> status;
+    private final Supplier<Optional<Set<String>>> chunkHolders;
     private final Cluster cluster;
     private final BroadcastPace pace = new BroadcastPace();
     private Optional<Held> held = Optional.empty();
     /** While something is read, decided or written, and for a moment after a failure. */
     private boolean busy;
 
-    /** @param status the groups of the cloud, as their leaders describe them now */
+    /**
+     * @param status the groups of the cloud, as their leaders describe them now
+     * @param chunkHolders the Raft addresses of further nodes that count as voters do; empty while they are unknown
+     */
     public static Behavior<Command> create(
-            StoreNode node, RowStore store, Supplier<CompletionStage<StoreStatus>> status, StoreSettings settings) {
+            StoreNode node, RowStore store, Supplier<CompletionStage<StoreStatus>> status,
+            Supplier<Optional<Set<String>>> chunkHolders, StoreSettings settings) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(Signal.TICK, Duration.ofMillis(settings.announceIntervalMillis()));
-            return new FormatUpgrader(context, node, store, status);
+            return new FormatUpgrader(context, node, store, status, chunkHolders);
         }));
     }
 
     private FormatUpgrader(
             ActorContext<Command> context, StoreNode node, RowStore store,
-            Supplier<CompletionStage<StoreStatus>> status) {
+            Supplier<CompletionStage<StoreStatus>> status,
+            Supplier<Optional<Set<String>>> chunkHolders) {
         super(context);
         this.node = node;
         this.store = store;
         this.status = status;
+        this.chunkHolders = chunkHolders;
         this.cluster = Cluster.get(context.getSystem());
     }
 
@@ -167,7 +174,7 @@ public final class FormatUpgrader extends AbstractBehavior<FormatUpgrader.Comman
         });
     }
 
-    /** Returns the voters of group 0 and of all stored groups, or empty if a group has no leader that answers. */
+    /** Returns the voters of all groups and the holders of chunks, or empty if some of them are unknown now. */
     private CompletionStage<Optional<Set<String>>> voters() {
         RowRange table = RowRange.ascending(new byte[0], null, GroupRow.MAX_ROWS);
         CompletionStage<Set<Integer>> groups =
@@ -184,7 +191,9 @@ public final class FormatUpgrader extends AbstractBehavior<FormatUpgrader.Comman
                     expected.remove(group.group());
                 }
             }
-            return expected.isEmpty() ? Optional.of(voters) : Optional.empty();
+            Optional<Set<String>> holders = chunkHolders.get();
+            holders.ifPresent(voters::addAll);
+            return expected.isEmpty() && holders.isPresent() ? Optional.of(voters) : Optional.empty();
         });
     }
 

@@ -94,7 +94,7 @@ public final class Stores implements AutoCloseable {
         });
         Stores stores = new Stores(system, board, rowStore);
         storeNode.ifPresent(node -> spawn(
-                system, FormatUpgrader.create(node, rowStore, stores::status, settings), "lazuli-format-keeper"));
+                system, FormatUpgrader.create(node, rowStore, stores::status, board::chunkHolders, settings), "lazuli-format-keeper"));
         storeNode.ifPresent(node -> spawn(
                 system, ScrubScheduler.create(node, rowStore, settings, Clock.system()), "lazuli-integrity-keeper"));
         return stores;
@@ -105,6 +105,14 @@ public final class Stores implements AutoCloseable {
         Map<Integer, Set<NodeId>> sound = new HashMap<>(whole);
         sound.keySet().removeIf(group -> node.rowDamage(group).isPresent());
         return sound;
+    }
+
+    /**
+     * Tells which nodes may hold chunks, by their Raft addresses. Such a node stays given up, and holds back the format level, as a
+     * voter does. The source must not block, and is empty while it does not know.
+     */
+    public void trackChunkHolders(Supplier<Optional<Set<String>>> source) {
+        board.trackChunkHolders(source);
     }
 
     public RowStore rowStore() {

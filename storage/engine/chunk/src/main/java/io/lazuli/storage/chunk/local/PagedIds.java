@@ -1,16 +1,15 @@
-package io.lazuli.storage.chunk.custody;
+package io.lazuli.storage.chunk.local;
 
 import io.lazuli.storage.chunk.ChunkId;
-import io.lazuli.storage.chunk.local.LocalChunks;
 import java.util.Iterator;
 import java.util.List;
 import java.util.NoSuchElementException;
 
 /** Ids in order, fetched page by page when they are needed. One thread, which waits for each page. */
-final class PagedIds implements Iterator<ChunkId> {
+public final class PagedIds implements Iterator<ChunkId> {
 
     /** The ids behind one, null for the first; a page that is not full is the last. */
-    interface Pages {
+    public interface Pages {
         List<ChunkId> after(ChunkId last);
     }
 
@@ -20,7 +19,7 @@ final class PagedIds implements Iterator<ChunkId> {
     private ChunkId last;
     private boolean exhausted;
 
-    PagedIds(Pages pages) {
+    public PagedIds(Pages pages) {
         this.pages = pages;
     }
 
