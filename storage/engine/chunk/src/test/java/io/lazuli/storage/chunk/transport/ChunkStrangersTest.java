@@ -26,6 +26,7 @@ import io.lazuli.storage.chunk.PooledBuffers;
 import io.lazuli.storage.chunk.SharedBuffer;
 import io.lazuli.storage.chunk.Slices;
 import io.lazuli.storage.chunk.SlotPeer;
+import io.lazuli.storage.chunk.Slots;
 import io.lazuli.storage.model.ChunkRun;
 import io.lazuli.testsupport.TestSeed;
 import java.io.ByteArrayOutputStream;
@@ -274,7 +275,7 @@ class ChunkStrangersTest {
         for (int length : new int[] {Integer.MAX_VALUE, -1, 4, 0}) {
             assertHangsUpOn(afterHandshake(frame(length, FrameType.DIGESTS.number(), 1, new byte[0])));
         }
-        for (int type : new int[] {0, 8, 63, 64, 65, 71, 127, 128, 255}) {
+        for (int type : new int[] {0, 15, 63, 64, 65, 71, 72, 127, 128, 255}) {
             assertHangsUpOn(afterHandshake(frame(5, type, 1, new byte[0])));
         }
         for (int chunkBytes : new int[] {0, -1, ChunkRun.CHUNK_BYTES + 1, Integer.MAX_VALUE, 10}) {
@@ -287,6 +288,10 @@ class ChunkStrangersTest {
         assertHangsUpOn(request(FrameType.STATUS, new byte[1]));
         assertHangsUpOn(request(FrameType.SWEEP, new byte[100]));
         assertHangsUpOn(request(FrameType.IDS, new byte[7]));
+        assertHangsUpOn(request(FrameType.INVENTORY, new byte[1]));
+        assertHangsUpOn(request(FrameType.COPY, new byte[7]));
+        assertHangsUpOn(request(FrameType.SLOT_IDS, ByteBuffer.allocate(10).putShort((short) Slots.COUNT).array()));
+        assertHangsUpOn(request(FrameType.CONFIRM, new byte[24 + (SlotPeer.MAX_CONFIRMED_IDS + 1) * id.length]));
         assertServes();
     }
 
