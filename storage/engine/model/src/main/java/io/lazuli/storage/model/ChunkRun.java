@@ -5,7 +5,7 @@ package io.lazuli.storage.model;
  * gigabytes costs a row no more than one of kilobytes. Chunk <em>i</em> of a run holds its bytes from {@code i * CHUNK_BYTES} on; all
  * but the last are full. A run is immutable once it has ended.
  *
- * @param group the group whose storage nodes hold the chunks
+ * @param group the group of the blob's rows when it was written; below format level 22 its voters hold the chunks
  * @param createdMillis when the run began, by the clock of the node that wrote it; part of its identity
  * @param nonce random; part of its identity
  * @param lengthBytes 1 or more
