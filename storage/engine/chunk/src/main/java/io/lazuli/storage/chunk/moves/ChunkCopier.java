@@ -29,7 +29,9 @@ final class ChunkCopier {
 
     private static final Logger LOG = LoggerFactory.getLogger(ChunkCopier.class);
 
-    private static final long BUSY_PAUSE_MILLIS = 50;
+    /** A pause follows only several refusals in a row, so that a busy source does not hold up the others. */
+    private static final int BUSY_ANSWERS_PER_PAUSE = 4;
+    private static final long BUSY_PAUSE_MILLIS = 100;
 
     private enum Outcome { DONE, SOURCES_BUSY, NOT_FOUND, NOT_STORED }
 
@@ -62,6 +64,7 @@ final class ChunkCopier {
     boolean run(List<Move> moves, Map<NodeId, SlotPeer> peers, BooleanSupplier goesOn) throws InterruptedException {
         Deque<Move> waiting = new ArrayDeque<>(own.chunks().status().writable() ? moves : List.of());
         Map<NodeId, SlotPeer> sources = new ConcurrentHashMap<>(peers);
+        int busyInARow = 0;
         while ((!waiting.isEmpty() || !inFlight.isEmpty()) && goesOn.getAsBoolean()) {
             if (!waiting.isEmpty() && inFlight.size() < maxInFlight) {
                 TimeUnit.NANOSECONDS.sleep(rate.waitNanos(clock.nanos()));
@@ -71,11 +74,13 @@ final class ChunkCopier {
             }
             Move move = inFlight.element().move();
             switch (awaitOldest()) {
-                case DONE -> { }
+                case DONE -> busyInARow = 0;
                 case NOT_FOUND -> meter.failed();
                 case SOURCES_BUSY -> {
                     waiting.add(move);
-                    TimeUnit.MILLISECONDS.sleep(BUSY_PAUSE_MILLIS);
+                    if (++busyInARow % BUSY_ANSWERS_PER_PAUSE == 0) {
+                        TimeUnit.MILLISECONDS.sleep(BUSY_PAUSE_MILLIS);
+                    }
                 }
                 case NOT_STORED -> {
                     meter.failed();

@@ -7,7 +7,6 @@ import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.storage.chunk.ChunkId;
 import io.lazuli.storage.chunk.SlotPeer;
 import io.lazuli.storage.chunk.SlotPeer.Inventory;
-import io.lazuli.storage.chunk.Slots;
 import io.lazuli.storage.chunk.placement.SlotTable;
 import io.lazuli.storage.chunk.replication.FanOut;
 import io.lazuli.storage.chunk.replication.ReplicationSettings;
@@ -34,9 +33,11 @@ public final class SlotReconciler {
     /** Each kind of moves may take so long in a pass, or so many times as long as the survey if that is more. */
     private static final long MIN_PHASE_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final int PHASE_FACTOR = 10;
+    private static final long MAX_PHASE_NANOS = TimeUnit.MINUTES.toNanos(15);
     /** The same for the pause after a pass that has done all that it could. */
     private static final long MIN_PAUSE_MILLIS = 500;
     private static final int PAUSE_FACTOR = 4;
+    private static final long MAX_PAUSE_MILLIS = 60_000;
 
     private final LocalSlots own;
     private final Supplier<List<SlotPeer>> reachable;
@@ -100,27 +101,33 @@ public final class SlotReconciler {
         rebalancer.drain();
         MoveProgress progress = own.progress();
         MoveProgress.Survey began = new MoveProgress.Survey(tableVersion, progress.losses(), clock.epochMillis());
+        long beganNanos = clock.nanos();
         Map<NodeId, SlotPeer> peers = new TreeMap<>();
         reachable.get().forEach(peer -> peers.put(peer.node(), peer));
         SortedMap<NodeId, Inventory> inventories = Blocking.await(FanOut.ask(peers.values(), SlotPeer::inventory, timeoutMillis));
 
         long surveyBeganNanos = clock.nanos();
-        SlotSurvey survey = new SlotSurvey(own, table, peers, inventories, this::isInFlight, began.atMillis());
-        survey.run(random.nextInt(Slots.COUNT));
-        long surveyNanos = clock.nanos() - surveyBeganNanos;
+        SlotSurvey survey = new SlotSurvey(own, table, peers, inventories, this::isInFlight, began.atMillis(), random.nextLong());
+        survey.run();
+        long surveyMillis = TimeUnit.NANOSECONDS.toMillis(clock.nanos() - surveyBeganNanos);
         publish(survey, began);
 
         long movedBefore = progress.movedChunks();
-        boolean unfinished = move(table, peers, survey, Math.max(MIN_PHASE_NANOS, PHASE_FACTOR * surveyNanos));
+        long phaseNanos = Math.clamp(PHASE_FACTOR * (clock.nanos() - beganNanos), MIN_PHASE_NANOS, MAX_PHASE_NANOS);
+        boolean unfinished = move(table, peers, survey, phaseNanos);
+        scheduleAfter(survey, surveyMillis, unfinished, progress.movedChunks() > movedBefore);
+    }
+
+    private void scheduleAfter(SlotSurvey survey, long surveyMillis, boolean unfinished, boolean moved) {
         boolean pending = survey.foundWork() || !survey.isComplete();
-        if (!pending || progress.movedChunks() > movedBefore) {
+        if (moved || !pending) {
             stalledPasses = 0;
         }
         long dueMillis = pending ? retries.delayMillis(stalledPasses) : settings.compareIntervalMillis();
-        if (unfinished) {
+        if (unfinished || moved && survey.isCapped()) {
             schedule(0, 0);
         } else {
-            schedule(Math.max(retries.delayMillis(1), PAUSE_FACTOR * TimeUnit.NANOSECONDS.toMillis(surveyNanos)),
+            schedule(Math.clamp(PAUSE_FACTOR * surveyMillis, retries.delayMillis(1), MAX_PAUSE_MILLIS),
                     survey.skippedInFlight() ? Math.min(dueMillis, settings.settleMillis()) : dueMillis);
         }
     }

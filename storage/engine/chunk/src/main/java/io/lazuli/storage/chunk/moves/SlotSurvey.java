@@ -10,6 +10,7 @@ import io.lazuli.storage.chunk.SlotPeer.Inventory;
 import io.lazuli.storage.chunk.Slots;
 import io.lazuli.storage.chunk.local.LocalChunks;
 import io.lazuli.storage.chunk.local.PagedIds;
+import io.lazuli.storage.chunk.placement.SlotMember;
 import io.lazuli.storage.chunk.placement.SlotTable;
 import java.time.Duration;
 import java.util.Collections;
@@ -29,6 +30,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,7 +58,7 @@ final class SlotSurvey {
 
     /** @param inFlight whether a chunk's writer may still bring it */
     SlotSurvey(LocalSlots own, SlotTable table, Map<NodeId, SlotPeer> peers, SortedMap<NodeId, Inventory> inventories,
-            Predicate<ChunkId> inFlight, long nowMillis) {
+            Predicate<ChunkId> inFlight, long nowMillis, long salt) {
         this.own = own;
         this.table = table;
         this.peers = peers;
@@ -65,16 +67,12 @@ final class SlotSurvey {
         this.nowMillis = nowMillis;
         inventories.forEach((node, inventory) -> writable.put(node, inventory.writable()));
         for (Move.Kind kind : Move.Kind.values()) {
-            backlogs.put(kind, new Backlog());
+            backlogs.put(kind, new Backlog(salt));
         }
     }
 
-    /** @param firstSlot varies, so that moves which always fail cannot fill the lists for good */
-    void run(int firstSlot) {
-        for (int i = 0; i < Slots.COUNT; i++) {
-            int slot = (firstSlot + i) % Slots.COUNT;
-            attempt(() -> survey(slot));
-        }
+    void run() {
+        IntStream.range(0, Slots.COUNT).forEach(slot -> attempt(() -> survey(slot)));
         attempt(this::surveyDamaged);
     }
 
@@ -82,9 +80,15 @@ final class SlotSurvey {
         return backlogs.get(kind);
     }
 
-    /** Whether every node that was asked has answered to the end. */
+    /** Whether this node has answered to the end, and every member that was asked and is not lost. */
     boolean isComplete() {
-        return inventories.size() == peers.size();
+        return inventories.containsKey(own.node()) && table.members().values().stream()
+                .filter(member -> member.state() != SlotMember.State.LOST).map(SlotMember::node)
+                .filter(peers::containsKey).allMatch(inventories::containsKey);
+    }
+
+    boolean isCapped() {
+        return backlogs.values().stream().anyMatch(Backlog::isCapped);
     }
 
     boolean foundWork() {

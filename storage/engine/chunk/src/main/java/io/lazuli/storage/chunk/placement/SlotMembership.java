@@ -55,9 +55,11 @@ public final class SlotMembership {
             return next;
         }
         boolean reweighs = hasLastingChange(table, measured, nowNanos) || !table.members().keySet().containsAll(measured.keySet());
+        // A node whose chunk port is silent counts as absent. If most are silent, the fault is rather this node's own.
+        boolean mostAnswer = 2 * seen.statuses().size() > seen.present().size();
         seen.present().forEach((node, facts) -> {
             SlotMember known = table.members().get(node);
-            if (known != null || measured.containsKey(node)) {
+            if (measured.containsKey(node) || table.isActive(node) && (seen.statuses().containsKey(node) || !mostAnswer)) {
                 String address = facts.raftAddress().orElseThrow();
                 long weightBytes = reweighs && measured.containsKey(node) ? measured.get(node) : known.weightBytes();
                 State state = orderedState(address, seen).filter(ordered -> ordered != State.LOST).orElse(State.ACTIVE);
@@ -103,6 +105,7 @@ public final class SlotMembership {
             return ordered.orElse(member.state());
         }
         boolean hasSuccessor = seen.present().values().stream()
+                .filter(facts -> !facts.node().equals(member.node()))
                 .anyMatch(facts -> facts.raftAddress().orElseThrow().equals(member.raftAddress()));
         long absentNanos = nowNanos - absentSinceNanos.computeIfAbsent(member.node(), node -> nowNanos);
         return hasSuccessor || absentNanos >= repairAfterNanos ? State.LOST : State.ACTIVE;
@@ -118,7 +121,8 @@ public final class SlotMembership {
 
     /** Whether the others have taken over an absent member's slots, and have repaired its chunks. */
     private static boolean isReplaced(SlotMember absent, SlotTable table, Observation seen) {
-        return !absent.isActive() && table.slotCountOf(absent.node()) == 0
+        boolean isGone = absent.state() == State.LOST || !absent.isActive() && !seen.present().containsKey(absent.node());
+        return isGone && table.slotCountOf(absent.node()) == 0
                 && table.members().keySet().stream().filter(table::isActive).map(seen.statuses()::get).allMatch(status ->
                         status != null && status.surveyedVersion() == table.version() && status.repair().pendingChunks() == 0);
     }

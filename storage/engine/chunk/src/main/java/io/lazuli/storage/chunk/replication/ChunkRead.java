@@ -49,6 +49,26 @@ final class ChunkRead {
         }
     }
 
+    /** The reserved memory while an attempt has it. After a miss the next attempt gets it, and need not wait in line again. */
+    private final class Loan implements ChunkBuffer {
+
+        private final ChunkBuffer buffer;
+
+        private Loan(ChunkBuffer buffer) {
+            this.buffer = buffer;
+        }
+
+        @Override
+        public ByteBuffer bytes() {
+            return buffer.bytes();
+        }
+
+        @Override
+        public void release() {
+            reserve(buffer);
+        }
+    }
+
     private final ReplicatedChunkStore store;
     private final ChunkId id;
     private final int chunkBytes;
@@ -75,15 +95,16 @@ final class ChunkRead {
     CompletionStage<ChunkBuffer> start() {
         holders = store.holdersOf(id);
         add(ReadOrder.of(holders, store::isOwn, NodeChunks::down, id.index() + (int) id.nonce()), store.readTimeoutMillis());
+        result.whenComplete((buffer, failure) -> releaseReserved());
         reserve();
         return result;
     }
 
-    /** Nodes that are down may cost a timeout, so only the later rounds ask them, at their end. */
+    /** Nodes that are down may cost a timeout, so they are asked after all others. */
     private void add(Collection<NodeChunks> nodes, long timeoutMillis) {
         List<Attempt> down = new ArrayList<>();
         nodes.forEach(node -> (node.down() ? down : attempts).add(new Attempt(node, timeoutMillis)));
-        if (round > 1) {
+        if (round > 0) {
             attempts.addAll(down);
         }
     }
@@ -96,10 +117,24 @@ final class ChunkRead {
             if (failure != null) {
                 result.completeExceptionally(Failures.cause(failure));
             } else {
-                reserved.set(buffer);
+                reserve(buffer);
                 next();
             }
         });
+    }
+
+    private void reserve(ChunkBuffer buffer) {
+        reserved.set(buffer);
+        if (result.isDone()) {
+            releaseReserved();
+        }
+    }
+
+    private void releaseReserved() {
+        ChunkBuffer unused = reserved.getAndSet(null);
+        if (unused != null) {
+            unused.release();
+        }
     }
 
     private void next() {
@@ -115,10 +150,6 @@ final class ChunkRead {
         if (attempt == null) {
             LOG.error("no good copy of chunk {} can be reached", id);
             store.readFailed();
-            ChunkBuffer unused = reserved.getAndSet(null);
-            if (unused != null) {
-                unused.release();
-            }
             result.completeExceptionally(new StorageException(StorageErrorCode.INTERNAL_ERROR));
             return;
         }
@@ -132,7 +163,7 @@ final class ChunkRead {
         tableVersionOfRound = tableVersion();
         Set<NodeChunks> nodes = store.searchOrderOf(id);
         if (round == 1) {
-            holders.forEach(nodes::remove);
+            nodes.removeIf(node -> holders.contains(node) && !node.down());
         }
         add(nodes, store.readTimeoutMillis() * (round == 1 ? 1 : SECOND_ROUND_FACTOR));
         next();
@@ -142,12 +173,12 @@ final class ChunkRead {
         return store.peers().table().map(SlotTable::version);
     }
 
-    /** What is reserved, once; then more. Remembers whether memory was refused: no other replica helps then. */
+    /** What is reserved, or more if a slow attempt still has that. Remembers whether memory was refused: no other replica helps then. */
     private CompletionStage<ChunkBuffer> take(int capacityBytes) {
         ChunkBuffer first = reserved.getAndSet(null);
         if (first != null) {
             first.bytes().clear().limit(capacityBytes);
-            return CompletableFuture.completedStage(first);
+            return CompletableFuture.completedStage(new Loan(first));
         }
         ChunkBuffers buffers = store.buffers();
         return buffers.take(capacityBytes).whenComplete((buffer, failure) -> noMemory = failure != null);

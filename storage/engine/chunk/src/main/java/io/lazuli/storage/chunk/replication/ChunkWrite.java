@@ -120,7 +120,7 @@ final class ChunkWrite {
     private void ask(boolean retries, List<Runnable> effects) {
         for (NodeId node : toAsk()) {
             NodeChunks peer = nodes.get(node);
-            if (peer != null && (retries || !peer.down() && !votes.hasFailed(node))) {
+            if (peer != null && (retries || !peer.down() && votes.mayAskAtOnce(node))) {
                 votes.asked(node);
                 bytes.retain();
                 effects.add(() -> {

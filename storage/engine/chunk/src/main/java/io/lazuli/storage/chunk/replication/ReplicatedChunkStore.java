@@ -155,6 +155,7 @@ public final class ReplicatedChunkStore implements ChunkStore, AutoCloseable {
     Set<NodeChunks> searchOrderOf(ChunkId id) {
         int slot = Slots.of(id);
         Set<NodeChunks> order = new LinkedHashSet<>(peers.among(Stream.ofNullable(lastSources.get(slot)).toList()));
+        order.addAll(peers.among(peers.nodes().votersOf(id.group())));
         peers.table().ifPresent(table -> order.addAll(peers.among(table.preferenceOrder(slot))));
         order.addAll(peers.all());
         return order;

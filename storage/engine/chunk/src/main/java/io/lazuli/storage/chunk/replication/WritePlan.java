@@ -36,7 +36,9 @@ record WritePlan(List<NodeId> candidates, int possible, int wanted, int required
         // A cloud does not count as smaller before a lost node is repaired.
         long lost = table.members().values().stream()
                 .filter(member -> member.state() == SlotMember.State.LOST && table.isRetiredFrom(member.node(), slot)).count();
-        return of(order, order.size(), order.size() + (int) lost, nodes, table::faultDomainOf);
+        // The first table may lack a voter whose name nobody knows.
+        int voters = nodes.replicasOf(0).map(group -> group.nodes().size() < group.voters() ? group.voters() : 0).orElse(0);
+        return of(order, order.size(), Math.max(voters, order.size() + (int) lost), nodes, table::faultDomainOf);
     }
 
     /** For the moment between a start and the first table. It is empty while the voters are unknown too. */

@@ -63,14 +63,15 @@ final class WriteVotes {
         return plan.candidates().stream().filter(taken.subList(before, taken.size())::contains).toList();
     }
 
-    boolean hasFailed(NodeId node) {
-        return failures.containsKey(node);
+    /** Whether the node may be asked without a pause. When several have failed, the cause is rather an overload or the writer. */
+    boolean mayAskAtOnce(NodeId node) {
+        return !failures.containsKey(node) && failures.size() <= plan.wanted();
     }
 
     /** Whether a node is left that has not been asked, and could take the place of one that is under way. */
     boolean hasSpare() {
         return plan.candidates().size() > plan.wanted()
-                && plan.candidates().stream().anyMatch(node -> isIdle(node) && !hasFailed(node));
+                && plan.candidates().stream().anyMatch(node -> isIdle(node) && mayAskAtOnce(node));
     }
 
     /** The nodes that are under way and not overdue. */

@@ -65,6 +65,7 @@ class SlotsOnNodesTest {
             return ids().stream().allMatch(id -> cloud.copiesOf(id).equals(Set.copyOf(table.holdersOf(Slots.of(id)))));
         });
         assertFalse(cloud.node(7).memory.held().isEmpty());
+        cloud.awaitNothingLent(CLIENT);
     }
 
     @Test

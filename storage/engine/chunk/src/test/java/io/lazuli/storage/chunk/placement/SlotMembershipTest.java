@@ -59,6 +59,17 @@ class SlotMembershipTest {
     }
 
     @Test
+    void aNodeWhoseChunkPortStaysSilentIsLostUnlessMostAreSilent() {
+        arrive(node('d'), "d:1");
+        statuses.remove(node('d'));
+        assertEquals(FOUR.members(), next(FOUR, 0));
+        assertEquals(State.LOST, next(FOUR, 600).get(node('d')).state());
+
+        statuses.remove(node('c'));
+        assertEquals(FOUR.members(), next(FOUR, 601));
+    }
+
+    @Test
     void aNewNodeAtItsAddressMakesANodeLost() {
         arrive(node('e'), "d:1");
 
