@@ -181,6 +181,70 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: 'lazuli_placement_holder_absent{job="lazuli", instance="a", holder="b"}'
+        values: 0+0x9 1+0x60
+    alert_rule_test:
+      - {alertname: LazuliChunkHolderAbsent, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliChunkHolderAbsent
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, holder: b}
+            exp_annotations: {summary: "b holds bytes of blobs and does not answer. Start or replace it."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_placement_move_stalled{job="lazuli", instance="a", kind="repair"}'
+        values: 0+0x9 1+0x60
+      - series: 'lazuli_placement_move_stalled{job="lazuli", instance="a", kind="rebalance"}'
+        values: 1+0x70
+    alert_rule_test:
+      - {alertname: LazuliRepairStalled, eval_time: 15m, exp_alerts: []}
+      - alertname: LazuliRepairStalled
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: critical}
+            exp_annotations: {summary: "Blobs lack copies, and their repair stands still. See 'lazuli status'."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_placement_repair_headroom_bytes{job="lazuli", instance="a"}'
+        values: 200+0x9 150+0x60
+      - series: 'lazuli_placement_stored_bytes{job="lazuli", instance="a"}'
+        values: 800+0x9 850+0x60
+    alert_rule_test:
+      - {alertname: LazuliRepairRoomLow, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliRepairRoomLow
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning}
+            exp_annotations: {summary: "The room to repair the largest node runs out. Add a storage node or a disk."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_placement_disk_offline{job="lazuli", instance="a", holder="b", disk="/d"}'
+        values: 0+0x9 1+0x60
+    alert_rule_test:
+      - {alertname: LazuliChunkDiskOffline, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliChunkDiskOffline
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: critical, holder: b, disk: /d}
+            exp_annotations: {summary: "The disk /d of b is offline. See 'lazuli status'."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_placement_disk_degraded{job="lazuli", instance="a", holder="b", disk="/d"}'
+        values: 0+0x9 1+0x60
+    alert_rule_test:
+      - {alertname: LazuliChunkDiskSlow, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliChunkDiskSlow
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, holder: b, disk: /d}
+            exp_annotations: {summary: "The disk /d of b is slow or failing. See 'lazuli status'."}
+
+  - interval: 1m
+    input_series:
       - series: 'lazuli_chunks_missing{job="lazuli", instance="a"}'
         values: 0+0x9 4+0x60
       - series: 'lazuli_chunks_damaged{job="lazuli", instance="a"}'

@@ -129,6 +129,41 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} has repaired a replica. Look after its disk."
 
+      - alert: LazuliChunkHolderAbsent
+        expr: max by (job, holder) (lazuli_placement_holder_absent) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.holder }} holds bytes of blobs and does not answer. Start or replace it."
+
+      - alert: LazuliRepairStalled
+        expr: max by (job) (lazuli_placement_move_stalled{kind="repair"}) == 1
+        for: 10m
+        labels: {severity: critical}
+        annotations:
+          summary: "Blobs lack copies, and their repair stands still. See 'lazuli status'."
+
+      - alert: LazuliRepairRoomLow
+        expr: min by (job) (lazuli_placement_repair_headroom_bytes) < 0.2 * max by (job) (lazuli_placement_stored_bytes)
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The room to repair the largest node runs out. Add a storage node or a disk."
+
+      - alert: LazuliChunkDiskOffline
+        expr: max by (job, holder, disk) (lazuli_placement_disk_offline) == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "The disk {{ $labels.disk }} of {{ $labels.holder }} is offline. See 'lazuli status'."
+
+      - alert: LazuliChunkDiskSlow
+        expr: max by (job, holder, disk) (lazuli_placement_disk_degraded) == 1
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The disk {{ $labels.disk }} of {{ $labels.holder }} is slow or failing. See 'lazuli status'."
+
       - alert: LazuliChunksMissing
         expr: lazuli_chunks_missing + lazuli_chunks_damaged > 0
         for: 30m

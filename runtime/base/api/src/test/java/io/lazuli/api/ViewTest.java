@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.api.monitor.VisibleMetrics;
 import io.lazuli.api.storage.PartitionApi;
+import io.lazuli.api.storage.PlacementApi.Placement;
 import io.lazuli.testsupport.TestSeed;
 import java.util.List;
 import java.util.Map;
@@ -48,11 +49,12 @@ class ViewTest {
                 new StatusApi.Node("a", 7, "up", List.of("edge", "storage"), "rack", 1,
                         Map.of("blob", "http://a:1", "raft", "a:2"), List.of("ledger is too large"), null),
                 new StatusApi.Node("b", 8, "up", List.of("compute"), "rack", 1, Map.of(), List.of(), null)),
-                List.of(new StatusApi.Group(0, "a", 1, 2, List.of())), List.of("1 of 3 copies"));
+                List.of(new StatusApi.Group(0, "a", 1, 2, List.of())), List.of("1 of 3 copies"),
+                Placement.UNKNOWN);
         StatusApi.Node edge =
                 new StatusApi.Node("a", 0, "up", List.of("edge"), "", 0, Map.of("blob", "http://a:1"), List.of(), null);
 
-        assertEquals(Optional.of(new StatusApi.Status("c", "production", true, List.of(edge), List.of(), List.of())),
+        assertEquals(Optional.of(new StatusApi.Status("c", "production", true, List.of(edge), List.of(), List.of(), null)),
                 routes.visible(all, TEAM, Optional.empty()).toCompletableFuture().join());
         assertEquals(Optional.of(all), routes.visible(all, Caller.ADMIN, Optional.of("shop")).toCompletableFuture().join());
     }

@@ -189,6 +189,21 @@ class CommandLineTest {
     }
 
     @Test
+    void statusNamesTheNodeOfASlowDiskAndTheRoomForBlobs() {
+        admin.answers("GET /status", 200, """
+                {"nodes":[{"id":"node-1","state":"up","warnings":["the disk of /data/chunks is slow"]}],
+                 "placement":{"tableVersion":2,"copies":3,"roomBytes":2048,
+                  "moves":[{"kind":"rebalance","doneBytes":1,"pendingBytes":3,"stalledBy":"the repair goes first"}]}}""");
+        assertEquals(0, lazuli("status"));
+        assertTrue(out().endsWith("""
+                Warning: on node-1, the disk of /data/chunks is slow
+
+                Blobs: room for 2.0 KiB more, with 3 copies.
+                Rebalancing: 25%, 3 B left, stands still: the repair goes first.
+                """), out());
+    }
+
+    @Test
     void aNodeIsRemovedWhenItHoldsNothing() {
         admin.answers("POST /nodes/node-1/remove?fewerCopies=false", 202, "{}")
                 .answers("GET /status", 200, """

@@ -59,7 +59,7 @@ public final class NodeRetirements implements NodeOperations {
     }
 
     /** Of the node's Raft port. */
-    private static String addressOf(String node, CloudStatus status) {
+    private String addressOf(String node, CloudStatus status) {
         Optional<NodeStatus> known = status.nodes().stream().filter(one -> one.id().equals(node)).findFirst();
         if (known.isPresent() && !known.get().roles().contains(MemberFacts.STORAGE)) {
             throw new ApiException(CONFLICT, "NoStorageNode", node + " keeps no data; it can just be stopped");
@@ -68,6 +68,8 @@ public final class NodeRetirements implements NodeOperations {
         return known.flatMap(one -> Optional.ofNullable(one.endpoints().get("raft")))
                 .or(() -> status.groups().stream().flatMap(group -> group.replicas().stream())
                         .map(CloudView.ReplicaStatus::address).filter(node::equals).findFirst())
+                .or(() -> context.all(Hooks.ChunkHolders.class).stream().flatMap(holders -> holders.addressOf(node).stream())
+                        .findFirst())
                 .orElseThrow(() -> new ApiException(NOT_FOUND, "NodeNotFound",
                         "there is no node " + node + "; lazuli status shows all"));
     }

@@ -5,6 +5,7 @@ import io.lazuli.api.backup.ItemKind;
 import io.lazuli.api.monitor.DatabaseFacts;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.api.monitor.TroubleApi;
+import io.lazuli.api.storage.PlacementApi.Placement;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.service.backup.FrozenRows;
 import io.lazuli.service.backup.ItemTransfer;
@@ -64,6 +65,16 @@ public final class Hooks {
 
         /** The store has taken the order. A crash may leave the call out. */
         CompletionStage<Void> retired(Order order);
+    }
+
+    /** Tells where chunks are placed, without waiting long for any node. It never fails, and is empty before slots are used. */
+    public interface RecentPlacement {
+        CompletionStage<Optional<Placement>> read();
+    }
+
+    /** Finds the Raft address of a member of the slot table, by its id or by that address. */
+    public interface ChunkHolders {
+        Optional<String> addressOf(String node);
     }
 
     /** Hears that these nodes are about to stop together. If they have not within that time, the stop was given up. */

@@ -49,7 +49,8 @@ public final class NodeDiagnosis implements Service {
                 new TroubleSamples(troubles, node::leadsStore, node.config().getInt("lazuli.metrics.max-names")));
         node.routes(routes -> {
             new TroubleRoutes(new SharedReading<>(troubles::all, node.blocking(), node.machineClock())).addTo(routes);
-            new StatusRoutes(view, informants, node.require(FabricService.class), NodeUses.of(node.system())).addTo(routes);
+            new StatusRoutes(view, informants, node.require(FabricService.class), NodeUses.of(node.system()),
+                    node.require(Hooks.RecentPlacement.class)).addTo(routes);
             new DiagnosisRoutes(informants).addTo(routes);
         });
     }

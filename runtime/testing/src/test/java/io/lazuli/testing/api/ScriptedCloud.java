@@ -100,7 +100,8 @@ final class ScriptedCloud implements AutoCloseable {
         ScriptedMeter meter = new ScriptedMeter(clock);
         transfers = new TransferRoutes(storage.transfers());
         RouteTable routes = new RouteTable();
-        new StatusRoutes(view, monitor.diagnosis(), deployments, NodeUses.none()).addTo(routes);
+        ScriptedPlacement placement = new ScriptedPlacement();
+        new StatusRoutes(view, monitor.diagnosis(), deployments, NodeUses.none(), placement::last).addTo(routes);
         new EventRoutes(monitor.events(), script.fake(Projects.class, Map.of())).addTo(routes);
         new TroubleRoutes(() -> CompletableFuture.completedStage(ScriptedMonitor.TROUBLES)).addTo(routes);
         // A script of its own, because the many reads of an empty past tell nothing.
@@ -131,7 +132,7 @@ final class ScriptedCloud implements AutoCloseable {
         ScriptedMasterKey.routes(script).addTo(routes);
         ScriptedProjects.routes(script).addTo(routes);
         new LinkRoutes(accounts, () -> null, clock).addTo(routes);
-        new PartitionRoutes(storage.partitions(), storage.chunks()).addTo(routes);
+        new PartitionRoutes(storage.partitions(), storage.chunks(), placement::next).addTo(routes);
         new QuotaRoutes(ScriptedMeter.quotas(script), owners).addTo(routes);
         new BillingRoutes(meter, owners, level -> true).addTo(routes);
         new BudgetRoutes(meter, owners, webhook -> { }).addTo(routes);

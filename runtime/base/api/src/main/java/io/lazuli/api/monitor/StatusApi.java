@@ -10,6 +10,7 @@ import io.lazuli.api.Omittable;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Target;
 import io.lazuli.api.View;
+import io.lazuli.api.storage.PlacementApi.Placement;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -57,16 +58,18 @@ public final class StatusApi {
     /**
      * @param mode {@code development} or {@code production}
      * @param problems what is wrong with the copies of the data and what to do, a sentence each
+     * @param placement a few seconds old at most, and without the concerns that problems or warnings name
      */
-    public record Status(String cloud, String mode, boolean ready, List<Node> nodes, List<Group> groups, List<String> problems)
-            implements Filtered<Status> {
+    public record Status(
+            String cloud, String mode, boolean ready, List<Node> nodes, List<Group> groups, List<String> problems,
+            @Omittable Placement placement) implements Filtered<Status> {
 
         /** A team learns where its clients can connect, and nothing else of the machines. */
         @Override
         public Status visibleIn(View view) {
             return view.seesCloud() ? this : new Status(cloud, mode, ready,
                     nodes.stream().filter(node -> node.roles().contains(Node.EDGE)).map(Node::forClients).toList(),
-                    List.of(), List.of());
+                    List.of(), List.of(), null);
         }
 
         @Override

@@ -12,6 +12,7 @@ import io.lazuli.api.Resource;
 import io.lazuli.api.Reveals;
 import io.lazuli.api.Target;
 import io.lazuli.api.View;
+import io.lazuli.api.storage.PlacementApi.Placement;
 import java.util.List;
 
 /** Where the data are: ranges of rows, and the bytes of blobs. */
@@ -61,7 +62,7 @@ public final class PartitionApi {
         }
     }
 
-    public record Chunks(List<NodeChunks> nodes) {}
+    public record Chunks(List<NodeChunks> nodes, @Omittable Placement placement) {}
 
     /**
      * A node that has not answered has no other fields. Counts of events are since the node started.

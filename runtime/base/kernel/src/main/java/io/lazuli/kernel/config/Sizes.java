@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
  */
 public final class Sizes {
 
+    private static final String[] UNITS = {"B", "KiB", "MiB", "GiB", "TiB"};
     private static final String PREFIXES = "kmgtp";
     private static final Pattern SIZE = Pattern.compile("\\h*(" + Numbers.EXPRESSION + ")\\h*"
             + "(?:(?<prefix>[kmgtp]i?|kilo|mega|giga|tera|peta|[kmgtp][ie]bi)?(?<bytes>b|bytes?)?)\\h*");
@@ -32,6 +33,17 @@ public final class Sizes {
      */
     public static OptionalLong ofMemory(String text, long maxBytes) {
         return parse(text, 1_024, maxBytes);
+    }
+
+    /** Returns a text such as {@code 1.5 GiB}. */
+    public static String format(double bytes) {
+        int unit = 0;
+        double value = bytes;
+        while (value >= 1024 && unit < UNITS.length - 1) {
+            value /= 1024;
+            unit++;
+        }
+        return String.format(Locale.ROOT, unit == 0 ? "%.0f %s" : "%.1f %s", value, UNITS[unit]);
     }
 
     private static OptionalLong parse(String text, int bareBase, long maxBytes) {

@@ -5,9 +5,13 @@ import static io.lazuli.cli.diagnosis.Finding.Severity.NOTE;
 import static io.lazuli.cli.diagnosis.Finding.Severity.WARNING;
 
 import io.lazuli.api.monitor.StatusApi;
+import io.lazuli.api.storage.PlacementApi.Concern;
+import io.lazuli.api.storage.PlacementApi.ConcernKind;
+import io.lazuli.api.storage.PlacementApi.Placement;
 import io.lazuli.cli.diagnosis.Check;
 import io.lazuli.cli.diagnosis.Diagnosis;
 import io.lazuli.cli.diagnosis.Words;
+import io.lazuli.cli.terminal.ByteCount;
 import java.util.List;
 
 /** Whether rows and chunks have all their copies. */
@@ -26,7 +30,25 @@ final class CopyRules {
             cloud.chunks().ifPresentOrElse(
                     nodes -> nodes.forEach(node -> chunks(node, diagnosis)),
                     () -> diagnosis.unchecked("", "the cloud did not tell of its chunks", Check.COPIES));
+            cloud.placement().ifPresent(placement -> placement(placement, facts.nodes(), diagnosis));
         });
+    }
+
+    private static void placement(Placement placement, List<Facts.Node> nodes, Diagnosis diagnosis) {
+        if (!placement.known()) {
+            diagnosis.unchecked("", "the holders of chunks are not known yet", Check.COPIES);
+            return;
+        }
+        diagnosis.checked(Check.DISK_ROOM, "room for " + ByteCount.of(placement.roomBytes()) + " more of blobs");
+        placement.members().stream().filter(member -> member.answered() && !member.surveyed())
+                .forEach(member -> diagnosis.unchecked(member.node(), "it has not compared its chunks yet", Check.COPIES));
+        for (Concern concern : placement.concerns()) {
+            if (nodes.stream().noneMatch(node -> node.id().equals(concern.node()) && concern.repeats(node.member().warnings()))) {
+                Check check = ConcernKind.REPAIR_ROOM.isOf(concern) ? Check.DISK_ROOM
+                        : ConcernKind.DISK.isOf(concern) ? Check.DISK_SPEED : Check.COPIES;
+                diagnosis.add(WARNING, check, concern.node(), concern.problem(), concern.consequence(), concern.remedy());
+            }
+        }
     }
 
     private static void rows(Facts.Cloud cloud, String noLeaderRemedy, Diagnosis diagnosis) {

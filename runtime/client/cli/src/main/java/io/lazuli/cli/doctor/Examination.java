@@ -178,7 +178,7 @@ final class Examination {
 
     private Facts.Cloud cloud(StatusApi.Status status) {
         String notServing = "";
-        Optional<List<Facts.Chunks>> chunks;
+        Optional<PartitionApi.Chunks> chunks;
         try {
             if (!status.ready()) {
                 AdminClient.Readiness readiness = contacts.best().readiness();
@@ -188,14 +188,16 @@ final class Examination {
             notServing = Contacts.reason(e);
         }
         try {
-            chunks = Optional.of(contacts.best().call(PartitionApi.CHUNKS).nodes().stream().map(Examination::chunks).toList());
+            chunks = Optional.of(contacts.best().call(PartitionApi.CHUNKS));
         } catch (AdminException | CliException untold) {
             chunks = Optional.empty();
         }
         return new Facts.Cloud(
                 status.mode().equals("production"), contacts.areAllOlder(), notServing, status.groups(), status.problems(),
-                chunks, status.nodes().stream().filter(node -> node.room() != null && node.room().limitProblem() != null)
-                        .collect(Collectors.toMap(StatusApi.Node::id, node -> node.room().limitProblem(), (one, same) -> one)));
+                chunks.map(told -> told.nodes().stream().map(Examination::chunks).toList()),
+                status.nodes().stream().filter(node -> node.room() != null && node.room().limitProblem() != null)
+                        .collect(Collectors.toMap(StatusApi.Node::id, node -> node.room().limitProblem(), (one, same) -> one)),
+                chunks.map(PartitionApi.Chunks::placement).or(() -> Optional.ofNullable(status.placement())));
     }
 
     private static Facts.Chunks chunks(PartitionApi.NodeChunks told) {

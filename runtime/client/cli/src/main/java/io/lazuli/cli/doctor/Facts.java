@@ -2,6 +2,7 @@ package io.lazuli.cli.doctor;
 
 import io.lazuli.api.certs.CertificateApi;
 import io.lazuli.api.monitor.StatusApi.Group;
+import io.lazuli.api.storage.PlacementApi.Placement;
 import io.lazuli.cli.diagnosis.ServiceCheck;
 import io.lazuli.kernel.config.JvmFacts;
 import io.lazuli.kernel.files.DiskProbe;
@@ -36,10 +37,11 @@ record Facts(long nowMillis, Optional<Cloud> cloud, String silence, List<Node> n
      * @param problems the cloud's own sentences on copies of rows
      * @param chunks empty if the cloud did not tell
      * @param limitProblems by node: which limits of its instances the kernel does not enforce, and why
+     * @param placement empty before chunks are placed by slots
      */
     record Cloud(
             boolean production, boolean older, String notServing, List<Group> groups, List<String> problems,
-            Optional<List<Chunks>> chunks, Map<String, String> limitProblems) {}
+            Optional<List<Chunks>> chunks, Map<String, String> limitProblems, Optional<Placement> placement) {}
 
     /** Of a node that did not answer, nothing else is known. */
     record Chunks(String node, boolean answered, String notWritable, long chunks, long missingChunks, long damagedChunks) {}

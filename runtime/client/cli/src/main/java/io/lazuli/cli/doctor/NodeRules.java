@@ -104,7 +104,10 @@ final class NodeRules {
     private static boolean holdsNothing(Facts.Node node, Facts facts) {
         List<StatusApi.Group> groups = facts.cloud().orElseThrow().groups();
         String raft = node.member().endpoints().get("raft");
-        return raft != null && !groups.isEmpty() && groups.stream().allMatch(group ->
+        boolean mayHoldChunks = facts.cloud().orElseThrow().placement().filter(placement -> !placement.known()
+                || placement.member(node.id()).filter(member -> member.slots() > 0 || !placement.complete()).isPresent())
+                .isPresent();
+        return !mayHoldChunks && raft != null && !groups.isEmpty() && groups.stream().allMatch(group ->
                 group.leader() != null && group.replicas().stream().noneMatch(replica -> replica.address().equals(raft)));
     }
 

@@ -2,6 +2,7 @@ package io.lazuli.cli.kubernetes;
 
 import io.lazuli.api.database.DatabaseApi;
 import io.lazuli.api.monitor.StatusApi;
+import io.lazuli.api.storage.PlacementApi.Placement;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -77,10 +78,19 @@ final class Obstacles {
                             + replica.address() + " has not caught up"));
         }
         obstacles.addAll(status.problems());
+        if (status.placement() != null) {
+            obstacles.addAll(missingChunksBeside(pod, status.placement()));
+        }
         if (obstacles.isEmpty() && !status.ready()) {
             obstacles.add("the cloud is not ready");
         }
         return obstacles;
+    }
+
+    /** Replicas catch up without waiting for chunks. What the pod itself lacks gets no rarer when it stops. */
+    private static List<String> missingChunksBeside(String pod, Placement placement) {
+        return !placement.known() ? List.of("the copies of blobs are not known yet") : placement.members().stream()
+                .filter(member -> !member.node().equals(pod)).flatMap(member -> member.whyIncomplete().stream()).toList();
     }
 
     private static boolean hasCaughtUp(StatusApi.Replica replica) {

@@ -3,6 +3,8 @@ package io.lazuli.cli.node;
 import io.lazuli.api.cluster.NodeApi;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.api.storage.PartitionApi;
+import io.lazuli.api.storage.PlacementApi;
+import io.lazuli.api.storage.PlacementApi.Placement;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.Destroys;
@@ -10,6 +12,7 @@ import io.lazuli.cli.database.DatabaseClient;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.NumberOptions;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -38,6 +41,9 @@ public final class RemoveNodeCommand extends CloudCommand {
             description = "How long to wait (default: ${DEFAULT-VALUE}).")
     private int timeoutSeconds;
 
+    /** The slot table may be the last to know which id and address belong together, and it forgets a dead node too. */
+    private Optional<PlacementApi.Member> member = Optional.empty();
+
     @Override
     public Integer call() {
         AdminClient admin = admin();
@@ -47,35 +53,47 @@ public final class RemoveNodeCommand extends CloudCommand {
             return 0;
         }
         long deadline = System.nanoTime() + timeoutSeconds * 1_000_000_000L;
-        while (holdsCopies(admin.call(StatusApi.STATUS)) || holdsChunks(admin.call(PartitionApi.CHUNKS))) {
+        StatusApi.Status status = admin.call(StatusApi.STATUS);
+        for (Optional<String> pending = pending(admin, status); pending.isPresent(); pending = pending(admin, status)) {
             if (System.nanoTime() - deadline > 0) {
-                throw new CliException(name + " still holds data after " + timeoutSeconds + " s; the cloud goes on moving them");
+                throw new CliException(name + " still holds data after " + timeoutSeconds + " s; the cloud goes on moving them"
+                        + (status.placement() == null ? "" : " (" + pending.get() + ")"));
             }
-            console().progress("moving what " + name + " holds to the other nodes");
+            console().progress(pending.get());
             for (int pause = 0; pause < PAUSES_PER_LOOK; pause++) {
                 Processes.pause();
             }
+            status = admin.call(StatusApi.STATUS);
         }
         new DatabaseClient(admin, console()).awaitNoCopyOn(() -> idIn(admin.call(StatusApi.STATUS)), deadline);
         console().print(name + " holds nothing any more. Stop it if it runs: when it is started again, it takes a share again.");
         return 0;
     }
 
+    private Optional<String> pending(AdminClient admin, StatusApi.Status status) {
+        remember(status.placement());
+        if (holdsCopies(status)) {
+            return Optional.of(RemovalProgress.describe(idIn(status), status.placement()));
+        }
+        PartitionApi.Chunks chunks = admin.call(PartitionApi.CHUNKS);
+        remember(chunks.placement());
+        return RemovalProgress.pending(idIn(status), chunks);
+    }
+
+    private void remember(Placement placement) {
+        member = member.or(() -> Optional.ofNullable(placement).flatMap(placed -> placed.member(name)));
+    }
+
     private String idIn(StatusApi.Status status) {
-        return status.nodes().stream().filter(node -> name.equals(node.endpoints().get("raft"))).map(StatusApi.Node::id)
-                .findFirst().orElse(name);
+        return member.map(PlacementApi.Member::node).orElseGet(() -> status.nodes().stream()
+                .filter(node -> name.equals(node.endpoints().get("raft"))).map(StatusApi.Node::id).findFirst().orElse(name));
     }
 
     /** Also while a group has no leader that could say. */
     private boolean holdsCopies(StatusApi.Status status) {
         String address = status.nodes().stream().filter(node -> node.id().equals(name)).findFirst()
-                .map(node -> node.endpoints().get("raft")).orElse(name);
+                .map(node -> node.endpoints().get("raft")).or(() -> member.map(PlacementApi.Member::address)).orElse(name);
         return status.groups().isEmpty() || status.groups().stream().anyMatch(group -> group.leader() == null
                 || group.leader().isEmpty() || group.replicas().stream().anyMatch(replica -> replica.address().equals(address)));
-    }
-
-    /** Bytes of blobs; a node that is gone says nothing of them, and nobody waits for those. */
-    private boolean holdsChunks(PartitionApi.Chunks chunks) {
-        return chunks.nodes().stream().anyMatch(node -> node.node().equals(name) && node.chunks() != null && node.chunks() > 0);
     }
 }

@@ -26,7 +26,7 @@ final class ChunkTable {
                 table.row(node.node(), "-", "-", "-", "-", "-", "-", "-", "-", "-", "-", "-", "does not answer");
             }
         }
-        return table.toString();
+        return table + (chunks.placement() == null ? "" : "\n\n" + PlacementText.details(chunks.placement()));
     }
 
     /** With how much is there of what should be, while it is being fetched. */

@@ -89,6 +89,9 @@ public final class StatusCommand extends CloudCommand {
             printJson(status);
         } else {
             printForPeople(status.value());
+            if (status.value().placement() != null) {
+                console().print("\n" + PlacementText.summary(status.value().placement()));
+            }
             printRoom(status.value().nodes().stream().filter(node -> node.room() != null).toList());
             printRoles(deployments.stream().flatMap(one -> ScalingText.of(one).stream()).toList(), "have a scale rule");
             printRoles(deployments.stream().flatMap(one -> BlobsText.of(one).stream()).toList(), "take blobs");
@@ -226,7 +229,7 @@ public final class StatusCommand extends CloudCommand {
     private void printForPeople(StatusApi.Status status) {
         console().print(nodeTable(status.nodes()).toString());
         for (StatusApi.Node node : status.nodes()) {
-            node.warnings().forEach(warning -> console().print("Warning: " + warning));
+            node.warnings().forEach(warning -> console().print("Warning: " + withNode(warning, node.id())));
         }
         status.problems().forEach(problem -> console().print("Problem: " + problem));
         if (status.groups().isEmpty()) {
@@ -246,6 +249,12 @@ public final class StatusCommand extends CloudCommand {
         }
         console().print("");
         console().print(groups.toString());
+    }
+
+    /** A path does not tell the node, because all machines may have the same. */
+    private static String withNode(String warning, String node) {
+        return warning.startsWith("the disk ") && warning.contains(" /") && !warning.contains(node)
+                ? "on " + node + ", " + warning : warning;
     }
 
     private void printRoom(List<StatusApi.Node> nodes) {

@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.api.monitor.StatusApi;
+import io.lazuli.api.storage.PlacementApi;
+import io.lazuli.api.storage.PlacementApi.Concern;
+import io.lazuli.api.storage.PlacementApi.Placement;
 import io.lazuli.cli.diagnosis.Check;
 import io.lazuli.cli.diagnosis.Diagnosis;
 import io.lazuli.cli.diagnosis.Finding;
@@ -39,6 +42,7 @@ class JudgeTest {
     private List<String> problems = List.of();
     private Map<String, String> limitProblems = Map.of();
     private Facts.Chunks chunks = new Facts.Chunks("c", true, "", 10, 0, 0);
+    private Optional<Placement> placement = Optional.empty();
     private List<Facts.Certificate> certificates = List.of(certificate(-10, 80));
 
     private static final class Patient {
@@ -257,6 +261,32 @@ class JudgeTest {
     }
 
     @Test
+    void aHolderOfChunksThatIsNoVoterIsMissed() {
+        group = group("a", replica("a", 0), replica("b", 0), replica("d", 0));
+        c.state = "down";
+        c.silence = "it does not run";
+        assertOnly("note nodes c", "holds no copies");
+        placement = placed(false);
+        assertOnly("warning nodes c", "c is down");
+    }
+
+    @Test
+    void concernsAboutChunksAreToldOnceAndAnOutdatedSurveyIsUnchecked() {
+        placement = placed(true, new Concern("repair_room", "", null, "little room", "no repair", "add a node"));
+        assertOnly("warning disk-room ", "little room");
+        assertEquals(List.of("c"), judge().unchecked().stream().map(Diagnosis.Unchecked::node).toList());
+        placement = placed(true, new Concern("disk", "c", "/more", "/more is offline", "fewer copies", "mount it"));
+        assertOnly("warning disk-speed c", "offline");
+        c.warnings = List.of("/more is not mounted; mount it");
+        assertOnly("warning warnings c", "not mounted");
+    }
+
+    private static Optional<Placement> placed(boolean answered, Concern... concerns) {
+        PlacementApi.Member holder = new PlacementApi.Member("c", "c:2", "c", "active", 700, answered, false, 0, 0, List.of());
+        return Optional.of(new Placement(2, 3, false, GIB, GIB, null, List.of(holder), List.of(), List.of(concerns)));
+    }
+
+    @Test
     void differentSettingsAreShownButNoDigestOfASecret() {
         c.settings = Map.of("lazuli.fabric.shards", "32", "lazuli.accounts", "d1");
         assertOnly("warning configuration ", "lazuli.fabric.shards differs: 16 on a, b; 32 on c");
@@ -306,8 +336,8 @@ class JudgeTest {
     }
 
     private Diagnosis judge() {
-        Facts.Cloud cloud =
-                new Facts.Cloud(true, older, notServing, List.of(group), problems, Optional.of(List.of(chunks)), limitProblems);
+        Facts.Cloud cloud = new Facts.Cloud(
+                true, older, notServing, List.of(group), problems, Optional.of(List.of(chunks)), limitProblems, placement);
         return Judge.judge(new Facts(NOW, Optional.of(cloud), "", List.of(a.node(), b.node(), c.node()), certificates));
     }
 

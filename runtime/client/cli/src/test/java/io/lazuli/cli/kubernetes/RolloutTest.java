@@ -49,6 +49,8 @@ class RolloutTest {
     private boolean locked;
     /** Null for a version without databases. */
     private String databases;
+    /** Null for a version without slots. */
+    private String placement;
 
     @Test
     void eachPodStopsOnlyWhenTheReplicaOfTheLastHasCaughtUp() {
@@ -94,6 +96,24 @@ class RolloutTest {
 
         databases = databases.replace("degraded", "ready").replace("failed", "standby");
         assertEquals(List.of("lazuli-2", "lazuli-0"), rollout(null, PATIENT));
+    }
+
+    @Test
+    void missingChunksHoldUpARolloutButRebalancingDoesNot() {
+        members.getFirst().revision = "new";
+        String holder = """
+                {"tableVersion": 2, "moves": [{"kind": "rebalance", "pendingBytes": 9}], "members": [{"node": "lazuli-0",
+                  "state": "active", "slots": 9, "surplusChunks": 9, "answered": %b, "surveyed": %b, "missingChunks": %d}]}""";
+        placement = "{}";
+        assertRefused(null, "the copies of blobs are not known yet");
+        placement = holder.formatted(false, false, 0);
+        assertRefused(null, "lazuli-0 holds chunks and does not answer");
+        placement = holder.formatted(true, false, 0);
+        assertRefused(null, "lazuli-0 has not compared its chunks yet");
+        placement = holder.formatted(true, true, 4);
+        assertRefused(null, "lazuli-0 lacks 4 of its chunks");
+        placement = holder.formatted(true, true, 0);
+        assertEquals(List.of("lazuli-2", "lazuli-1"), rollout(null, PATIENT));
     }
 
     @Test
@@ -199,8 +219,8 @@ class RolloutTest {
         String problems = join(members.stream().filter(member -> member.phase == Phase.REBUILDING),
                 member -> "\"group 0 has 2 of 3 copies\"");
         return """
-                {"ready": true, "nodes": [%s], "groups": [{"group": 0, "leader": "a", "replicas": [%s]}], "problems": [%s]}"""
-                .formatted(nodes, replicas, problems);
+                {"ready": true, "nodes": [%s], "groups": [{"group": 0, "leader": "a", "replicas": [%s]}], "problems": [%s],
+                 "placement": %s}""".formatted(nodes, replicas, problems, placement);
     }
 
     private static String join(Stream<Member> some, Function<Member, String> json) {

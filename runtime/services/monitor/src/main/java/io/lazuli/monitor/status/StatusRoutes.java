@@ -2,6 +2,9 @@ package io.lazuli.monitor.status;
 
 import io.lazuli.api.Routes;
 import io.lazuli.api.monitor.StatusApi;
+import io.lazuli.api.storage.PlacementApi.Concern;
+import io.lazuli.api.storage.PlacementApi.ConcernKind;
+import io.lazuli.api.storage.PlacementApi.Placement;
 import io.lazuli.cluster.CloudView;
 import io.lazuli.cluster.CloudView.GroupStatus;
 import io.lazuli.cluster.CloudView.NodeStatus;
@@ -9,12 +12,16 @@ import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.NodeUses;
 import io.lazuli.host.NodeUse;
 import io.lazuli.monitor.diagnosis.DiagnosisOperations;
+import io.lazuli.service.Hooks;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 
 /** Shows the state of the cloud, when asked and as the events of {@code /live}. */
-public record StatusRoutes(CloudView cloud, DiagnosisOperations diagnosis, FabricService fabric, NodeUses uses) {
+public record StatusRoutes(
+        CloudView cloud, DiagnosisOperations diagnosis, FabricService fabric, NodeUses uses, Hooks.RecentPlacement placement) {
 
     public void addTo(Routes routes) {
         routes.answer(StatusApi.READY, (request, call) -> cloud.readiness()
@@ -32,7 +39,27 @@ public record StatusRoutes(CloudView cloud, DiagnosisOperations diagnosis, Fabri
     private CompletionStage<StatusApi.Status> status() {
         return cloud.status().thenCombine(uses.read(), (status, used) -> new StatusApi.Status(
                 status.cloud(), status.mode(), status.ready(), status.nodes().stream().map(node -> node(node, used)).toList(),
-                status.groups().stream().map(StatusRoutes::group).toList(), status.problems()));
+                status.groups().stream().map(StatusRoutes::group).toList(), status.problems(), null))
+                .thenCombine(placement.read(), (status, placed) -> placed.map(one -> withPlacement(status, one)).orElse(status));
+    }
+
+    /** A holder of chunks that is gone is a problem even if it is no voter. Scripts and older clients read only the problems. */
+    static StatusApi.Status withPlacement(StatusApi.Status status, Placement placement) {
+        List<String> problems = new ArrayList<>(status.problems());
+        List<Concern> others = new ArrayList<>();
+        for (Concern concern : placement.concerns()) {
+            Optional<StatusApi.Node> node = status.nodes().stream().filter(one -> one.id().equals(concern.node())).findFirst();
+            if (concern.repeats(status.problems()) || node.filter(one -> concern.repeats(one.warnings())).isPresent()) {
+                continue;
+            }
+            if (ConcernKind.ABSENT_NODE.isOf(concern) && node.filter(one -> one.state().equals("up")).isEmpty()) {
+                problems.add(concern.sentence());
+            } else {
+                others.add(concern);
+            }
+        }
+        return new StatusApi.Status(status.cloud(), status.mode(), status.ready(), status.nodes(), status.groups(), problems,
+                placement.withConcerns(others));
     }
 
     private static StatusApi.Node node(NodeStatus node, List<NodeUse> used) {

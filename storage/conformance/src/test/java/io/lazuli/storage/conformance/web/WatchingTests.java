@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Route;
+import io.lazuli.api.ApiJson;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
@@ -63,6 +64,28 @@ abstract class WatchingTests extends ConsoleTests {
         assertThat(page.locator(".issues li").first()).containsText("Start the nodes that are down");
         assertThat(page.locator(".issues li").nth(1)).containsText("<b>copies</b>");
         assertThat(page.locator(".issues code").first()).hasText("lazuli node replace node-9");
+    }
+
+    @Test
+    void theOverviewShowsTheRoomForBlobsAndEachMove() {
+        ObjectNode status = (ObjectNode) api("GET", "/status", null);
+        status.set("placement", ApiJson.tree("""
+                {"tableVersion": 2, "copies": 3, "storedBytes": 4096, "roomBytes": 2048, "members": [],
+                 "moves": [
+                   {"kind": "repair", "doneBytes": 100, "pendingBytes": 300, "bytesPerSecond": 1, "remainingSeconds": 300},
+                   {"kind": "removal", "node": "node-9", "doneBytes": 0, "pendingBytes": 9,
+                    "stalledBy": "the repair goes first"}],
+                 "concerns": [{"kind": "repair_room", "problem": "little room", "remedy": "add a node"}]}"""));
+        page.route("**/api/v1/status", route -> route.fulfill(new Route.FulfillOptions().setBody(status.toString())));
+        page.route("**/api/v1/live*", route -> route.fulfill(new Route.FulfillOptions()
+                .setContentType("text/event-stream").setBody("event: status\ndata: " + status + "\n\n")));
+        open("/");
+
+        assertThat(page.locator(".placement")).containsText("KiB more with 3 copies");
+        assertThat(page.locator(".placement").getByLabel("Repair")).hasAttribute("aria-valuenow", "25");
+        assertThat(page.locator(".placement")).containsText("about 5 min");
+        assertThat(page.locator(".placement")).containsText("It stands still: the repair goes first.");
+        assertThat(page.locator(".health")).containsText("Add a node.");
     }
 
     @Test

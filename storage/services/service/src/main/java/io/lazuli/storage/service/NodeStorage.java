@@ -3,6 +3,7 @@ package io.lazuli.storage.service;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.kernel.DevelopmentMode;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.config.MovedAddresses;
 import io.lazuli.net.client.OutsideClient;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.service.Descriptor;
@@ -16,6 +17,7 @@ import io.lazuli.service.backup.ContainerItems;
 import io.lazuli.service.periodic.Periodic;
 import io.lazuli.service.usage.Meter;
 import io.lazuli.storage.chunk.node.Chunks;
+import io.lazuli.storage.chunk.placement.ChunkPlacement;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.partition.PartitionSettings;
 import io.lazuli.storage.partition.Partitions;
@@ -35,13 +37,18 @@ import io.lazuli.storage.service.manage.AccountQueues;
 import io.lazuli.storage.service.manage.CloudPartitions;
 import io.lazuli.storage.service.manage.StoredAccountData;
 import io.lazuli.storage.service.manage.StoredChunks;
+import io.lazuli.storage.service.placement.PlacementReader;
+import io.lazuli.storage.service.placement.PlacementSamples;
+import io.lazuli.storage.service.placement.RemovalCheck;
 import io.lazuli.storage.service.routes.PartitionRoutes;
 import io.lazuli.storage.service.routes.QueueRoutes;
 import io.lazuli.storage.store.LeaderBoard;
+import io.lazuli.storage.store.keeper.Retirements;
 import io.lazuli.storage.store.recovery.RecoveredStore;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -101,12 +108,29 @@ public final class NodeStorage implements Service {
         node.health(storeServes -> storeServes.thenCompose(serves -> serves
                 ? Hooks.HealthCheck.probe("queues", services.queues().listQueues(home, "", "", 1, false))
                 : CompletableFuture.completedStage(List.of())));
+        PlacementReader placement = watchPlacement(node, chunks.placement());
         node.routes(routes -> {
             AccountOperations accounts = node.require(AccountOperations.class);
             new QueueRoutes(new AccountQueues(services.queues(), home), accounts).addTo(routes);
             new PartitionRoutes(new CloudPartitions(services, node.rows(), accounts, leaders, node.clock()),
-                    new StoredChunks(chunks.upkeep())).addTo(routes);
+                    new StoredChunks(chunks.upkeep()), placement::fresh).addTo(routes);
         });
+    }
+
+    private static PlacementReader watchPlacement(ServiceContext node, ChunkPlacement chunks) {
+        BooleanSupplier usesSlots = () -> node.formatLevel().hasReached(FormatLevel.SLOTS);
+        MovedAddresses moved = MovedAddresses.of(node.config());
+        RemovalCheck removals = new RemovalCheck(chunks, usesSlots, new Retirements(node.rows()), moved, node.blocking());
+        node.provide(Hooks.Retire.class, removals);
+        node.provide(Hooks.ChunkHolders.class, removals);
+        PlacementReader reader = new PlacementReader(chunks, usesSlots, moved, node.blocking(), node.machineClock());
+        node.provide(Hooks.RecentPlacement.class, reader::recent);
+        node.metrics("placement", samples -> {
+            if (node.leadsStore()) {
+                reader.fresh().toCompletableFuture().join().ifPresent(placement -> PlacementSamples.add(samples, placement));
+            }
+        });
+        return reader;
     }
 
     @Override

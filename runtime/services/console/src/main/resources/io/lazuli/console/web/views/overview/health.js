@@ -38,7 +38,8 @@ function calm({ status, instances }) {
   const copies = Math.min(...status.groups.map(group => group.replicas.filter(replica => replica.alive).length));
   const parts = [nodes > 0 ? `${plural(nodes, 'node')} up` : 'The cloud serves',
     ready > 0 && `${plural(ready, 'instance')} ready`,
-    status.groups.length > 0 && `${plural(copies, 'copy', 'copies')} of your data`];
+    status.placement?.complete === false ? 'checking the copies of blobs'
+      : status.groups.length > 0 && `${plural(copies, 'copy', 'copies')} of your data`];
   return parts.filter(Boolean).join(' · ');
 }
 

@@ -10,6 +10,7 @@ import { loadCharts } from './charts.js';
 import { deploymentList, eventList, firstSteps } from './glance.js';
 import { healthCard } from './health.js';
 import { nodeTable } from './nodes.js';
+import { placementCard } from './placement.js';
 import { rebalanceButton } from './rebalance.js';
 
 await loadStyles(new URL('overview.css', import.meta.url));
@@ -42,6 +43,7 @@ async function overview(view) {
   const cloud = { status: latest('status'), deployments: [], instances: [], reasons: [], work: NO_TROUBLES, known: false };
   const health = healthCard();
   const nodes = nodeTable();
+  const placement = placementCard();
   const steps = Object.assign(firstSteps(), { hidden: true });
   const deployments = h('div', loadingState());
   const events = h('div', loadingState());
@@ -52,6 +54,7 @@ async function overview(view) {
       ...cloud, ...cloud.status.ready && { reasons: [] }, ...!seesNodes && { status: { ...cloud.status, nodes: [] } },
     });
     nodes.show(cloud.status, latest('load'), cloud.instances);
+    placement.show(cloud.status.placement);
   }
 
   async function readFabric() {
@@ -101,7 +104,7 @@ async function overview(view) {
       subtitle: `${chosenProject() ? `Project ${chosenProject()} of the cloud` : 'Cloud'} ${cloud.status.cloud}, `
         + `in ${cloud.status.mode} mode${chosenProject() && seesNodes ? '. Load and nodes are those of the whole cloud.' : ''}`,
     }),
-    health, steps, ...seesNodes ? [loadCharts(view), nodeCard] : [],
+    health, steps, ...seesNodes ? [loadCharts(view), nodeCard, placement] : [],
     h('div', { class: 'grid' },
       card({ title: 'Deployments', flush: true, actions: all('All deployments', 'deployments') }, deployments),
       card({ title: 'Recent events', flush: true, actions: all('All events', 'events') }, events)));

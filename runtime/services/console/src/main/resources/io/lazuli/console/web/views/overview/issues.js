@@ -10,6 +10,7 @@ const HEADLINES = {
   job: 'a job that fails', poison: 'poison messages', update: 'an update that has failed', schedule: 'a job that is late',
   backlog: 'messages that wait', workflows: 'workflows that do not go on',
 };
+const PLACEMENT_HEADLINES = { repair_room: 'The room for blobs runs short.', disk: 'A disk has a problem.' };
 
 export const isGone = node => node.state === 'down' || node.state === 'unreachable';
 export const isFailing = instance => FAILING.includes(instance.state);
@@ -43,6 +44,7 @@ export function issuesOf({ status, deployments, instances, reasons, work }) {
     })),
     ...roleIssues(instances, isFailing, 'bad', 'failing', 'Read its log, then restart it or roll the deployment back'),
     ...problems,
+    ...status.placement ? placementIssues(status.placement) : [],
     ...gone.filter(node => !hasProblem(node)).map(node => ({
       tone: 'warn', headline: goneHeadline, title: `${node.id} ${node.state === 'down' ? 'is down' : 'does not answer'}`,
       advice: 'Start it again, unless it was shut down on purpose',
@@ -63,6 +65,17 @@ export function issuesOf({ status, deployments, instances, reasons, work }) {
       link: troubleLink(trouble, projectOf(deployments.find(({ name }) => name === trouble.deployment) ?? {})),
     })),
   ];
+}
+
+/** A repair means that copies are missing, also while it goes well. Other moves are no issue. */
+function placementIssues({ concerns, moves }) {
+  const repairs = moves.filter(move => move.kind === 'repair' && !move.stalledBy)
+    .map(() => ({ problem: 'blobs are being repaired', remedy: 'stop no storage node until that has ended' }));
+  return [...concerns, ...repairs].map(({ kind, problem, consequence, remedy }) => ({
+    tone: 'warn', title: consequence ? `${problem}; ${consequence}` : problem, advice: remedy,
+    headline: PLACEMENT_HEADLINES[kind] ?? 'Some data have fewer copies than they should.',
+    link: manual('Room and moves', 'room-and-moves'),
+  }));
 }
 
 const troubleHeadline = ({ kind, deployment, account, problem }) => ['database', 'report'].includes(kind) ? sentence(problem)

@@ -1,0 +1,66 @@
+package io.lazuli.testing;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lazuli.api.storage.PartitionApi;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.TestSeed;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What an operator sees while a cloud of five nodes gives up a dead node and a living one. */
+@Tag(Area.SPREAD)
+class PlacementCommandsTest {
+
+    private static final int CHUNKS = 12;
+
+    @Test
+    void aRemovalReturnsOnlyWhenTheOthersHaveThreeCopies(@TempDir Path directory) throws IOException {
+        byte[] content = new byte[CHUNKS << 20];
+        new Random(TestSeed.get()).nextBytes(content);
+        try (TestCloud cloud = TestCloud.start(5)) {
+            cloud.awaitStatus("all nodes are holders",
+                    status -> status.at("/placement/complete").asBoolean() && status.at("/placement/members").size() == 5);
+            cloud.command("blob", "put", Files.write(directory.resolve("file"), content).toString(), "files");
+            awaitOutput(cloud, "more, with 3 copies.", "status");
+            Await.until("the leader reports the room", () -> cloud.http(cloud.leaderOf(0), "GET", "/metrics", "").body()
+                    .contains("lazuli_placement_repair_headroom_bytes "));
+
+            cloud.kill("node-5");
+            awaitOutput(cloud, "lazuli node replace node-5", "status", "--chunks");
+            assertFalse(chunks(cloud).placement().complete());
+            assertEquals(PartitionApi.NodeChunks.silent("node-5"), chunks(cloud).nodes().getLast());
+            remove(cloud, "node-5");
+            assertEquals(Optional.empty(), chunks(cloud).placement().member("node-5"));
+
+            remove(cloud, "node-4");
+            assertEquals(List.of(CHUNKS, CHUNKS, CHUNKS, 0),
+                    chunks(cloud).nodes().stream().map(node -> node.chunks().intValue()).toList());
+            String refusal = cloud.run("node", "remove", "node-3").error();
+            assertTrue(refusal.contains("--fewer-copies"), refusal);
+        }
+    }
+
+    /** The order is refused while a group elects its leader. */
+    private static void remove(TestCloud cloud, String node) {
+        awaitOutput(cloud, "holds nothing any more", "node", "remove", node, "--timeout", "60");
+    }
+
+    private static PartitionApi.Chunks chunks(TestCloud cloud) {
+        return cloud.admin().call(PartitionApi.CHUNKS);
+    }
+
+    private static void awaitOutput(TestCloud cloud, String words, String... command) {
+        Await.until(() -> "'" + words + "' is in " + cloud.run(command), Await.PATIENCE,
+                () -> cloud.run(command).text().contains(words));
+    }
+}
