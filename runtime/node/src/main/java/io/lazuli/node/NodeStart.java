@@ -26,7 +26,9 @@ import io.lazuli.service.NodePlace;
 import io.lazuli.service.NodeStartException;
 import io.lazuli.service.ServiceHost;
 import io.lazuli.service.Steps;
-import io.lazuli.storage.chunk.local.DiskChunks;
+import io.lazuli.storage.chunk.disks.DiskOwnership;
+import io.lazuli.storage.chunk.disks.DiskSettings;
+import io.lazuli.storage.chunk.disks.MultiDiskChunks;
 import io.lazuli.storage.chunk.node.ChunkNode;
 import io.lazuli.storage.chunk.node.ChunkSettings;
 import io.lazuli.storage.journal.JournalStore;
@@ -65,6 +67,7 @@ final class NodeStart {
     private final Arrival planned;
     private final NodePlace place;
     private final ConfiguredAccounts accounts;
+    private final DiskSettings disks;
     private final NodeWarnings warnings = new NodeWarnings();
     private final CloudClock clock;
     private final Deque<AutoCloseable> started = new ArrayDeque<>();
@@ -81,6 +84,7 @@ final class NodeStart {
                 settings.clusterAddress(), joining, directory, settings.isStorage(), named, settings.stableAfterMillis());
         this.place = settings.place(directory.id(), directory.root());
         this.accounts = ConfiguredAccounts.of(config);
+        this.disks = DiskSettings.of(config, directory.root());
         this.clock = new CloudClock(surroundings.clock(), planned.timeMemory(surroundings.clock().epochMillis()));
     }
 
@@ -143,10 +147,12 @@ final class NodeStart {
 
     private ChunkNode openChunks(FormatLevel level) {
         ChunkSettings chunkSettings = ChunkSettings.of(config, tls.nodes());
+        DiskOwnership ownership =
+                new DiskOwnership(directory.root(), directory.id(), settings.voterName().name(), planned.joining().founds());
         try {
             ChunkNode chunks = ChunkNode.start(
                     chunkSettings, settings.cloudName(), level, directory.id(), settings.bindHost(), settings.ports().chunk(),
-                    DiskChunks.open(directory.chunks(), chunkSettings.local(), clock, warnings), clock);
+                    MultiDiskChunks.open(directory.chunks(), chunkSettings.local(), disks, ownership, clock, warnings), clock);
             started.push(chunks);
             return chunks;
         } catch (IOException e) {

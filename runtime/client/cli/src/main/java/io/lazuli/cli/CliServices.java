@@ -12,6 +12,7 @@ import io.lazuli.cli.demo.DemoCommand;
 import io.lazuli.cli.deployment.DeploymentCommands;
 import io.lazuli.cli.deployment.RemoveCommand;
 import io.lazuli.cli.deployment.RestartCommand;
+import io.lazuli.cli.disk.DiskCommand;
 import io.lazuli.cli.distribution.DistributionCommands;
 import io.lazuli.cli.doctor.DoctorCommands;
 import io.lazuli.cli.entity.EntityCommands;
@@ -71,6 +72,7 @@ public final class CliServices {
             commands(DoctorCommands.ALL, "support-bundle"),
             commands(List.of(DemoCommand.class), "demo"),
             commands(List.of(NodeCommand.class, RebalanceCommand.class), "node", "rebalance"),
+            commands(List.of(DiskCommand.class), "disk"),
             commands(DistributionCommands.ALL));
 
     private record CommandsOnly(List<Class<?>> commands, Set<String> wholeCloudCommands) implements CliService {}

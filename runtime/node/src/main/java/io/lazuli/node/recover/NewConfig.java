@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigResolveOptions;
+import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
 import io.lazuli.cli.local.NodeConf;
 import io.lazuli.cli.local.PortPlan;
@@ -118,19 +119,21 @@ record NewConfig(Optional<Path> oldFile, String cloudName, Config cloud, Map<Str
     }
 
     /** Writes {@code node.conf} last. */
-    void write(Path node) throws IOException {
+    void write(Path node, List<Path> disks) throws IOException {
         Path shared = Files.createFile(node.resolve(NodeConf.CLOUD_FILE),
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         Files.writeString(shared, "# Written by 'lazuli recover': what all nodes have alike. Keep the cloud's name.\n"
                 + cloud.root().render(ConfigRenderOptions.defaults().setOriginComments(false).setComments(false).setJson(false)));
         DurableFiles.sync(shared);
+        String diskLine = disks.isEmpty() ? ""
+                : "\n    disks = " + disks.stream().map(disk -> ConfigUtil.quoteString(disk.toString())).toList();
         DurableFiles.replace(node.resolve(NODE_FILE), """
                 # Written by 'lazuli recover'; edit it freely, it is never overwritten.
                 include required("%s")
                 lazuli {
                   node {
                     id = "%s"
-                    data-dir = ${%s}
+                    data-dir = ${%s}%s
                     # For several machines: this machine's address. The cloud stores it and the ports at the first start.
                     host = "127.0.0.1"
                     # Without "compute" no deployment runs on this node.
@@ -139,7 +142,7 @@ record NewConfig(Optional<Path> oldFile, String cloudName, Config cloud, Map<Str
                   ports {
                 %s  }
                 }
-                """.formatted(NodeConf.CLOUD_FILE, NODE_ID, DataDirectory.HERE, second ? "" : "compute, ",
+                """.formatted(NodeConf.CLOUD_FILE, NODE_ID, DataDirectory.HERE, diskLine, second ? "" : "compute, ",
                 ports.entrySet().stream()
                 .map(port -> "    " + port.getKey() + " = " + port.getValue() + "\n").collect(Collectors.joining())));
     }

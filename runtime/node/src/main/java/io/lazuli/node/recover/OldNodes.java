@@ -74,7 +74,7 @@ final class OldNodes implements AutoCloseable {
             boolean isCloud = Files.exists(directory.resolve("cloud.lock"));
             throw new RecoveryException(named + " holds no data of a storage node; " + (isCloud
                     ? "name the directories of the nodes in it, such as " + named.resolve("node-1")
-                    : "name the directory that was a node's lazuli.node.data-dir"));
+                    : "name the directory that was a node's lazuli.node.data-dir, or a mounted disk of lazuli.node.disks"));
         }
         if (!directories.contains(directory)) {
             lock(directory);

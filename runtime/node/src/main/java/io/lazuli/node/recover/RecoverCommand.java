@@ -4,6 +4,7 @@ import io.lazuli.cli.local.PortPlan;
 import io.lazuli.kernel.files.MasterKeyFile;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -25,11 +26,15 @@ public final class RecoverCommand implements Callable<Integer> {
     private CommandSpec spec;
 
     @Option(names = "--from", required = true, arity = "1..*", paramLabel = "NODE-DIR",
-            description = "Data directories of stopped nodes. Name all that are left.")
+            description = "Data directories and further disks of stopped nodes. Name all that are left.")
     private List<Path> from;
 
     @Option(names = "--to", paramLabel = "DIR", description = "Directory of the new cloud; new or empty.")
     private Optional<Path> to = Optional.empty();
+
+    @Option(names = "--to-disk", arity = "1..*", paramLabel = "DIR",
+            description = "Empty directories that become further disks of the new node, and take a share of the chunks.")
+    private List<Path> toDisks = new ArrayList<>();
 
     @Option(names = "--confirm", description = "Write the new cloud, and accept the loss of what is missing.")
     private boolean confirm;
@@ -74,16 +79,27 @@ public final class RecoverCommand implements Callable<Integer> {
         if (diverged && confirm && portOffset.isEmpty()) {
             throw new ParameterException(spec.commandLine(), "--diverged needs --port-offset K, since the first cloud goes on");
         }
-        try (OldNodes nodes = OldNodes.open(from)) {
+        if (!toDisks.isEmpty() && to.isEmpty()) {
+            throw new ParameterException(spec.commandLine(), "--to-disk needs --to DIR, the directory of the new cloud");
+        }
+        List<Path> disks = OldDisks.among(from);
+        if (disks.containsAll(from)) {
+            throw new RecoveryException("further disks have no rows; name a node's data directory too, or restore a backup");
+        }
+        try (OldNodes nodes = OldNodes.open(from.stream().filter(path -> !disks.contains(path)).toList())) {
+            OldDisks oldDisks = new OldDisks(disks, nodes.directories());
             NewConfig config = NewConfig.of(oldConfig.or(nodes::configFile), portOffset, diverged);
             OldKeys keys = OldKeys.find(masterKey, Stream.concat(config.oldKeyFile().stream(),
                     nodes.directories().stream().map(directory -> directory.resolve(MasterKeyFile.NAME))).toList());
+            NewDisks newDisks = new NewDisks(List.of());
             if (to.isPresent()) {
-                Workspace.check(to.get(), nodes.directories());
+                List<Path> sources = Stream.concat(nodes.directories().stream(), oldDisks.directories().stream()).toList();
+                Workspace.check(to.get(), sources);
+                newDisks = NewDisks.of(toDisks, to.get(), sources);
             }
             try (Workspace workspace = confirm ? Workspace.in(to.get()) : Workspace.temporary()) {
-                new Recovery(nodes, config, keys, workspace, spec.commandLine().getOut(), System.currentTimeMillis())
-                        .run(diverged);
+                new Recovery(nodes, oldDisks, config, keys, workspace, spec.commandLine().getOut(), System.currentTimeMillis())
+                        .run(diverged, to, newDisks);
             }
         }
         return 0;

@@ -10,6 +10,7 @@ import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.node.Services;
 import io.lazuli.service.Salvage;
+import io.lazuli.storage.chunk.local.LocalSettings;
 import io.lazuli.storage.chunk.local.RecoveredChunks;
 import io.lazuli.storage.chunk.node.ChunkSettings;
 import io.lazuli.storage.chunk.placement.SlotTable;
@@ -30,10 +31,11 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * The steps of a recovery: chunks, replicas, databases, repairs, and the node's own files. One that only reports takes the same
- * steps in a temporary directory, so both say the same.
+ * The steps of a recovery: room, replicas, chunks, databases, repairs, and the node's own files. One that only reports takes the
+ * same steps in a temporary directory, so both say the same.
  *
  * <p>The new node gets no file {@code clock}. It then knows nothing of time, and destroys nothing by its age for a day.
  */
@@ -43,6 +45,7 @@ final class Recovery {
     private static final String REPORT_FILE = "recovery-report.txt";
 
     private final OldNodes nodes;
+    private final OldDisks oldDisks;
     private final NewConfig config;
     private final OldKeys keys;
     private final Workspace workspace;
@@ -50,9 +53,12 @@ final class Recovery {
     private final long nowMillis;
     private final boolean writes;
     private final Config defaults = ConfigFactory.defaultReference();
+    private final LocalSettings chunkSettings = ChunkSettings.of(defaults).local();
 
-    Recovery(OldNodes nodes, NewConfig config, OldKeys keys, Workspace workspace, PrintWriter out, long nowMillis) {
+    Recovery(OldNodes nodes, OldDisks oldDisks, NewConfig config, OldKeys keys, Workspace workspace, PrintWriter out,
+            long nowMillis) {
         this.nodes = nodes;
+        this.oldDisks = oldDisks;
         this.config = config;
         this.keys = keys;
         this.workspace = workspace;
@@ -61,26 +67,32 @@ final class Recovery {
         this.writes = workspace.target().isPresent();
     }
 
-    void run(boolean diverged) throws IOException {
+    /** @param target is measured also if nothing is written */
+    void run(boolean diverged, Optional<Path> target, NewDisks newDisks) throws IOException {
         requireUnderstood(nodes.formatLevel());
         Path node = workspace.node();
-        Optional<Path> newChunks = writes ? Optional.of(node.resolve("chunks")) : Optional.empty();
+        UUID cloudId = UUID.randomUUID();
         try (Report report = new Report(out, node.resolve(REPORT_FILE));
-                RecoveredChunks chunks =
-                        new RecoveredChunks(workspace.scratch(), newChunks, ChunkSettings.of(defaults).local())) {
+                RecoveredChunks chunks = new RecoveredChunks(workspace.scratch(), chunkSettings)) {
             report.sources(nodes.directories());
+            report.lines(oldDisks.report());
             DatabaseRecovery databases = databases();
             List<SurvivingReplica> replicas = replicas();
             List<SurvivingReplica> chosen = choose(replicas, diverged, report);
-            for (Path directory : nodes.directories()) {
-                chunks.add(directory.resolve("chunks")).forEach(report::unreadable);
+            RecoveredChunks.Survey survey = chunks.survey(chunkDirectories());
+            SpacePlan space = planSpace(survey, chosen, Stream.concat(target.stream(), newDisks.paths().stream()).toList());
+            report.space(space.report());
+            if (writes && space.shortage().isPresent()) {
+                throw new RecoveryException(space.shortage().get());
             }
             int highestGroup = Math.max(
-                    chunks.tally().highestGroup(), replicas.stream().mapToInt(SurvivingReplica::group).max().orElse(0));
+                    survey.highestGroup(), replicas.stream().mapToInt(SurvivingReplica::group).max().orElse(0));
             try (RecoveredStore store =
                     RecoveredStore.open(node.resolve("store"), StoreSettings.of(defaults), chosen, highestGroup, !writes)) {
                 int level = Math.max(nodes.formatLevel(), store.formatLevel());
                 requireUnderstood(level);
+                checkDisks(store, level, newDisks, report);
+                copyChunks(chunks, space, report);
                 report.groups(store, replicas);
                 report.databases(databases.run(store, NewConfig.NODE_ID, Optional.of(node).filter(any -> writes), nowMillis));
                 repair(store, chosen, chunks, report);
@@ -88,7 +100,7 @@ final class Recovery {
                 if (writes) {
                     if (level >= FormatLevel.SLOTS) {
                         // The old table names nodes that are gone. The new id keeps their further disks out.
-                        store.write(SlotTableRows.PARTITION, List.copyOf(SlotTableRows.puts(SlotTable.empty(UUID.randomUUID()))));
+                        store.write(SlotTableRows.PARTITION, List.copyOf(SlotTableRows.puts(SlotTable.empty(cloudId))));
                     }
                     store.finish(level);
                     chunks.finish();
@@ -99,11 +111,49 @@ final class Recovery {
         if (writes) {
             DurableFiles.replace(node.resolve(DataDirectory.CLOUD_NAME_FILE), config.cloudName() + "\n");
             keys.write(node);
-            config.write(node);
+            config.write(node, newDisks.paths());
+            newDisks.publish(cloudId, node);
             workspace.publish();
         }
         out.println(Report.end(workspace.target(), config, REPORT_FILE));
         out.flush();
+    }
+
+    private List<Path> chunkDirectories() {
+        return Stream.concat(
+                nodes.directories().stream().map(node -> node.resolve("chunks")), oldDisks.chunkDirectories().stream()).toList();
+    }
+
+    private SpacePlan planSpace(RecoveredChunks.Survey survey, List<SurvivingReplica> chosen, List<Path> paths)
+            throws IOException {
+        List<SpacePlan.Target> targets = new ArrayList<>();
+        for (Path path : paths) {
+            targets.add(SpaceSurvey.target(path, chunkSettings.reserveBytes()));
+        }
+        return new SpacePlan(survey.diskBytes(), SpaceSurvey.rowAndDatabaseBytes(chosen, nodes.directories()), targets);
+    }
+
+    private void checkDisks(RecoveredStore store, int level, NewDisks newDisks, Report report) throws IOException {
+        if (level < FormatLevel.SLOTS && !newDisks.paths().isEmpty()) {
+            throw new RecoveryException("further disks need format level " + FormatLevel.SLOTS + ", and these data have " + level
+                    + "; leave out --to-disk, and add the disks when the new cloud runs");
+        }
+        Optional<SlotTable> table = SlotTableRows.read(store);
+        table.ifPresent(old -> oldDisks.requireCloud(old.cloudId(), nodes.directories().getFirst()));
+        report.lines(oldDisks.coverage(table));
+    }
+
+    private void copyChunks(RecoveredChunks chunks, SpacePlan space, Report report) throws IOException {
+        if (writes) {
+            List<Long> weights = space.weights();
+            chunks.writeTo(workspace.node().resolve("chunks"), weights.getFirst());
+            for (int i = 1; i < weights.size(); i++) {
+                chunks.writeTo(NewDisks.prepare(space.targets().get(i).path()), weights.get(i));
+            }
+        }
+        for (Path directory : chunkDirectories()) {
+            chunks.add(directory).forEach(report::unreadable);
+        }
     }
 
     private static void requireUnderstood(int level) {

@@ -38,6 +38,15 @@ final class Report implements Salvage.Findings, AutoCloseable {
         directories.forEach(directory -> say("  " + directory));
     }
 
+    void lines(List<String> lines) {
+        lines.forEach(line -> say("  " + printable(line)));
+    }
+
+    void space(List<String> lines) {
+        say("\nRoom");
+        lines(lines);
+    }
+
     void unreadable(Path extent) {
         say("  " + extent + " cannot be opened; its chunks are passed over");
     }
@@ -110,7 +119,7 @@ final class Report implements Salvage.Findings, AutoCloseable {
     void databases(List<String> lines) {
         if (!lines.isEmpty()) {
             say("\nDatabases");
-            lines.forEach(line -> say("  " + printable(line)));
+            lines(lines);
         }
     }
 

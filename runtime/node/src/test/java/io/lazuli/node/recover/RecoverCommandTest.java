@@ -2,14 +2,28 @@ package io.lazuli.node.recover;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.cli.local.CloudDirectory;
+import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.NodeId;
+import io.lazuli.kernel.files.DiskDirectory;
+import io.lazuli.kernel.files.DiskInventory;
+import io.lazuli.kernel.files.DiskMarker;
 import io.lazuli.kernel.files.MasterKey;
 import io.lazuli.kernel.files.MasterKeyFile;
+import io.lazuli.storage.chunk.ChunkId;
+import io.lazuli.storage.chunk.Slices;
+import io.lazuli.storage.chunk.Slots;
+import io.lazuli.storage.chunk.local.DiskChunks;
+import io.lazuli.storage.chunk.node.ChunkSettings;
+import io.lazuli.storage.chunk.placement.SlotMember;
+import io.lazuli.storage.chunk.placement.SlotTable;
+import io.lazuli.storage.chunk.placement.SlotTableRows;
 import io.lazuli.storage.model.ChunkRun;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
@@ -25,15 +39,20 @@ import io.lazuli.storage.store.recovery.SurvivingReplica;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
+import java.util.TreeMap;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -186,6 +205,51 @@ class RecoverCommandTest {
                 root.resolve("read"), settings, SurvivingReplica.in(target.resolve("node-1/store")), 0, true)) {
             assertTrue(store.get(range, RangeRows.entityKey(new EntityKey("p1500", "r").encode())).isPresent());
         }
+    }
+
+    @Test
+    void furtherDisksAreReadAndWrittenAndTheSlotTableBeginsAnew() throws IOException {
+        UUID cloud = new UUID(1, 1);
+        NodeId gone = new NodeId("gone");
+        StoreSettings settings = StoreSettings.of(ConfigFactory.defaultReference());
+        try (RecoveredStore store = RecoveredStore.open(root.resolve("table"), settings, List.of(), 0, false)) {
+            store.write(SlotTableRows.PARTITION, List.copyOf(SlotTableRows.puts(new SlotTable(cloud, 7,
+                    new TreeMap<>(Map.of(gone, new SlotMember(gone, "host:1", "rack", 1, SlotMember.State.ACTIVE))),
+                    Collections.nCopies(Slots.COUNT, List.of(gone))))));
+            store.finish(FormatLevel.SLOTS);
+        }
+        Files.move(root.resolve("table/group-0"), old.resolve("store/group-0"));
+        Path disk = diskWithFirstChunk("disk", cloud);
+        assertRefused("of different clouds", "--from", old, diskWithFirstChunk("foreign", new UUID(9, 9)));
+        assertRefused("have no rows", "--from", disk);
+        assertRefused("which is only read", "--from", old, disk, "--to", target, "--to-disk", disk);
+        new DiskInventory(cloud, new UUID(2, 2), Map.of(new UUID(3, 3), "/mnt/lost")).write(old);
+
+        DiskDirectory fresh = new DiskDirectory(root.resolve("fresh"));
+        Files.createDirectories(fresh.root().resolve(CloudDirectory.UNFINISHED_RECOVERY));
+        String report = recover(0, "--from", old, disk, "--to", target, "--to-disk", fresh.root(), "--confirm");
+        for (String said : List.of("NOT GIVEN: the disk /mnt/lost", "needed: about", "not given: gone", "without a copy: 1")) {
+            assertTrue(report.contains(said), report);
+        }
+        try (RecoveredStore store = RecoveredStore.open(
+                root.resolve("read"), settings, SurvivingReplica.in(target.resolve("node-1/store")), 0, true)) {
+            UUID newCloud = fresh.marker().flatMap(DiskMarker::cloudId).orElseThrow();
+            assertNotEquals(cloud, newCloud);
+            assertEquals(Optional.of(SlotTable.empty(newCloud)), SlotTableRows.read(store));
+        }
+    }
+
+    private Path diskWithFirstChunk(String name, UUID cloud) throws IOException {
+        DiskDirectory disk = new DiskDirectory(root.resolve(name));
+        DiskMarker marker = new DiskMarker(new UUID(4, 4), Optional.of(cloud), Optional.empty());
+        ByteBuffer bytes = ByteBuffer.allocateDirect(ChunkRun.CHUNK_BYTES);
+        try (DiskChunks chunks = DiskChunks.open(
+                disk.chunks(marker.diskId()), ChunkSettings.of(ConfigFactory.defaultReference()).local(), Clock.system())) {
+            chunks.append(new ChunkId(1, 1, 1, 0), Slices.checksums(bytes), bytes).toCompletableFuture().join();
+            assertRefused("a node uses the disk", "--from", old, disk.root());
+        }
+        disk.write(marker);
+        return disk.root();
     }
 
     private static void assertRefused(String cause, Object... arguments) {

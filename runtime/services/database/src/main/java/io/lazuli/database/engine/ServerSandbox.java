@@ -26,13 +26,15 @@ record ServerSandbox(List<String> mounts, Path nodeDirectory) {
     private static final List<String> OF_ETC = List.of("passwd", "group", "nsswitch.conf", "alternatives", "ld.so.cache",
             "hosts", "resolv.conf", "localtime", "locale.alias");
 
-    /** Those of the roles' sandboxes apply. */
+    /** Those of the roles' sandboxes apply. The node's further disks are hidden too. */
     record Settings(String program, List<String> readOnly, List<String> hidden) {
 
         static Settings read(Config config) {
             SettingsReader keys = new SettingsReader(config).under("lazuli.host.sandbox");
-            return keys.has("program") ? new Settings(keys.string("program"), keys.strings("read-only"), keys.strings("hidden"))
-                    : new Settings("bwrap", List.of(), List.of());
+            List<String> disks = new SettingsReader(config).strings("lazuli.node.disks");
+            return keys.has("program") ? new Settings(keys.string("program"), keys.strings("read-only"),
+                            Stream.concat(keys.strings("hidden").stream(), disks.stream()).toList())
+                    : new Settings("bwrap", List.of(), disks);
         }
     }
 

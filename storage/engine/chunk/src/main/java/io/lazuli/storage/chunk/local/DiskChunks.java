@@ -274,6 +274,10 @@ public final class DiskChunks implements LocalChunks {
 
     @Override
     public void close() {
+        // A close that has failed is repeated, and must not touch an index that it has closed.
+        if (!lock.isOpen()) {
+            return;
+        }
         closing.countDown();
         care.shutdown();
         try {

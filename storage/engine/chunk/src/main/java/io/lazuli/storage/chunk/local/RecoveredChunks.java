@@ -9,8 +9,10 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Stream;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.WriteBatch;
@@ -22,32 +24,55 @@ import org.rocksdb.WriteBatch;
 public final class RecoveredChunks implements AutoCloseable {
 
     private static final byte FOUND = 'f';
+    private static final byte SURVEYED = 's';
+    /** About what a chunk takes in the indexes of a recovery and of its target. */
+    private static final int INDEX_BYTES_PER_CHUNK = 256;
 
     /** @param damagedCopies that were passed over while no good copy was known */
     public record Tally(long chunks, long bytes, long damagedCopies, int highestGroup) {}
 
+    /** What the headers tell. {@code diskBytes} is the room for one copy of each chunk. */
+    public record Survey(long diskBytes, int highestGroup) {}
+
+    private interface RecordVisitor {
+        void visit(FileChannel channel, ExtentScan.Found record) throws IOException;
+    }
+
     private final LocalSettings settings;
     private final IndexDatabase found;
-    private final Optional<Path> target;
+    private final List<RecoveryTarget> targets = new ArrayList<>();
     private final ByteBuffer chunk = ByteBuffer.allocateDirect(ChunkRun.CHUNK_BYTES);
-    private final ByteBuffer record = ByteBuffer.allocateDirect(RecordFormat.recordBytes(ChunkRun.CHUNK_BYTES));
-    private Extents extents;
-    private Extent extent;
-    private FileChannel written;
+    private Survey survey = new Survey(0, 0);
     private Tally tally = new Tally(0, 0, 0, 0);
 
-    /**
-     * @param scratch a directory that is of no use afterwards
-     * @param target becomes the directory of a {@link DiskChunks}; empty if the chunks are only counted
-     */
-    public RecoveredChunks(Path scratch, Optional<Path> target, LocalSettings settings) throws IOException {
+    /** @param scratch a directory that is of no use afterwards */
+    public RecoveredChunks(Path scratch, LocalSettings settings) throws IOException {
         this.settings = settings;
-        this.target = target;
         try {
             this.found = new IndexDatabase(Files.createDirectories(scratch), settings);
         } catch (RocksDBException e) {
             throw new IOException("cannot make an index in " + scratch, e);
         }
+    }
+
+    /** Reads only the headers in these directories of chunks. */
+    public Survey survey(List<Path> directories) throws IOException {
+        for (Path directory : directories) {
+            scan(directory, (channel, record) -> {
+                RecordFormat.Header header = record.header();
+                if (found.get(IndexEntry.key(SURVEYED, header.id())) == null) {
+                    note(SURVEYED, header.id());
+                    survey = new Survey(survey.diskBytes + RecordFormat.recordBytes(header.lengthBytes()) + INDEX_BYTES_PER_CHUNK,
+                            Math.max(survey.highestGroup, header.id().group()));
+                }
+            });
+        }
+        return survey;
+    }
+
+    /** Adds a directory that gets a share of the chunks by its weight. Without any, {@link #add} only counts. */
+    public void writeTo(Path directory, long weight) throws IOException {
+        targets.add(new RecoveryTarget(directory, weight, settings));
     }
 
     /**
@@ -56,6 +81,19 @@ public final class RecoveredChunks implements AutoCloseable {
      * @return extents that could not be opened
      */
     public List<Path> add(Path directory) throws IOException {
+        return scan(directory, (channel, record) -> {
+            if (holds(record.header().id())) {
+                return;
+            }
+            if (readWhole(channel, record)) {
+                keep(record.header());
+            } else {
+                tally = new Tally(tally.chunks, tally.bytes, tally.damagedCopies + 1, tally.highestGroup);
+            }
+        });
+    }
+
+    private static List<Path> scan(Path directory, RecordVisitor visitor) throws IOException {
         Path files = directory.resolve("extents");
         if (!Files.isDirectory(files)) {
             return List.of();
@@ -64,7 +102,7 @@ public final class RecoveredChunks implements AutoCloseable {
         try (Stream<Path> all = Files.list(files)) {
             for (Path file : all.sorted().toList()) {
                 Extent source = Extent.of(file, 0);
-                if (source != null && !add(source)) {
+                if (source != null && !scan(source, visitor)) {
                     unreadable.add(file);
                 }
             }
@@ -72,7 +110,7 @@ public final class RecoveredChunks implements AutoCloseable {
         return unreadable.build().toList();
     }
 
-    private boolean add(Extent source) throws IOException {
+    private static boolean scan(Extent source, RecordVisitor visitor) throws IOException {
         FileChannel channel;
         try {
             channel = FileChannel.open(source.path, StandardOpenOption.READ);
@@ -82,14 +120,7 @@ public final class RecoveredChunks implements AutoCloseable {
         try (channel) {
             ExtentScan scan = new ExtentScan(channel, source.salt, 0);
             for (ExtentScan.Found next = scan.next(); next != null; next = scan.next()) {
-                if (holds(next.header().id())) {
-                    continue;
-                }
-                if (readWhole(channel, next)) {
-                    keep(next.header());
-                } else {
-                    tally = new Tally(tally.chunks, tally.bytes, tally.damagedCopies + 1, tally.highestGroup);
-                }
+                visitor.visit(channel, next);
             }
         }
         return true;
@@ -106,46 +137,21 @@ public final class RecoveredChunks implements AutoCloseable {
     }
 
     private void keep(RecordFormat.Header header) throws IOException {
-        if (target.isPresent()) {
-            append(header);
+        if (!targets.isEmpty()) {
+            Collections.min(targets, Comparator.comparingDouble(target -> target.loadWith(header.lengthBytes())))
+                    .append(header, chunk);
         }
-        try (WriteBatch batch = new WriteBatch()) {
-            batch.put(IndexEntry.key(FOUND, header.id()), new byte[0]);
-            found.write(batch);
-        } catch (RocksDBException e) {
-            throw new IOException(e);
-        }
+        note(FOUND, header.id());
         tally = new Tally(tally.chunks + 1, tally.bytes + header.lengthBytes(), tally.damagedCopies,
                 Math.max(tally.highestGroup, header.id().group()));
     }
 
-    private void append(RecordFormat.Header header) throws IOException {
-        int recordBytes = RecordFormat.recordBytes(header.lengthBytes());
-        if (written == null || written.position() + recordBytes > settings.extentBytes()) {
-            endExtent();
-            extent = extents().create();
-            written = FileChannel.open(extent.path, StandardOpenOption.WRITE);
-        }
-        RecordFormat.encodeHeader(record.clear(), extent.salt, header);
-        record.put(chunk);
-        record.put(new byte[recordBytes - record.position()]).flip();
-        while (record.hasRemaining()) {
-            written.write(record);
-        }
-    }
-
-    private Extents extents() throws IOException {
-        if (extents == null) {
-            extents = Extents.open(target.orElseThrow().resolve("extents"));
-        }
-        return extents;
-    }
-
-    private void endExtent() throws IOException {
-        if (written != null) {
-            written.force(true);
-            written.close();
-            written = null;
+    private void note(byte kind, ChunkId id) throws IOException {
+        try (WriteBatch batch = new WriteBatch()) {
+            batch.put(IndexEntry.key(kind, id), new byte[0]);
+            found.write(batch);
+        } catch (RocksDBException e) {
+            throw new IOException(e);
         }
     }
 
@@ -157,22 +163,18 @@ public final class RecoveredChunks implements AutoCloseable {
         return tally;
     }
 
-    /** Makes the target durable and gives it an index. */
+    /** Makes the targets durable and gives each an index. */
     public void finish() throws IOException {
-        endExtent();
-        Path directory = target.orElseThrow();
-        try (Extents all = Extents.open(directory.resolve("extents"))) {
-            ChunkIndex index = Recovery.run(directory.resolve("index"), all, settings).index();
-            index.flush(true);
-            index.close();
+        for (RecoveryTarget target : targets) {
+            target.finish();
         }
     }
 
     @Override
     public void close() throws IOException {
         found.close();
-        if (written != null) {
-            written.close();
+        for (RecoveryTarget target : targets) {
+            target.close();
         }
     }
 }

@@ -9,6 +9,7 @@ import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.store.RowBatch;
 import io.lazuli.storage.store.RowOp;
 import io.lazuli.storage.store.RowStore;
+import io.lazuli.storage.store.recovery.RecoveredStore;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
@@ -72,6 +73,11 @@ public final class SlotTableRows {
 
     private static CompletionStage<Optional<SlotTable>> read(RowStore store, ReadPoint at) {
         return store.get(PARTITION, TABLE_KEY, at).thenApply(value -> value.map(SlotTableRows::decode));
+    }
+
+    /** Reads the table of a cloud that does not run. */
+    public static Optional<SlotTable> read(RecoveredStore store) {
+        return store.get(PARTITION, TABLE_KEY).map(SlotTableRows::decode);
     }
 
     private static byte[] encodeVersion(SlotTable table) {

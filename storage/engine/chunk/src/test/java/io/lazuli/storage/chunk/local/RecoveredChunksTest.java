@@ -11,7 +11,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import io.lazuli.kernel.ManualClock;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,8 +32,8 @@ class RecoveredChunksTest {
         TestChunks.flip(TestChunks.extents(root.resolve("a")).getFirst(), 5_000);
         TestChunks.flip(TestChunks.extents(root.resolve("b")).getFirst(), 5_000);
 
-        try (RecoveredChunks chunks =
-                new RecoveredChunks(root.resolve("scratch"), Optional.of(root.resolve("new")), SMALL_EXTENTS)) {
+        try (RecoveredChunks chunks = new RecoveredChunks(root.resolve("scratch"), SMALL_EXTENTS)) {
+            chunks.writeTo(root.resolve("new"), 1);
             chunks.add(root.resolve("a"));
             chunks.add(root.resolve("b"));
             chunks.finish();
@@ -45,6 +46,26 @@ class RecoveredChunksTest {
                 assertArrayEquals(content(id(2, number), BYTES), TestChunks.read(chunks, id(2, number), BYTES));
             }
             assertFalse(await(chunks.holds(id(2, 4))));
+        }
+    }
+
+    @Test
+    void theSurveyCountsEachChunkOnceAndTargetsGetSharesByWeight() throws Exception {
+        fill("a", 1, 2, 3, 4);
+        fill("b", 1, 2);
+        Map<String, Long> weights = Map.of("none", 0L, "small", 1L, "large", 3L);
+        try (RecoveredChunks chunks = new RecoveredChunks(root.resolve("scratch"), SMALL_EXTENTS)) {
+            assertEquals(4, chunks.survey(List.of(root.resolve("a"), root.resolve("b"))).diskBytes() / BYTES);
+            for (String name : weights.keySet()) {
+                chunks.writeTo(root.resolve(name), weights.get(name));
+            }
+            chunks.add(root.resolve("a"));
+            chunks.finish();
+        }
+        for (String name : weights.keySet()) {
+            try (DiskChunks chunks = open(name)) {
+                assertEquals(weights.get(name) * BYTES, chunks.status().chunkBytes());
+            }
         }
     }
 

@@ -1,0 +1,82 @@
+package io.lazuli.node.recover;
+
+import io.lazuli.cli.local.CloudDirectory;
+import io.lazuli.kernel.files.DiskDirectory;
+import io.lazuli.kernel.files.DiskInventory;
+import io.lazuli.kernel.files.DiskMarker;
+import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.storage.chunk.disks.DiskSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+
+/**
+ * The further disks of the recovered node. They get their markers at the very end. What a crash leaves before is removed by the
+ * next recovery onto them.
+ */
+record NewDisks(List<Path> paths) {
+
+    /**
+     * @param target the directory of the new cloud
+     * @throws RecoveryException if the node cannot have these disks
+     */
+    static NewDisks of(List<Path> named, Path target, List<Path> sources) throws IOException {
+        List<Path> real = new ArrayList<>();
+        for (Path path : named) {
+            check(path, sources);
+            real.add(path.toRealPath());
+        }
+        DiskSettings.conflict(real, target.toAbsolutePath().normalize()).ifPresent(conflict -> {
+            throw new RecoveryException("--to-disk is wrong: " + conflict);
+        });
+        return new NewDisks(List.copyOf(real));
+    }
+
+    private static void check(Path path, List<Path> sources) throws IOException {
+        if (!Files.isDirectory(path)) {
+            throw new RecoveryException("there is no directory " + path + "; mount the disk first");
+        }
+        DiskDirectory disk = new DiskDirectory(path.toRealPath());
+        Optional<Path> outer = disk.enclosingDirectory().or(() -> sources.stream().filter(disk.root()::startsWith).findFirst());
+        if (outer.isPresent()) {
+            throw new RecoveryException(path + " is within " + outer.get() + ", which is only read; name another --to-disk");
+        }
+        if (!Set.of(CloudDirectory.UNFINISHED_RECOVERY).containsAll(disk.content())) {
+            throw new RecoveryException(path + " is not empty; name an empty directory with --to-disk");
+        }
+    }
+
+    /** Returns a new directory for the chunks on one of the disks. */
+    static Path prepare(Path disk) throws IOException {
+        DurableFiles.deleteTree(unfinished(disk));
+        DurableFiles.createPrivateDirectory(unfinished(disk));
+        return unfinished(disk);
+    }
+
+    static Path unfinished(Path disk) {
+        return disk.resolve(CloudDirectory.UNFINISHED_RECOVERY);
+    }
+
+    /** Gives the disks to the node that is being built. It enters its own address and directory at its first start. */
+    void publish(UUID cloudId, Path node) throws IOException {
+        DiskMarker.Owner owner = new DiskMarker.Owner(UUID.randomUUID(), NewConfig.NODE_ID, "no address yet", node.toString());
+        Map<UUID, String> byId = new HashMap<>();
+        for (Path path : paths) {
+            DiskDirectory disk = new DiskDirectory(path);
+            UUID diskId = UUID.randomUUID();
+            DurableFiles.moveInto(unfinished(path), disk.chunks(diskId));
+            disk.write(DiskMarker.blank(diskId).ownedBy(cloudId, owner));
+            byId.put(diskId, path.toString());
+        }
+        if (!paths.isEmpty()) {
+            new DiskInventory(cloudId, owner.nodeId(), byId).write(node);
+        }
+    }
+}
