@@ -11,8 +11,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Names a file system by the running kernel and the device. Containers of one machine share both. Cloned machines share host name,
- * machine id and the UUIDs of their file systems, but each boot draws its own id. So the name must not be stored.
+ * Names a file system by the running kernel and the device. Containers of one machine share both. Cloned machines share host
+ * name, machine id and the UUIDs of their file systems, but each boot draws its own id. So the name must not be stored.
  */
 final class FileSystemIdentity {
 

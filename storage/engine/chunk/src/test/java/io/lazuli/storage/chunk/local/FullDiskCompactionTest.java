@@ -80,7 +80,7 @@ class FullDiskCompactionTest {
     void databasesKeepTheirReserve() throws Exception {
         openFull(30, 1);
         long databaseReserveBytes = ROW_RESERVE_BYTES * 3 / 2;
-        diskBytes += databaseReserveBytes + 2 * MIB - freeBytes();
+        leaveFree(databaseReserveBytes + 2 * MIB);
         leastFreeBytes.set(Long.MAX_VALUE);
         forgetSome(4);
         compactWhenQuiet();
@@ -106,11 +106,11 @@ class FullDiskCompactionTest {
     void aDiskThatOthersHaveFilledSaysSoAndCompactsWhenAChunkFits() throws Exception {
         openFull(8, 1);
         await(chunks.forget(held.removeFirst()));
-        diskBytes -= freeBytes() - MIB;
+        leaveFree(MIB);
         compactWhenQuiet();
         assertEquals(8, chunks.status().appends());
         assertEquals(StorageErrorCode.INSUFFICIENT_STORAGE, fill());
-        diskBytes += 9 * MIB;
+        leaveFree(10 * MIB);
         compactWhenQuiet();
         assertEquals(7L * RECORD_BYTES, chunks.status().extentBytes());
     }
@@ -250,6 +250,10 @@ class FullDiskCompactionTest {
             assertArrayEquals(content(id), TestChunks.read(disk, id, MIB));
         }
         assertEquals(List.of(), await(disk.damaged(null, 10)));
+    }
+
+    private void leaveFree(long bytes) throws IOException {
+        diskBytes = extentBytes(directory) + bytes;
     }
 
     private long freeBytes() throws IOException {

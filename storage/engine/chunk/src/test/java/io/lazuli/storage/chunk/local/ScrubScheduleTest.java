@@ -23,7 +23,8 @@ class ScrubScheduleTest {
 
     @Test
     void aRateThatIsSetHoldsAlsoIfItIsTheBaseRate() {
-        assertEquals(Duration.ofSeconds(20_000 * 128), pass("lazuli.chunk.local.scrub-per-second = 8 MiB", 20_000, Duration.ZERO));
+        assertEquals(Duration.ofSeconds(20_000 * 128),
+                pass("lazuli.chunk.local.scrub-per-second = 8 MiB", 20_000, Duration.ZERO));
         assertEquals(Duration.ofSeconds(10), pass("lazuli.chunk.local.scrub-per-second = " + GIB, 10, Duration.ZERO));
     }
 
