@@ -201,27 +201,27 @@ final class Export implements AutoCloseable {
                 if (contentsOfKey.add(content.id())) {
                     hasContents = true;
                     bytes += content.lengthBytes();
-                    addParts(content);
+                    addParts(entry.key(), content);
                 }
             }
         }
 
-        private void addParts(Content content) {
+        private void addParts(String entryKey, Content content) {
             for (long next = 0; next < Pieces.parts(content); next++) {
                 long part = next;
                 String piece = Pieces.part(content, part);
                 if (sink.needs(piece)) {
-                    partReaders.run(() -> addPart(piece, content, part));
+                    partReaders.run(() -> addPart(entryKey, piece, content, part));
                 } else {
                     context.reporter().advance(activity, Pieces.partBytes(content, part));
                 }
             }
         }
 
-        private void addPart(String piece, Content content, long part) {
+        private void addPart(String entryKey, String piece, Content content, long part) {
             try {
                 requireAllParts();
-                sink.add(piece, readPart(content, part));
+                sink.add(piece, readPart(entryKey, content, part));
             } catch (BrokenItem e) {
                 lostPart = e;
             }
@@ -233,12 +233,22 @@ final class Export implements AutoCloseable {
             }
         }
 
-        private byte[] readPart(Content content, long part) {
+        /** The cloud answers BUSY for lost bytes too, because their nodes may return. */
+        private byte[] read(String entryKey, Content content, long offset) {
+            try {
+                return ask(kind, () -> checkpoint.read(kind, content, offset));
+            } catch (BackupException e) {
+                throw e.reason() != Reason.BUSY ? e : new BackupException(Reason.BUSY, activity + ": the bytes of '" + entryKey
+                        + "' cannot be read (" + e.getMessage() + "); 'lazuli blob lost' tells whether they are lost", e);
+            }
+        }
+
+        private byte[] readPart(String entryKey, Content content, long part) {
             byte[] whole = new byte[Pieces.partBytes(content, part)];
             int filled = 0;
             while (filled < whole.length) {
                 long offset = part * Pieces.PART_BYTES + filled;
-                byte[] read = ask(kind, () -> checkpoint.read(kind, content, offset));
+                byte[] read = read(entryKey, content, offset);
                 if (read.length == 0) {
                     throw new BackupException(Reason.FAILED, activity + ": content " + content.id() + " ends at byte " + offset
                             + " of " + content.lengthBytes());

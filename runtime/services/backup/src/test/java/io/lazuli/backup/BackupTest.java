@@ -98,6 +98,22 @@ class BackupTest extends RepositoryFixture {
     }
 
     @Test
+    void bytesThatCannotBeReadFailTheBackupAndTheirBlobIsNamed() {
+        backup();
+        cloud.put(ItemKind.CONTAINER, "shop", "damaged",
+                List.of(new Entry("summer.jpg", TransferJson.object(), List.of(cloud.content(new byte[1])))));
+        cloud.before = call -> {
+            if (call.equals("read")) {
+                throw new BackupException(Reason.BUSY, "no copy");
+            }
+        };
+
+        assertEquals("container shop/damaged: the bytes of 'summer.jpg' cannot be read (no copy);"
+                + " 'lazuli blob lost' tells whether they are lost",
+                assertThrows(BackupException.class, this::backup).getMessage());
+    }
+
+    @Test
     void aBusyCloudIsAskedAgainAndALostCheckpointIsTakenAgain() {
         AtomicInteger reads = new AtomicInteger();
         AtomicInteger checkpoints = new AtomicInteger();
