@@ -38,6 +38,7 @@ import io.lazuli.service.Service;
 import io.lazuli.storage.service.NodeAccounts;
 import io.lazuli.storage.service.NodeFrontEnds;
 import io.lazuli.storage.service.NodeStorage;
+import io.lazuli.storage.service.loss.NodeLostBlobs;
 import io.lazuli.storage.webdav.service.NodeWebDav;
 import io.lazuli.storage.webdav.service.NodeWebDavLocks;
 import io.lazuli.storage.workflow.service.NodeWorkflowPort;
@@ -61,6 +62,7 @@ public final class Services {
                 new NodeCluster(),
                 new NodeKeyring(),
                 new NodeStorage(),
+                new NodeLostBlobs(),
                 new NodeMonitoring(),
                 new NodeWorkflows(),
                 new NodeWebDavLocks(),

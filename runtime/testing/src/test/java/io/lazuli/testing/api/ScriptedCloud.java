@@ -129,6 +129,7 @@ final class ScriptedCloud implements AutoCloseable {
         new EntityRoutes(fabric.entities()).addTo(routes);
         new QueueRoutes(storage.queues(), accounts).addTo(routes);
         new AccountRoutes(accounts, storage.blobSettings()).addTo(routes);
+        ScriptedLostBlobs.routes().addTo(routes);
         ScriptedMasterKey.routes(script).addTo(routes);
         ScriptedProjects.routes(script).addTo(routes);
         new LinkRoutes(accounts, () -> null, clock).addTo(routes);

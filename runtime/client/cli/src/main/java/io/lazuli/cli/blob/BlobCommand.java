@@ -47,7 +47,7 @@ import picocli.CommandLine.Spec;
             "A blob is named CONTAINER/NAME. A name that ends with a slash stands for all blobs whose names begin with it."},
         subcommands = {
             BlobCommand.Put.class, BlobCommand.Get.class, BlobCommand.ListBlobs.class, BlobCommand.Remove.class, BlobCommand.Copy.class,
-            BlobCommand.Url.class, BlobChanges.class
+            BlobCommand.Url.class, BlobChanges.class, LostBlobsCommand.class
         })
 public final class BlobCommand implements Runnable {
 

@@ -3,8 +3,10 @@ package io.lazuli.cli.doctor;
 import static io.lazuli.cli.diagnosis.Finding.Severity.NOTE;
 import static io.lazuli.cli.diagnosis.Finding.Severity.WARNING;
 
+import io.lazuli.api.storage.LostBlobApi;
 import io.lazuli.cli.diagnosis.Check;
 import io.lazuli.cli.diagnosis.Diagnosis;
+import io.lazuli.cli.diagnosis.Finding;
 import io.lazuli.kernel.files.MasterKeyFile;
 import java.util.Map;
 
@@ -47,6 +49,14 @@ final class Judge {
                 () -> diagnosis.unchecked("", service.failure(), service.check().failsAs()));
     }
 
+    private static Finding.Severity severityOf(String warning) {
+        if (warning.contains(LostBlobApi.WARNING_PREFIX)) {
+            return Finding.Severity.FAILURE;
+        }
+        // A cloud that never had a master key is as well as it was before its upgrade.
+        return warning.contains(MasterKeyFile.WARNING_OF_NONE) ? NOTE : WARNING;
+    }
+
     private static void passOnWarnings(Facts.Node node, Diagnosis diagnosis) {
         for (String warning : node.member().warnings()) {
             boolean told = diagnosis.findings().stream().anyMatch(finding -> finding.node().equals(node.id())
@@ -54,8 +64,7 @@ final class Judge {
                             .anyMatch(words -> words.getValue().equals(finding.check()) && warning.contains(words.getKey())));
             if (!told && !WaitRules.tells(warning)) {
                 int advice = warning.indexOf("; ");
-                // A cloud that never had a master key is as well as it was before its upgrade.
-                diagnosis.add(warning.contains(MasterKeyFile.WARNING_OF_NONE) ? NOTE : WARNING, Check.WARNINGS, node.id(),
+                diagnosis.add(severityOf(warning), Check.WARNINGS, node.id(),
                         node.id() + " warns: " + (advice < 0 ? warning : warning.substring(0, advice)),
                         "'lazuli status' shows this warning until its cause is gone",
                         advice < 0 ? "read the log of " + node.id() : warning.substring(advice + 2));

@@ -95,7 +95,7 @@ public record TableEntry(State state, String name, long number, List<AccessPolic
     }
 
     /** By what it is found; of what was deleted softly by name and version, so that it follows the live one of that name. */
-    String key() {
+    public String key() {
         if (container == null) {
             return DirectoryKind.TABLES.keyOf(name);
         }

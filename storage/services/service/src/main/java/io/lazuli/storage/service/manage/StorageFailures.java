@@ -6,12 +6,12 @@ import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.store.StoreUnavailableException;
 
 /** What storage refuses, as the management API answers it. */
-final class StorageFailures {
+public final class StorageFailures {
 
     private StorageFailures() {}
 
     /** Failures of other kinds as they are, without what stages wrap around them. */
-    static Throwable forAdmin(Throwable failure) {
+    public static Throwable forAdmin(Throwable failure) {
         Throwable cause = Failures.cause(failure);
         if (cause instanceof StoreUnavailableException unavailable && unavailable.isDamaged()) {
             return new ApiException(500, "Damaged", unavailable.getMessage());
