@@ -34,6 +34,9 @@ public final class CloudBenchmark implements Callable<Integer> {
     @Option(names = "--beside", description = "Another distribution, to compare with.")
     private Path beside;
 
+    @Option(names = "--large-blobs", description = "Measure only puts and gets of 1 MiB.")
+    private boolean largeBlobs;
+
     @Option(names = "--nodes", defaultValue = "1", description = "Of each cloud.")
     private int nodes;
 
@@ -86,7 +89,9 @@ public final class CloudBenchmark implements Callable<Integer> {
         }
         // Nodes outlive the process that started them, also after Ctrl-C.
         Runtime.getRuntime().addShutdownHook(new Thread(() -> cleanUp(directory)));
-        measureStarts();
+        if (!largeBlobs) {
+            measureStarts();
+        }
         warmUp();
         measureRates();
         return print() == 0 ? CommandLine.ExitCode.OK : CommandLine.ExitCode.SOFTWARE;
@@ -109,12 +114,12 @@ public final class CloudBenchmark implements Callable<Integer> {
     private void warmUp() throws IOException, InterruptedException {
         for (Side side : sides) {
             side.cloud.up();
-            for (Workload workload : Workload.values()) {
+            for (Workload workload : workloads()) {
                 workload.prepare(side.cloud.endpoints(workload.service).getFirst());
             }
         }
         for (int pass = 0; pass < WARM_UP_PASSES; pass++) {
-            for (Workload workload : Workload.values()) {
+            for (Workload workload : workloads()) {
                 for (Side side : inTurn(pass)) {
                     load(side, workload, Duration.ofSeconds(warmUpSeconds).dividedBy(WARM_UP_PASSES), "warm-up");
                 }
@@ -124,13 +129,17 @@ public final class CloudBenchmark implements Callable<Integer> {
 
     private void measureRates() throws IOException, InterruptedException {
         for (int round = 1; round <= rounds; round++) {
-            for (Workload workload : Workload.values()) {
+            for (Workload workload : workloads()) {
                 for (Side side : inTurn(round)) {
                     side.samples.computeIfAbsent(workload, first -> new ArrayList<>())
                             .add(load(side, workload, Duration.ofSeconds(seconds), "round " + round));
                 }
             }
         }
+    }
+
+    private List<Workload> workloads() {
+        return largeBlobs ? Workload.LARGE_BLOBS : Workload.STANDARD;
     }
 
     private List<Side> inTurn(int round) {
@@ -150,7 +159,7 @@ public final class CloudBenchmark implements Callable<Integer> {
         System.out.println("| Request | Distribution | A second: median (range) | p50 | p99 | CPU time of the nodes | Failed |");
         System.out.println("|---|---|---|---|---|---|---|");
         long allFailures = 0;
-        for (Workload workload : Workload.values()) {
+        for (Workload workload : workloads()) {
             for (Side side : sides) {
                 List<Sample> samples = side.samples.get(workload);
                 long failures = samples.stream().mapToLong(sample -> sample.load.failures()).sum();
@@ -163,8 +172,8 @@ public final class CloudBenchmark implements Callable<Integer> {
             }
         }
         System.out.println();
-        sides.forEach(side -> System.out.println("Seconds of up, " + side.name + ": "
-                + medianAndRange("%.1f", sorted(side.starts, time -> time.toMillis() / SECOND_MILLIS))));
+        sides.stream().filter(side -> !side.starts.isEmpty()).forEach(side -> System.out.println("Seconds of up, " + side.name
+                + ": " + medianAndRange("%.1f", sorted(side.starts, time -> time.toMillis() / SECOND_MILLIS))));
         return allFailures;
     }
 

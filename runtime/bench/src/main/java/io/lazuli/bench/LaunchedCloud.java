@@ -3,6 +3,7 @@ package io.lazuli.bench;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.local.CloudDirectory;
+import io.lazuli.cli.local.Processes;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.net.certificate.KeyStores;
 import io.lazuli.net.certificate.Pem;
@@ -28,12 +29,12 @@ final class LaunchedCloud {
     private static final int PORTS_PER_NODE = 100;
     private static final long COMMAND_TIMEOUT_MINUTES = 5;
 
-    private final Path distribution;
     private final Path data;
-    private final int nodes;
     private final int portOffset;
     private final Optional<String> tlsEngine;
     private final List<String> nodeOptions = new ArrayList<>();
+    private Path distribution;
+    private int nodes;
     private boolean ended;
 
     /** @param data does not exist yet, but its parent does */
@@ -71,12 +72,47 @@ final class LaunchedCloud {
             throw new InterruptedException("the benchmark ends");
         }
         long startNanos = System.nanoTime();
-        List<String> line = new ArrayList<>(List.of("up", "--nodes=" + nodes, "--port-offset=" + portOffset));
+        List<String> line = new ArrayList<>(List.of("up", "--nodes=" + nodes, "--port-offset=" + portOffset,
+                "--timeout=" + TimeUnit.MINUTES.toSeconds(COMMAND_TIMEOUT_MINUTES - 1)));
         if (tlsEngine.isPresent()) {
             line.addAll(List.of("--tls", "--https=required"));
         }
         lazuli(line.toArray(String[]::new));
         return Duration.ofNanos(System.nanoTime() - startNanos);
+    }
+
+    /** Adds nodes until there are so many. */
+    synchronized void growTo(int count) throws IOException, InterruptedException {
+        nodes = count;
+        up();
+    }
+
+    /** Stops one node in order, and starts it with another distribution. All later commands use that one too. */
+    synchronized void upgrade(int node, Path newDistribution) throws IOException, InterruptedException {
+        ProcessHandle process = process(node);
+        process.destroy();
+        awaitEnd(List.of(process));
+        distribution = newDistribution;
+        up();
+    }
+
+    /** Waits for a start that is under way, kills all nodes, and refuses further starts. Their data stay. Any thread. */
+    synchronized void kill() throws IOException {
+        ended = true;
+        List<ProcessHandle> processes =
+                new CloudDirectory(data).nodes().stream().flatMap(node -> node.process().stream()).toList();
+        processes.forEach(ProcessHandle::destroyForcibly);
+        awaitEnd(processes);
+    }
+
+    private static void awaitEnd(List<ProcessHandle> processes) throws IOException {
+        long startNanos = System.nanoTime();
+        while (processes.stream().anyMatch(Processes::isRunning)) {
+            if (System.nanoTime() - startNanos > TimeUnit.MINUTES.toNanos(COMMAND_TIMEOUT_MINUTES)) {
+                throw new IOException("the processes " + processes + " did not end");
+            }
+            Processes.pause();
+        }
     }
 
     /** Stops the cloud, and returns how long {@code lazuli down} took. */

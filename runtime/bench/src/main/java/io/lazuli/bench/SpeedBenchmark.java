@@ -245,7 +245,7 @@ public final class SpeedBenchmark implements Callable<Integer> {
     private void measureCloud(LaunchedCloud cloud, Map<String, ClosedLoop.Result> peer)
             throws IOException, InterruptedException, ExecutionException {
         cloud.up();
-        for (Workload workload : Workload.values()) {
+        for (Workload workload : Workload.STANDARD) {
             workload.prepare(cloud.endpoints(workload.service).getFirst());
         }
         if (parts.contains(Part.ENTITIES)) {

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 
@@ -17,7 +18,12 @@ enum Workload implements ClosedLoop.Requests {
     TABLE_WRITE("Insert Entity, 1 KiB", Service.TABLE),
     TABLE_READ("Get Entity, 1 KiB", Service.TABLE),
     BLOB_WRITE("Put Blob, 100 KiB", Service.BLOB),
-    BLOB_READ("Get Blob, 100 KiB", Service.BLOB);
+    BLOB_READ("Get Blob, 100 KiB", Service.BLOB),
+    LARGE_BLOB_WRITE("Put Blob, 1 MiB", Service.BLOB),
+    LARGE_BLOB_READ("Get Blob, 1 MiB", Service.BLOB);
+
+    static final List<Workload> STANDARD = List.of(QUEUE_PUT, TABLE_WRITE, TABLE_READ, BLOB_WRITE, BLOB_READ);
+    static final List<Workload> LARGE_BLOBS = List.of(LARGE_BLOB_WRITE, LARGE_BLOB_READ);
 
     /** In the order of their ports. */
     enum Service { BLOB, QUEUE, TABLE }
@@ -31,6 +37,7 @@ enum Workload implements ClosedLoop.Requests {
     private static final String JSON = "Content-Type: application/json\r\nPrefer: return-no-content\r\n";
     private static final String MESSAGE = "<QueueMessage><MessageText>" + "m".repeat(1 << 10) + "</MessageText></QueueMessage>";
     private static final String BLOB = "b".repeat(100 << 10);
+    private static final String LARGE_BLOB = "b".repeat(1 << 20);
 
     final String title;
     final Service service;
@@ -40,18 +47,19 @@ enum Workload implements ClosedLoop.Requests {
         this.service = service;
     }
 
-    /** Makes what this workload needs in a new cloud. Those before it are prepared already. */
+    /** Makes what this workload needs in a new cloud. Those before it in its list are prepared already. */
     void prepare(URI endpoint) throws IOException {
         String path = endpoint.getPath();
         try (HttpConnection connection = new HttpConnection(endpoint)) {
-            boolean reads = this == TABLE_READ || this == BLOB_READ;
+            boolean reads = this == TABLE_READ || this == BLOB_READ || this == LARGE_BLOB_READ;
             for (int number = 0; number < (reads ? STORED : 1); number++) {
                 int status = connection.exchange(switch (this) {
                     case QUEUE_PUT -> connection.request("PUT", path + "/bench" + SAS, "", "");
                     case TABLE_WRITE -> connection.request("POST", path + "/Tables" + SAS, JSON, "{\"TableName\":\"bench\"}");
                     case TABLE_READ -> insert(connection, path, "stored", Integer.toString(number));
-                    case BLOB_WRITE -> connection.request("PUT", path + "/bench" + SAS + "&restype=container", "", "");
-                    case BLOB_READ -> putBlob(connection, path, "stored-" + number);
+                    case BLOB_WRITE, LARGE_BLOB_WRITE ->
+                            connection.request("PUT", path + "/bench" + SAS + "&restype=container", "", "");
+                    case BLOB_READ, LARGE_BLOB_READ -> putBlob(connection, path, "stored-" + number);
                 });
                 if (status / 100 != 2) {
                     throw new IOException("preparing '" + title + "' at " + endpoint + " was answered " + status);
@@ -69,8 +77,9 @@ enum Workload implements ClosedLoop.Requests {
             case TABLE_WRITE -> insert(connection, path, "p" + random.nextInt(PARTITION_KEYS), fresh);
             case TABLE_READ -> connection.request(
                     "GET", path + "/bench(PartitionKey='stored',RowKey='" + random.nextInt(STORED) + "')" + SAS, "", "");
-            case BLOB_WRITE -> putBlob(connection, path, fresh);
-            case BLOB_READ -> connection.request("GET", path + "/bench/stored-" + random.nextInt(STORED) + SAS, "", "");
+            case BLOB_WRITE, LARGE_BLOB_WRITE -> putBlob(connection, path, fresh);
+            case BLOB_READ, LARGE_BLOB_READ ->
+                    connection.request("GET", path + "/bench/stored-" + random.nextInt(STORED) + SAS, "", "");
         };
     }
 
@@ -78,7 +87,8 @@ enum Workload implements ClosedLoop.Requests {
         return connection.request("POST", path + "/bench" + SAS, JSON, TableBenchmark.entity(partitionKey, rowKey));
     }
 
-    private static byte[] putBlob(HttpConnection connection, String path, String name) {
-        return connection.request("PUT", path + "/bench/" + name + SAS, "x-ms-blob-type: BlockBlob\r\n", BLOB);
+    private byte[] putBlob(HttpConnection connection, String path, String name) {
+        return connection.request("PUT", path + "/bench/" + name + SAS, "x-ms-blob-type: BlockBlob\r\n",
+                LARGE_BLOBS.contains(this) ? LARGE_BLOB : BLOB);
     }
 }
