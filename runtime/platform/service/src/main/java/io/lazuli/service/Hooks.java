@@ -77,6 +77,11 @@ public final class Hooks {
         Optional<String> addressOf(String node);
     }
 
+    /** Tells whether a service needs the free space that is left in the data directory. No chunks are moved there meanwhile. */
+    public interface DiskReserve {
+        boolean isReached();
+    }
+
     /** Hears that these nodes are about to stop together. If they have not within that time, the stop was given up. */
     public interface Stopping {
         CompletionStage<Void> announce(List<String> nodes, Duration within);

@@ -107,6 +107,11 @@ public final class Copies implements LocalCopies, LocalLogs, AutoCloseable {
         return dependencies.disk().spareBytes() - reserveBytes;
     }
 
+    /** Whether there are copies here, and their disk is near the point where they stop. */
+    public boolean isShortOfSpace() {
+        return !workers.isEmpty() && dependencies.disk().pressure() != DiskPressure.AMPLE;
+    }
+
     /** The node is about to stop. Completes when its primaries have moved or cannot, and fails if that takes too long. */
     public CompletionStage<Void> handOver() {
         Intent intent = host().intent() == Intent.STAYS ? Intent.LEAVES : Intent.STOPS_WITH_CLOUD;

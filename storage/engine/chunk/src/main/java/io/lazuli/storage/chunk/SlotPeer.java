@@ -16,7 +16,10 @@ public interface SlotPeer {
     /** The most ids of one call of {@link #confirm}. */
     int MAX_CONFIRMED_IDS = 8;
 
-    /** @param digests of the slots in which the node has sound chunks */
+    /**
+     * @param writable whether the node has room for moves
+     * @param digests of the slots in which the node has sound chunks
+     */
     record Inventory(boolean writable, Map<Integer, SlotDigest> digests) {
 
         public SlotDigest digestOf(int slot) {

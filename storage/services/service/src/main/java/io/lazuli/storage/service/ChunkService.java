@@ -3,6 +3,7 @@ package io.lazuli.storage.service;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.PeerRoutes;
 import io.lazuli.net.tls.CloudTls;
+import io.lazuli.service.Hooks;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.periodic.Periodic;
 import io.lazuli.storage.chunk.node.ChunkNode;
@@ -31,6 +32,7 @@ final class ChunkService {
         node.repeat(new Periodic.OnEveryNode("slot-table", TABLE_INTERVAL, () -> chunks.refreshTable(node.rows())));
         if (own.isPresent()) {
             node.stores().trackChunkHolders(chunks::holderAddresses);
+            own.get().respectReserve(() -> node.all(Hooks.DiskReserve.class).stream().anyMatch(Hooks.DiskReserve::isReached));
             SlotController controller = new SlotController(
                     node.system(), node.rows(), chunks, settings, StoreSettings.of(node.config()).repairAfterMillis(), node.clock());
             node.repeat(new Periodic.OnLeader(

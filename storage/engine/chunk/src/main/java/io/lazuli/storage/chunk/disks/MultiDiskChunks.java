@@ -64,9 +64,11 @@ public final class MultiDiskChunks implements LocalChunks {
     public static LocalChunks open(Path directory, LocalSettings local, DiskSettings settings, DiskOwnership ownership,
             Clock clock, NodeWarnings warnings) throws IOException {
         ownership.retain(settings.paths());
-        DiskChunks own = DiskChunks.open(directory, local, clock, warnings);
-        return settings.paths().isEmpty() ? own : new MultiDiskChunks(
-                own, (path, ofDisk) -> DiskChunks.open(path, local, clock, ofDisk), settings, ownership, clock, warnings);
+        if (settings.paths().isEmpty()) {
+            return DiskChunks.open(directory, local, clock, warnings);
+        }
+        return new MultiDiskChunks(DiskChunks.open(directory, local.besideFurtherDisks(), clock, warnings),
+                (path, ofDisk) -> DiskChunks.open(path, local, clock, ofDisk), settings, ownership, clock, warnings);
     }
 
     MultiDiskChunks(LocalChunks own, FurtherDisk.Opener opener, DiskSettings settings, DiskOwnership ownership, Clock clock,

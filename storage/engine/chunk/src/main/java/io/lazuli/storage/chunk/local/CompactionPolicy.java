@@ -36,7 +36,7 @@ record CompactionPolicy(int garbagePercent, long reserveBytes, long rowReserveBy
         if (dropping && !refusing) {
             return Math.min(garbagePercent, DROPPING_GARBAGE_PERCENT);
         }
-        boolean nearlyFull = refusing || freeBytes < firstLimitBytes() + firstLimitBytes() / 4;
+        boolean nearlyFull = refusing || freeBytes < firstLimitBytes() + firstLimitBytes() / 2;
         return Math.min(garbagePercent, nearlyFull ? MIN_GARBAGE_PERCENT : SHORT_GARBAGE_PERCENT);
     }
 

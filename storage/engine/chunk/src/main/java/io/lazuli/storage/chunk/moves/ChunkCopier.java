@@ -62,10 +62,10 @@ final class ChunkCopier {
 
     /** Returns true if {@code goesOn} has ended it while there was work that can be done. */
     boolean run(List<Move> moves, Map<NodeId, SlotPeer> peers, BooleanSupplier goesOn) throws InterruptedException {
-        Deque<Move> waiting = new ArrayDeque<>(own.chunks().status().writable() ? moves : List.of());
+        Deque<Move> waiting = new ArrayDeque<>(own.takesMoves() ? moves : List.of());
         Map<NodeId, SlotPeer> sources = new ConcurrentHashMap<>(peers);
         int busyInARow = 0;
-        while ((!waiting.isEmpty() || !inFlight.isEmpty()) && goesOn.getAsBoolean()) {
+        while ((!waiting.isEmpty() || !inFlight.isEmpty()) && goesOn.getAsBoolean() && !own.wouldUseReserve()) {
             if (!waiting.isEmpty() && inFlight.size() < maxInFlight) {
                 TimeUnit.NANOSECONDS.sleep(rate.waitNanos(clock.nanos()));
                 Move move = waiting.remove();

@@ -24,6 +24,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,6 +42,7 @@ public final class LocalSlots implements SlotPeer {
     private final SendLimiter sending;
     private final ByteRate verifying;
     private final AtomicBoolean passRequested = new AtomicBoolean();
+    private volatile BooleanSupplier reserveReached = () -> false;
 
     /** @param buffers for the chunks that are verified or fetched */
     public LocalSlots(NodeId node, LocalChunks chunks, ChunkBuffers buffers, ReplicationSettings settings, Clock clock) {
@@ -63,6 +65,11 @@ public final class LocalSlots implements SlotPeer {
             chunks.joinCloud(table.cloudId());
         }
         fence.advance(table);
+    }
+
+    /** @param reached whether others need what is free in the data directory; it must not block */
+    public void respectReserve(BooleanSupplier reached) {
+        reserveReached = reached;
     }
 
     public DropFence fence() {
@@ -92,7 +99,7 @@ public final class LocalSlots implements SlotPeer {
     public CompletionStage<Inventory> inventory() {
         return DiskStatus.anyOpening(chunks.disks())
                 ? busy()
-                : CompletableFuture.completedStage(new Inventory(chunks.status().writable(), chunks.slotDigests()));
+                : CompletableFuture.completedStage(new Inventory(takesMoves(), chunks.slotDigests()));
     }
 
     @Override
@@ -143,6 +150,15 @@ public final class LocalSlots implements SlotPeer {
     @Override
     public void compareSoon() {
         passRequested.set(true);
+    }
+
+    boolean takesMoves() {
+        return chunks.status().writable() && !wouldUseReserve();
+    }
+
+    /** A node with further disks keeps all chunks out of that reserve by itself. */
+    boolean wouldUseReserve() {
+        return reserveReached.getAsBoolean() && chunks.disks().size() == 1;
     }
 
     boolean takePassRequest() {

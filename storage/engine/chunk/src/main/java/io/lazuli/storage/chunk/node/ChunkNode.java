@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 
 /**
  * What a storage node has of the chunk store before it is a member of a cluster, and until after it was one: its own chunks and the port at
@@ -85,6 +86,11 @@ public final class ChunkNode implements AutoCloseable {
 
     public CompletionStage<SlotStatus> slotStatus() {
         return local.slots().status();
+    }
+
+    /** See {@link LocalSlots#respectReserve}. */
+    public void respectReserve(BooleanSupplier reached) {
+        local.slots().respectReserve(reached);
     }
 
     LocalNode local() {

@@ -143,6 +143,20 @@ class SlotsOnNodesTest {
     }
 
     @Test
+    void aRepairLeavesTheReserveOfDatabasesAlone() throws Exception {
+        start(5, "");
+        write();
+        cloud.stop(5);
+        cloud.node(4).chunkNode.orElseThrow().respectReserve(() -> true);
+
+        cloud.plan(State.LOST, 5);
+        cloud.reconcile();
+
+        awaitThat("each chunk has three copies", () -> ids().stream().allMatch(id -> cloud.copiesOf(id).size() == 3));
+        assertEquals(0, await(cloud.node(4).chunkNode.orElseThrow().status()).repairs().fetchedChunks());
+    }
+
+    @Test
     void aNodeLeavesAlsoIfANewHolderIsFullAndItsOwnCopyIsDamaged() throws Exception {
         start(5, "");
         write();
