@@ -245,6 +245,18 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: 'lazuli_lost_blobs{job="lazuli", instance="a", state="gone"}'
+        values: 0+0x9 4+0x60
+    alert_rule_test:
+      - {alertname: LazuliBlobsLost, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliBlobsLost
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: critical, state: "gone"}
+            exp_annotations: {summary: "All copies of some bytes are gone. See 'lazuli blob lost'."}
+
+  - interval: 1m
+    input_series:
       - series: 'lazuli_chunks_missing{job="lazuli", instance="a"}'
         values: 0+0x9 4+0x60
       - series: 'lazuli_chunks_damaged{job="lazuli", instance="a"}'

@@ -164,6 +164,13 @@ groups:
         annotations:
           summary: "The disk {{ $labels.disk }} of {{ $labels.holder }} is slow or failing. See 'lazuli status'."
 
+      - alert: LazuliBlobsLost
+        expr: max by (job, state) (max_over_time(lazuli_lost_blobs[1m])) > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "All copies of some bytes are {{ $labels.state }}. See 'lazuli blob lost'."
+
       - alert: LazuliChunksMissing
         expr: lazuli_chunks_missing + lazuli_chunks_damaged > 0
         for: 30m
