@@ -122,7 +122,7 @@ public final class CloudCapacity {
     }
 
     /**
-     * Slots are of about equal size, so what some nodes will hold after their moves tells the size of all. Moves that were counted
+     * Slots are of about equal size, so what some nodes will hold after their moves tells the size of all. Moves counted
      * under another table do not fit a node's slots, and are used only if there is nothing better.
      */
     private static long estimateContentBytes(ChunkPlacement.Report report) {

@@ -169,7 +169,7 @@ final class SlotAssignment {
     }
 
     /**
-     * Finds a chain of moves from a node with a surplus to one that lacks slots, and makes them. It is a shortest augmenting path,
+     * Makes a chain of moves from a node with a surplus to one that lacks slots, if one exists. It is a shortest augmenting path,
      * so two moves within one slot cannot conflict.
      */
     private boolean moveAlongChain(int[] movable) {

@@ -20,7 +20,7 @@ final class SlotQuotas {
     }
 
     /**
-     * Gives each copy to the member that is least full with it (D'Hondt's method), within the limits of a node and a fault domain.
+     * Gives each copy to the member that is least full with it (D'Hondt's method), within the limits of nodes and fault domains.
      * So the fullest member is as empty as possible, and a join raises no other quota while those limits stay.
      */
     static int[] of(List<SlotMember> members) {

@@ -35,7 +35,8 @@ class CloudCapacityTest {
     @Test
     void aSharedFileSystemCountsOnceWhoeverHoldsItsChunks() {
         Map<NodeId, Long> halves = Map.of(A, 600L, B, 600L);
-        assertEquals(halves, CloudCapacity.weights(Map.of(A, List.of(disk("x", 1_200, 0, 0)), B, List.of(disk("x", 1_200, 0, 0)))));
+        assertEquals(halves, CloudCapacity.weights(
+                Map.of(A, List.of(disk("x", 1_200, 0, 0)), B, List.of(disk("x", 1_200, 0, 0)))));
         assertEquals(halves, CloudCapacity.weights(
                 Map.of(A, List.of(disk("x", 200, 700, 100), disk("x", 200, 150, 0)), B, List.of(disk("x", 200, 0, 50)))));
     }

@@ -251,7 +251,8 @@ class SlotPlannerTest {
     /** Returns the part of all room that is used when the first node is full. */
     private double usableRoom() {
         double bytesPerSlot = slotsByNode().entrySet().stream()
-                .mapToDouble(held -> (double) members.get(held.getKey()).weightBytes() / held.getValue().size()).min().orElseThrow();
+                .mapToDouble(held -> (double) members.get(held.getKey()).weightBytes() / held.getValue().size())
+                .min().orElseThrow();
         return bytesPerSlot * ALL_COPIES / totalWeight();
     }
 

@@ -34,7 +34,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
- * A storage node from a start to a crash, with the real {@link LocalSlots} and {@link SlotReconciler}. Each call to its disk or to
+ * A storage node from a start to a crash, with the real {@link LocalSlots} and {@link SlotReconciler}. Each call to its disk or
  * another node can pause or fail, both before and after it takes effect.
  */
 final class SimulatedNode {
