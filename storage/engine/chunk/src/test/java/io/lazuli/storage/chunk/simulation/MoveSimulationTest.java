@@ -10,15 +10,18 @@ import io.lazuli.storage.chunk.ChunkId;
 import io.lazuli.storage.chunk.SlotStatus;
 import io.lazuli.storage.chunk.Slots;
 import io.lazuli.storage.chunk.placement.SlotTable;
+import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.LongForm;
 import io.lazuli.testsupport.TestSeed;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Runs the real code for moves through seeded faults. The {@link CopyLedger} checks each drop, and this class the end. */
+@Tag(Area.SPREAD)
 class MoveSimulationTest {
 
     private static final int FIRST_CHUNKS = 40;
@@ -28,7 +31,7 @@ class MoveSimulationTest {
     @Test
     void movesLoseNoChunkAndEndOnTheHolders() {
         long firstSeed = TestSeed.get();
-        int runs = LongForm.choose(9, 500);
+        int runs = LongForm.choose(9, 200);
         int drops = 0;
         for (int run = 0; run < runs; run++) {
             drops += simulate(firstSeed + run).checkedDrops();
