@@ -198,6 +198,8 @@ class MultiDiskChunksTest {
             return node.further.heldCalls.get() > 0;
         });
         assertTrue(join(node.own.real.holds(ids.getLast())));
+        // The duplicate then goes from the data directory, which is the fuller disk.
+        node.await(() -> node.chunks.disks().getFirst().usedBytes() > 0);
 
         node.further.wake();
         node.await(() -> !join(node.own.real.holds(ids.getLast())));
