@@ -34,6 +34,7 @@ import io.lazuli.storage.chunk.node.ChunkSettings;
 import io.lazuli.storage.journal.JournalStore;
 import io.lazuli.storage.store.StoreSettings;
 import io.lazuli.storage.store.local.StoreNode;
+import io.lazuli.storage.store.rows.RocksResources;
 import io.lazuli.storage.store.wiring.Stores;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -101,10 +102,11 @@ final class NodeStart {
     private Node start() {
         LOG.info("node {} of cloud {} starts in {}", directory.id(), settings.cloudName(), directory.root());
         FormatLevel level = NodeFormats.learn(directory.root());
+        Optional<DiskOwnership> ownership = settings.isStorage() ? Optional.of(diskOwnership()) : Optional.empty();
         Optional<Replicas> replicas = settings.isStorage() ? Optional.of(openReplicas(level)) : Optional.empty();
         Arrival arrival = replicas.map(own -> planned.orAsking(own.voters().status().likelyMembers(settings.ports().cluster())))
                 .orElse(planned);
-        Optional<ChunkNode> chunks = settings.isStorage() ? Optional.of(openChunks(level)) : Optional.empty();
+        Optional<ChunkNode> chunks = ownership.map(own -> openChunks(level, own));
         ActorSystem<NodeGuardian.Spawn<?>> system = createSystem(level, arrival);
         Node node = new Node(system, this::closeStarted);
         life = Optional.of(node);
@@ -145,10 +147,18 @@ final class NodeStart {
         return Replicas.open(needs, settings.ports().raft(), started::push);
     }
 
-    private ChunkNode openChunks(FormatLevel level) {
+    /** It must see the directory before the store creates replicas there. */
+    private DiskOwnership diskOwnership() {
+        try {
+            return new DiskOwnership(directory.root(), directory.id(), settings.voterName().name(), !directory.hasReplicas());
+        } catch (IOException e) {
+            throw new NodeStartException("cannot delete the outdated inventory of disks in " + directory.root() + ": " + e);
+        }
+    }
+
+    private ChunkNode openChunks(FormatLevel level, DiskOwnership ownership) {
         ChunkSettings chunkSettings = ChunkSettings.of(config, tls.nodes());
-        DiskOwnership ownership =
-                new DiskOwnership(directory.root(), directory.id(), settings.voterName().name(), planned.joining().founds());
+        RocksResources.addThreadsFor(disks.paths().size());
         try {
             ChunkNode chunks = ChunkNode.start(
                     chunkSettings, settings.cloudName(), level, directory.id(), settings.bindHost(), settings.ports().chunk(),

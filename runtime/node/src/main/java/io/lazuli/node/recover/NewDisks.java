@@ -7,8 +7,12 @@ import io.lazuli.kernel.files.DiskMarker;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.storage.chunk.disks.DiskSettings;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,7 +25,21 @@ import java.util.UUID;
  * The further disks of the recovered node. They get their markers at the very end. What a crash leaves before is removed by the
  * next recovery onto them.
  */
-record NewDisks(List<Path> paths) {
+final class NewDisks implements AutoCloseable {
+
+    /** It lies among the chunks, and becomes their lock. */
+    private static final String LOCK = "lock";
+
+    private final List<Path> paths;
+    private final List<FileChannel> locks = new ArrayList<>();
+
+    NewDisks(List<Path> paths) {
+        this.paths = paths;
+    }
+
+    List<Path> paths() {
+        return paths;
+    }
 
     /**
      * @param target the directory of the new cloud
@@ -48,16 +66,43 @@ record NewDisks(List<Path> paths) {
         if (outer.isPresent()) {
             throw new RecoveryException(path + " is within " + outer.get() + ", which is only read; name another --to-disk");
         }
-        if (!Set.of(CloudDirectory.UNFINISHED_RECOVERY).containsAll(disk.content())) {
+        requireEmpty(path);
+    }
+
+    private static void requireEmpty(Path path) throws IOException {
+        if (!Set.of(CloudDirectory.UNFINISHED_RECOVERY).containsAll(new DiskDirectory(path).content())) {
             throw new RecoveryException(path + " is not empty; name an empty directory with --to-disk");
         }
     }
 
-    /** Returns a new directory for the chunks on one of the disks. */
-    static Path prepare(Path disk) throws IOException {
-        DurableFiles.deleteTree(unfinished(disk));
-        DurableFiles.createPrivateDirectory(unfinished(disk));
-        return unfinished(disk);
+    /** Returns a new directory for the chunks on one of the disks, which is locked until {@link #close}. */
+    Path prepare(Path disk) throws IOException {
+        Path chunks = unfinished(disk);
+        if (!Files.isDirectory(chunks, LinkOption.NOFOLLOW_LINKS)) {
+            requireEmpty(disk);
+            Files.deleteIfExists(chunks);
+            DurableFiles.createPrivateDirectory(chunks);
+        }
+        if (!tryLock(chunks.resolve(LOCK))) {
+            throw new RecoveryException("another recovery is writing to " + disk + "; name another --to-disk");
+        }
+        // Another recovery may have finished meanwhile.
+        requireEmpty(disk);
+        for (Path leftover : DurableFiles.list(chunks)) {
+            if (!leftover.endsWith(LOCK)) {
+                DurableFiles.deleteTree(leftover);
+            }
+        }
+        return chunks;
+    }
+
+    private boolean tryLock(Path file) throws IOException {
+        locks.add(FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE));
+        try {
+            return locks.getLast().tryLock() != null;
+        } catch (OverlappingFileLockException inThisProcess) {
+            return false;
+        }
     }
 
     static Path unfinished(Path disk) {
@@ -77,6 +122,13 @@ record NewDisks(List<Path> paths) {
         }
         if (!paths.isEmpty()) {
             new DiskInventory(cloudId, owner.nodeId(), byId).write(node);
+        }
+    }
+
+    @Override
+    public void close() throws IOException {
+        for (FileChannel lock : locks) {
+            lock.close();
         }
     }
 }

@@ -91,13 +91,12 @@ public final class RecoverCommand implements Callable<Integer> {
             NewConfig config = NewConfig.of(oldConfig.or(nodes::configFile), portOffset, diverged);
             OldKeys keys = OldKeys.find(masterKey, Stream.concat(config.oldKeyFile().stream(),
                     nodes.directories().stream().map(directory -> directory.resolve(MasterKeyFile.NAME))).toList());
-            NewDisks newDisks = new NewDisks(List.of());
+            List<Path> sources = Stream.concat(nodes.directories().stream(), oldDisks.directories().stream()).toList();
             if (to.isPresent()) {
-                List<Path> sources = Stream.concat(nodes.directories().stream(), oldDisks.directories().stream()).toList();
                 Workspace.check(to.get(), sources);
-                newDisks = NewDisks.of(toDisks, to.get(), sources);
             }
-            try (Workspace workspace = confirm ? Workspace.in(to.get()) : Workspace.temporary()) {
+            try (NewDisks newDisks = to.isPresent() ? NewDisks.of(toDisks, to.get(), sources) : new NewDisks(List.of());
+                    Workspace workspace = confirm ? Workspace.in(to.get()) : Workspace.temporary()) {
                 new Recovery(nodes, oldDisks, config, keys, workspace, spec.commandLine().getOut(), System.currentTimeMillis())
                         .run(diverged, to, newDisks);
             }

@@ -79,9 +79,10 @@ final class Recovery {
             DatabaseRecovery databases = databases();
             List<SurvivingReplica> replicas = replicas();
             List<SurvivingReplica> chosen = choose(replicas, diverged, report);
+            report.beginSpace(SpaceSurvey.fileBytes(chunkDirectories()));
             RecoveredChunks.Survey survey = chunks.survey(chunkDirectories());
             SpacePlan space = planSpace(survey, chosen, Stream.concat(target.stream(), newDisks.paths().stream()).toList());
-            report.space(space.report());
+            report.lines(space.report());
             if (writes && space.shortage().isPresent()) {
                 throw new RecoveryException(space.shortage().get());
             }
@@ -92,7 +93,7 @@ final class Recovery {
                 int level = Math.max(nodes.formatLevel(), store.formatLevel());
                 requireUnderstood(level);
                 checkDisks(store, level, newDisks, report);
-                copyChunks(chunks, space, report);
+                copyChunks(chunks, space, newDisks, report);
                 report.groups(store, replicas);
                 report.databases(databases.run(store, NewConfig.NODE_ID, Optional.of(node).filter(any -> writes), nowMillis));
                 repair(store, chosen, chunks, report);
@@ -143,12 +144,12 @@ final class Recovery {
         report.lines(oldDisks.coverage(table));
     }
 
-    private void copyChunks(RecoveredChunks chunks, SpacePlan space, Report report) throws IOException {
+    private void copyChunks(RecoveredChunks chunks, SpacePlan space, NewDisks newDisks, Report report) throws IOException {
         if (writes) {
             List<Long> weights = space.weights();
             chunks.writeTo(workspace.node().resolve("chunks"), weights.getFirst());
             for (int i = 1; i < weights.size(); i++) {
-                chunks.writeTo(NewDisks.prepare(space.targets().get(i).path()), weights.get(i));
+                chunks.writeTo(newDisks.prepare(space.targets().get(i).path()), weights.get(i));
             }
         }
         for (Path directory : chunkDirectories()) {

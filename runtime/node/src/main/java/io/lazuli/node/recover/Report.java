@@ -1,5 +1,6 @@
 package io.lazuli.node.recover;
 
+import io.lazuli.cli.terminal.ByteCount;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.service.Salvage;
 import io.lazuli.storage.chunk.local.RecoveredChunks;
@@ -42,9 +43,10 @@ final class Report implements Salvage.Findings, AutoCloseable {
         lines.forEach(line -> say("  " + printable(line)));
     }
 
-    void space(List<String> lines) {
+    void beginSpace(long chunkFileBytes) {
         say("\nRoom");
-        lines(lines);
+        say("  chunks need at most about " + ByteCount.of(chunkFileBytes)
+                + ". Counting each only once reads all their headers, which can take hours on large disks.");
     }
 
     void unreadable(Path extent) {

@@ -42,6 +42,15 @@ final class SpaceSurvey {
         return largest.values().stream().mapToLong(Long::longValue).sum();
     }
 
+    /** Adds up the extents in these directories of chunks, without reading them. */
+    static long fileBytes(List<Path> chunkDirectories) throws IOException {
+        long bytes = 0;
+        for (Path directory : chunkDirectories) {
+            bytes += treeBytes(directory.resolve("extents"));
+        }
+        return bytes;
+    }
+
     /** The path need not exist. What an interrupted recovery has left there counts as free. */
     static SpacePlan.Target target(Path path, long configuredReserveBytes) throws IOException {
         Path existing = Stream.iterate(path.toAbsolutePath(), Path::getParent).filter(Files::exists).findFirst().orElseThrow();

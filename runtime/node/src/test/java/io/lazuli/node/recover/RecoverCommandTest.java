@@ -227,7 +227,14 @@ class RecoverCommandTest {
 
         DiskDirectory fresh = new DiskDirectory(root.resolve("fresh"));
         Files.createDirectories(fresh.root().resolve(CloudDirectory.UNFINISHED_RECOVERY));
+        try (NewDisks ofAnother = new NewDisks(List.of(fresh.root()))) {
+            Path written = Files.createFile(ofAnother.prepare(fresh.root()).resolve("written"));
+            assertRefused("another recovery", "--from", old, disk, "--to", target, "--to-disk", fresh.root(), "--confirm");
+            assertTrue(Files.exists(written));
+        }
         String report = recover(0, "--from", old, disk, "--to", target, "--to-disk", fresh.root(), "--confirm");
+        assertFalse(Files.exists(fresh.chunkDirectories().getFirst().resolve("written")));
+        assertTrue(report.contains("chunks need at most about 1"), report);
         for (String said : List.of("NOT GIVEN: the disk /mnt/lost", "needed: about", "not given: gone", "without a copy: 1")) {
             assertTrue(report.contains(said), report);
         }

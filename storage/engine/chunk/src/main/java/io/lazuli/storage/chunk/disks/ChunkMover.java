@@ -43,7 +43,7 @@ final class ChunkMover implements AutoCloseable {
             List<OpenDisk> all = disks.changeable();
             return DiskSet.onEach(all, disk -> disk.holds(id)).thenCompose(held -> all.stream()
                     .filter(disk -> held.get(all.indexOf(disk)))
-                    .min(Comparator.comparing(OpenDisk::isEmptying)
+                    .min(Comparator.comparing(OpenDisk::isFailing).thenComparing(OpenDisk::isEmptying)
                             .thenComparingDouble(disk -> DiskShares.fillLevel(disk.diskStatus())))
                     .map(keeper -> keepOnly(id, keeper, all)).orElse(CompletableFuture.completedFuture(0)));
         });
@@ -52,7 +52,7 @@ final class ChunkMover implements AutoCloseable {
     private CompletableFuture<Integer> keepOnly(ChunkId id, OpenDisk keeper, List<OpenDisk> holders) {
         List<OpenDisk> others = holders.stream().filter(disk -> disk != keeper).toList();
         return disks.afterPresentLookups().orTimeout(timeoutMillis, TimeUnit.MILLISECONDS)
-                .thenCompose(ended -> keeper.read(id, 0, ChunkRun.CHUNK_BYTES, buffers))
+                .thenCompose(ended -> keeper.readDurable(id, buffers))
                 .thenCompose(verified -> {
                     verified.buffer().release();
                     return DiskSet.onEach(others, disk -> disk.forget(id)).thenApply(done -> verified.chunkBytes());

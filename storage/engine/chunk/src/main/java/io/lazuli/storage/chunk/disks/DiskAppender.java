@@ -8,7 +8,6 @@ import io.lazuli.storage.model.StorageException;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -24,7 +23,9 @@ final class DiskAppender {
     /** An append waits for this part of the stall time to hear whether a disk has its chunk already. */
     private static final int LOOKUPS_PER_STALL = 10;
 
-    private record Candidate(OpenDisk disk, boolean ready, double rank) {}
+    private record Candidate(OpenDisk disk, boolean ready, boolean hasProblem, double rank) {}
+
+    private record Lookup(OpenDisk disk, CompletableFuture<Boolean> held) {}
 
     private final DiskSet disks;
     private final long lookupTimeoutMillis;
@@ -38,12 +39,14 @@ final class DiskAppender {
     CompletableFuture<Void> append(ChunkId id, int[] checksums, ByteBuffer bytes) {
         return disks.change(id, () -> {
             List<OpenDisk> asked = disks.changeable();
-            return DiskSet.onEach(asked, disk -> holdsPromptly(disk, id)).thenCompose(answers -> {
-                int holder = answers.indexOf(Optional.of(true));
+            List<Lookup> lookups = asked.stream().map(disk -> new Lookup(disk, disk.holds(id))).toList();
+            return DiskSet.onEach(lookups, lookup -> holdsPromptly(lookup, id)).thenCompose(answers -> {
+                int holder = answers.indexOf(true);
                 CompletableFuture<OpenDisk> stored = holder < 0 ? store(targetsFor(id), id, checksums, bytes)
                         : repeat(asked.get(holder), id, checksums, bytes);
                 return stored.thenCompose(disk -> {
-                    if (answers.contains(Optional.<Boolean>empty()) || !asked.equals(disks.all())) {
+                    lookups.stream().filter(other -> other.disk() != disk).forEach(other -> suspectUnlessAbsent(other, id));
+                    if (!asked.equals(disks.all())) {
                         disks.suspectDuplicates(Slots.of(id));
                     }
                     return clearDamage(id, disk);
@@ -55,8 +58,10 @@ final class DiskAppender {
     /** Returns the disks that take chunks, the best one first. That of the data directory is always among them. */
     List<OpenDisk> targetsFor(ChunkId id) {
         return disks.all().stream().filter(OpenDisk::takesChunks)
-                .map(disk -> new Candidate(disk, disk.isReadyForChunks(), DiskShares.rank(id, disk.diskStatus())))
-                .sorted(Comparator.comparing(Candidate::ready).reversed().thenComparingDouble(Candidate::rank))
+                .map(disk -> new Candidate(disk, disk.isReadyForChunks(), disk.hasProblem(),
+                        DiskShares.rank(id, disk.diskStatus())))
+                .sorted(Comparator.comparing(Candidate::ready).reversed().thenComparing(Candidate::hasProblem)
+                        .thenComparingDouble(Candidate::rank))
                 .map(Candidate::disk).toList();
     }
 
@@ -85,24 +90,27 @@ final class DiskAppender {
     /** The holder writes nothing, but checks the bytes. If it cannot, they go to another disk. */
     private CompletableFuture<OpenDisk> repeat(OpenDisk holder, ChunkId id, int[] checksums, ByteBuffer bytes) {
         List<OpenDisk> targets = Stream.concat(Stream.of(holder), targetsFor(id).stream()).distinct().toList();
-        return store(targets, id, checksums, bytes).thenApply(disk -> {
-            if (disk != holder) {
-                disks.suspectDuplicates(Slots.of(id));
-            }
-            return disk;
+        return store(targets, id, checksums, bytes);
+    }
+
+    /** The answer is false if the disk gives none in time. */
+    private CompletableFuture<Boolean> holdsPromptly(Lookup lookup, ChunkId id) {
+        if (lookup.disk().isStalled()) {
+            return CompletableFuture.completedFuture(false);
+        }
+        return lookup.held().copy().orTimeout(lookupTimeoutMillis, TimeUnit.MILLISECONDS).exceptionally(failure -> {
+            LOG.debug("{} does not say whether it has chunk {}", lookup.disk().diskStatus().path(), id, failure);
+            return false;
         });
     }
 
-    /** The answer is empty if the disk gives none in time. */
-    private CompletableFuture<Optional<Boolean>> holdsPromptly(OpenDisk disk, ChunkId id) {
-        if (disk.isStalled()) {
-            return CompletableFuture.completedFuture(Optional.empty());
-        }
-        return disk.holds(id).thenApply(Optional::of).orTimeout(lookupTimeoutMillis, TimeUnit.MILLISECONDS)
-                .exceptionally(failure -> {
-                    LOG.debug("{} does not say whether it has chunk {}", disk.diskStatus().path(), id, failure);
-                    return Optional.empty();
-                });
+    /** A late answer counts too, because the search of a whole slot would slow a busy disk further. */
+    private void suspectUnlessAbsent(Lookup lookup, ChunkId id) {
+        lookup.held().whenComplete((held, failure) -> {
+            if (failure != null || held) {
+                disks.suspectDuplicates(Slots.of(id));
+            }
+        });
     }
 
     /** Removes the chunk from the other disks that list it as damaged. What fails here is left to the {@link DiskBalancer}. */

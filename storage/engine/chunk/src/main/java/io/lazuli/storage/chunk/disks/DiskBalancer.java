@@ -37,6 +37,10 @@ final class DiskBalancer implements Runnable {
     private static final int PAGE_IDS = 256;
     /** A small chunk costs a disk about as much time as one of this size. */
     private static final int MIN_COST_BYTES = 64 << 10;
+    /** Each listed id counts as so many bytes of the rate. */
+    private static final int LISTED_ID_COST_BYTES = 1 << 10;
+    /** Damaged chunks are read again rarely, because a bad sector can block a disk for seconds. */
+    private static final int ROUNDS_PER_DAMAGE_RETRY = 60;
 
     private final DiskSet disks;
     private final ChunkMover mover;
@@ -60,9 +64,12 @@ final class DiskBalancer implements Runnable {
     @Override
     public void run() {
         try (mover) {
-            while (pause(TimeUnit.MILLISECONDS.toNanos(POLLS_PER_PAUSE * settings.pollMillis()))) {
+            for (long round = 1; pause(TimeUnit.MILLISECONDS.toNanos(POLLS_PER_PAUSE * settings.pollMillis())); round++) {
                 if (disks.all().stream().allMatch(OpenDisk::isChangeable)) {
                     List.<Runnable>of(this::moveChunks, this::removeDuplicates, this::clearDamage).forEach(this::attempt);
+                    if (round % ROUNDS_PER_DAMAGE_RETRY == 0) {
+                        attempt(() -> disks.changeable().forEach(this::moveDamagedIfEmptying));
+                    }
                 }
             }
         }
@@ -115,7 +122,24 @@ final class DiskBalancer implements Runnable {
         }
     }
 
+    /** A read error may have passed. The mover verifies each chunk, so one that is really damaged stays. */
+    private void moveDamagedIfEmptying(OpenDisk source) {
+        Optional<ChunkId> cursor = Optional.empty();
+        while (source.isEmptying() && isRunning()) {
+            ChunkId after = cursor.orElse(null);
+            List<ChunkId> page = source.ask(chunks -> chunks.damaged(after, PAGE_IDS), List.<ChunkId>of()).join();
+            if (page.isEmpty()) {
+                return;
+            }
+            paced(page, id -> mover.move(id, source, Optional.empty()));
+            cursor = Optional.of(page.getLast());
+        }
+    }
+
     private void removeDuplicates() {
+        if (disks.changeable().size() == 1) {
+            return;
+        }
         List<Integer> slots = List.copyOf(disks.suspectSlots());
         long spentBytes = 0;
         for (int i = 0; i < slots.size() && spentBytes < roundBytes && isRunning(); i++) {
@@ -139,7 +163,9 @@ final class DiskBalancer implements Runnable {
                     disk -> disk.ask(chunks -> chunks.slotIds(slot, 0, after), List.<ChunkId>of())).join();
             Set<ChunkId> seen = new HashSet<>();
             List<ChunkId> duplicates = pages.stream().flatMap(List::stream).filter(id -> !seen.add(id)).distinct().toList();
-            spentBytes += paced(duplicates, mover::removeDuplicates);
+            long listingBytes = pages.stream().mapToLong(List::size).sum() * LISTED_ID_COST_BYTES;
+            pause(nanosFor(listingBytes));
+            spentBytes += listingBytes + paced(duplicates, mover::removeDuplicates);
             cursor = pages.stream().filter(page -> page.size() == LocalChunks.MAX_PAGE_IDS).map(List::getLast).min(Slots.ORDER);
         } while (cursor.isPresent() && isRunning());
         return spentBytes;
@@ -170,9 +196,13 @@ final class DiskBalancer implements Runnable {
             long bytes = DiskSet.onEach(batch, id -> work.apply(id).exceptionally(DiskBalancer::skipIfGone)).join().stream()
                     .mapToLong(length -> Math.max(MIN_COST_BYTES, length)).sum();
             totalBytes += bytes;
-            pause(TimeUnit.SECONDS.toNanos(bytes) / settings.moveBytesPerSecond() - (clock.nanos() - beginNanos));
+            pause(nanosFor(bytes) - (clock.nanos() - beginNanos));
         }
         return totalBytes;
+    }
+
+    private long nanosFor(long bytes) {
+        return TimeUnit.SECONDS.toNanos(bytes) / settings.moveBytesPerSecond();
     }
 
     private static int skipIfGone(Throwable failure) {

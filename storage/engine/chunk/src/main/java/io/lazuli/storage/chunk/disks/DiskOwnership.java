@@ -4,6 +4,7 @@ import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.files.DiskDirectory;
 import io.lazuli.kernel.files.DiskInventory;
 import io.lazuli.kernel.files.DiskMarker;
+import io.lazuli.kernel.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,10 +29,17 @@ public final class DiskOwnership {
     private volatile Optional<UUID> joinedCloudId = Optional.empty();
     private Optional<DiskInventory> stored;
 
-    /** @param foundsCloud whether the node begins a new cloud, so that what it remembers is of a former one */
-    public DiskOwnership(Path dataDirectory, NodeId name, String raftAddress, boolean foundsCloud) {
+    /**
+     * @param lacksReplicas then the node may found or join any cloud. Its inventory is deleted, because the next start would take
+     *     it for one of that cloud.
+     */
+    public DiskOwnership(Path dataDirectory, NodeId name, String raftAddress, boolean lacksReplicas) throws IOException {
         this.dataDirectory = dataDirectory;
-        stored = foundsCloud ? Optional.empty() : inventoryIn(dataDirectory);
+        if (lacksReplicas && Files.deleteIfExists(dataDirectory.resolve(DiskInventory.FILE))) {
+            DurableFiles.sync(dataDirectory);
+            LOG.info("{} has no replicas, so its further disks wait until group 0 names the cloud", dataDirectory);
+        }
+        stored = inventoryIn(dataDirectory);
         stored.ifPresent(inventory -> paths.putAll(inventory.paths()));
         rememberedCloudId = stored.map(DiskInventory::cloudId);
         self = new DiskMarker.Owner(stored.map(DiskInventory::nodeId).orElseGet(UUID::randomUUID), name.value(), raftAddress,
@@ -65,7 +73,11 @@ public final class DiskOwnership {
         if (marker.owner().isPresent()) {
             checkOwner(marker.owner().get());
         }
-        return marker.ownedBy(cloud, self);
+        DiskMarker owned = marker.ownedBy(cloud, self);
+        if (read.isPresent() && marker.cloudId().isEmpty() && !isConfirmed(owned)) {
+            throw new DiskRefusedException("is new, and waits for group 0");
+        }
+        return owned;
     }
 
     private DiskMarker recognize(DiskDirectory disk) throws IOException {
@@ -116,12 +128,11 @@ public final class DiskOwnership {
         }
     }
 
-    /** Forgets the disks that the operator has taken out of the configuration. */
-    void retain(List<Path> configured) {
+    /** Such disks stay in the inventory, so that a recovery can ask for them. */
+    void logUnconfigured(List<Path> configured) {
         paths.forEach((diskId, path) -> {
             if (!configured.contains(Path.of(path))) {
                 LOG.warn("the disk {} has left lazuli.node.disks without being emptied; its chunks do not count as copies", path);
-                forget(diskId);
             }
         });
     }

@@ -6,10 +6,10 @@ import io.lazuli.kernel.files.DiskDirectory;
 import io.lazuli.kernel.files.DiskMarker;
 import io.lazuli.kernel.files.DiskProbe;
 import io.lazuli.kernel.files.DurableFiles;
-import io.lazuli.kernel.files.SystemErrors;
 import io.lazuli.storage.chunk.ChunkId;
 import io.lazuli.storage.chunk.DiskStatus;
 import io.lazuli.storage.chunk.Slots;
+import io.lazuli.storage.chunk.local.DiskSpace;
 import io.lazuli.storage.chunk.local.LocalChunks;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -35,7 +35,11 @@ import org.slf4j.LoggerFactory;
 final class FurtherDisk {
 
     private static final Logger LOG = LoggerFactory.getLogger(FurtherDisk.class);
-    private static final int POLLS_PER_PROBE = 10;
+    /** Longer than the default care interval, in which the chunks probe an idle disk themselves. */
+    private static final int POLLS_PER_PROBE = 12;
+    /** Fewer failures in a row may be the process's own, such as too many open files. */
+    private static final int MAX_FAILED_POLLS = 5;
+    private static final String UNREAD_CAUSE = "unread-extent";
     private static final int MAX_RETRY_POLLS = 128;
     private static final int PROBE_BYTES = 512;
     private static final String NO_CLOUD_ID = "waits for group 0, and for format level " + FormatLevel.SLOTS;
@@ -65,8 +69,11 @@ final class FurtherDisk {
     private volatile CompletableFuture<Void> opening = CompletableFuture.completedFuture(null);
     private volatile String problem = NO_CLOUD_ID;
     private volatile boolean emptied;
-    /** Only the thread uses it. It grows while the disk fails again and again. */
+    /** Only the thread uses it, and those below. It grows while the disk fails again and again. */
     private int retryPolls = 1;
+    private int failedPolls;
+    private int pollsWithoutSync;
+    private long seenSyncs;
 
     FurtherDisk(Path path, Context node) {
         this.directory = new DiskDirectory(path);
@@ -176,6 +183,7 @@ final class FurtherDisk {
                 close(disk);
             }
             if (emptied) {
+                node.ownership().forget(marker.diskId());
                 directory.finishEmptying();
                 retryPolls = 1;
                 LOG.info("the disk {} is empty and may be unplugged", directory.root());
@@ -191,23 +199,49 @@ final class FurtherDisk {
         poll(disk, marker);
         publish(disk);
         for (long polls = 1; pause(1) && !disk.isOffline(); polls++) {
-            if (poll(disk, marker)) {
+            boolean indexEmptied = poll(disk, marker);
+            Optional<Path> unread = indexEmptied ? disk.chunks().unreadExtent() : Optional.empty();
+            if (indexEmptied && unread.isEmpty()) {
                 emptied = true;
                 return;
             }
+            unread.ifPresentOrElse(file -> diskWarnings.raise(UNREAD_CAUSE, "the emptying of the disk " + directory.root()
+                    + " cannot end: " + file + " could not be read, and may hold bytes of blobs; repair it and restart the node,"
+                    + " or delete it to give them up"), () -> diskWarnings.clear(UNREAD_CAUSE));
             showWarnings(disk, diskWarnings);
-            if (polls % POLLS_PER_PROBE == 0) {
-                probe(directory.chunks(marker.diskId()));
-            }
             if (polls == MAX_RETRY_POLLS) {
                 retryPolls = 1;
             }
         }
     }
 
-    /** Returns whether emptying is complete. The open chunks are locked, so no other node writes the marker meanwhile. */
+    /** Returns whether emptying has moved all that the index knows. */
     private boolean poll(GuardedDisk disk, DiskMarker marker) throws IOException {
         beginStep(settings.timeoutMillis());
+        try {
+            checkMarker(marker);
+            disk.setEmptying(directory.isEmptying());
+            probeUnlessSyncing(disk, marker);
+            failedPolls = 0;
+        } catch (DiskRefusedException e) {
+            throw e;
+        } catch (IOException e) {
+            failedPolls++;
+            if (serving == null || failedPolls >= MAX_FAILED_POLLS) {
+                throw e;
+            }
+            LOG.warn("a check of the disk {} fails, and is repeated: {}", directory.root(), e.toString());
+        }
+        boolean getsNoChunks = disk.isEmptying() && !disk.hasPendingAppends();
+        disk.sample();
+        if (disk.isFailing()) {
+            throw new IOException(disk.diskStatus().problem());
+        }
+        return failedPolls == 0 && getsNoChunks && disk.status().chunkBytes() == 0 && !disk.mayHaveDamage();
+    }
+
+    /** The open chunks are locked, so no other node writes the marker meanwhile. */
+    private void checkMarker(DiskMarker marker) throws IOException {
         if (!node.ownership().check(directory).equals(marker)) {
             throw new DiskRefusedException("has been exchanged for another disk");
         }
@@ -215,13 +249,16 @@ final class FurtherDisk {
             LOG.info("the marker of the disk {} is new, outdated or damaged, and is written", directory.root());
             directory.write(marker);
         }
-        disk.setEmptying(directory.isEmptying());
-        boolean getsNoChunks = disk.isEmptying() && !disk.hasPendingAppends();
-        disk.sample();
-        if (!disk.diskStatus().state().serves()) {
-            throw new IOException(disk.diskStatus().problem());
+    }
+
+    private void probeUnlessSyncing(GuardedDisk disk, DiskMarker marker) throws IOException {
+        long syncs = disk.chunks().completedSyncs();
+        pollsWithoutSync = syncs == seenSyncs ? pollsWithoutSync + 1 : 0;
+        seenSyncs = syncs;
+        if (pollsWithoutSync >= POLLS_PER_PROBE) {
+            probe(directory.chunks(marker.diskId()));
+            pollsWithoutSync = 0;
         }
-        return getsNoChunks && disk.status().chunkBytes() == 0 && !disk.mayHaveDamage();
     }
 
     /** Reads may come from the page cache, so only a synced write shows that the disk is there. */
@@ -230,7 +267,7 @@ final class FurtherDisk {
             file.write(ByteBuffer.allocate(PROBE_BYTES));
             file.force(false);
         } catch (IOException e) {
-            if (!SystemErrors.isNoSpace(e)) {
+            if (!DiskSpace.isNoSpaceOrQuota(e)) {
                 throw e;
             }
             LOG.debug("the disk of {} is too full for a probe", chunks);

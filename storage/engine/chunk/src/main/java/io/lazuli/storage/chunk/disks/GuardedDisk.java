@@ -57,7 +57,10 @@ final class GuardedDisk extends OpenDisk {
         private final Kind kind;
         private final CompletableFuture<T> result = new CompletableFuture<>();
         private volatile boolean waitsForCaller;
+        private long sequence;
         private long waitedMillis;
+        /** The part of the wait since the disk last answered an earlier call. */
+        private long stuckMillis;
 
         private PendingCall(Kind kind) {
             this.kind = kind;
@@ -68,8 +71,11 @@ final class GuardedDisk extends OpenDisk {
     private final Supervisor supervisor;
     private final PooledBuffers writeBuffers;
     private final PooledBuffers readBuffers;
-    /** Its lock also guards changes of {@link #offline}. */
+    /** Its lock also guards the sequence numbers, and changes of {@link #offline}. */
     private final Set<PendingCall<?>> pending = new HashSet<>();
+    private long nextSequence;
+    /** The earliest call that the disk has answered since the last {@link #age}. */
+    private long earliestAnsweredSequence = Long.MAX_VALUE;
     private volatile boolean offline;
     private volatile boolean emptying;
     private volatile boolean stalled;
@@ -183,6 +189,7 @@ final class GuardedDisk extends OpenDisk {
             if (offline || call.kind == Kind.APPEND && emptying) {
                 return CompletableFuture.failedFuture(busy());
             }
+            call.sequence = nextSequence++;
             pending.add(call);
         }
         CompletableFuture.completedFuture(work).thenCompose(Supplier::get).whenComplete((answer, failure) -> {
@@ -197,6 +204,9 @@ final class GuardedDisk extends OpenDisk {
                 onLateAnswer.accept(answer);
             }
             synchronized (pending) {
+                if (failure == null || Failures.cause(failure) instanceof ChunkMissingException) {
+                    earliestAnsweredSequence = Math.min(earliestAnsweredSequence, call.sequence);
+                }
                 pending.remove(call);
                 pending.notifyAll();
             }
@@ -205,22 +215,27 @@ final class GuardedDisk extends OpenDisk {
     }
 
     /**
-     * Adds to the waiting time of all calls, and returns the longest.
+     * Adds to the waiting time of all calls, and returns the longest time that one has been stuck. A call is only queued while
+     * earlier ones are answered. Answers to later ones do not count, since they may come from a cache.
      *
      * @param probeMillis how long the disk's own thread has been waiting
      */
     long age(long elapsedMillis, long probeMillis) {
         long longestMillis = probeMillis;
+        long stuckMillis = probeMillis;
         synchronized (pending) {
             for (PendingCall<?> call : pending) {
                 if (call.kind != Kind.SWEEP && !call.waitsForCaller) {
                     call.waitedMillis += elapsedMillis;
                     longestMillis = Math.max(longestMillis, call.waitedMillis);
+                    call.stuckMillis = elapsedMillis + (earliestAnsweredSequence < call.sequence ? 0 : call.stuckMillis);
+                    stuckMillis = Math.max(stuckMillis, call.stuckMillis);
                 }
             }
+            earliestAnsweredSequence = Long.MAX_VALUE;
         }
         stalled = longestMillis >= settings.stallMillis();
-        return longestMillis;
+        return stuckMillis;
     }
 
     boolean hasPendingAppends() {

@@ -63,7 +63,7 @@ public final class MultiDiskChunks implements LocalChunks {
      */
     public static LocalChunks open(Path directory, LocalSettings local, DiskSettings settings, DiskOwnership ownership,
             Clock clock, NodeWarnings warnings) throws IOException {
-        ownership.retain(settings.paths());
+        ownership.logUnconfigured(settings.paths());
         if (settings.paths().isEmpty()) {
             return DiskChunks.open(directory, local, clock, warnings);
         }
@@ -117,6 +117,11 @@ public final class MultiDiskChunks implements LocalChunks {
                 () -> disks.lookUp(all -> firstPart(id, all, disk -> disk.read(id, offset, maxBytes, buffers)));
         return read.get().exceptionallyCompose(failure -> !allOpen && Failures.cause(failure) instanceof ChunkMissingException
                 ? after(opening, read) : CompletableFuture.failedStage(failure));
+    }
+
+    @Override
+    public CompletionStage<ChunkPart> readDurable(ChunkId id, ChunkBuffers buffers) {
+        return disks.lookUp(all -> firstPart(id, all, disk -> disk.readDurable(id, buffers)));
     }
 
     /** The first part wins, so a disk that hangs delays no chunk of the others. */

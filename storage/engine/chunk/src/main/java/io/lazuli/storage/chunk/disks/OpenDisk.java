@@ -2,12 +2,14 @@ package io.lazuli.storage.chunk.disks;
 
 import io.lazuli.storage.chunk.ChunkBuffers;
 import io.lazuli.storage.chunk.ChunkId;
+import io.lazuli.storage.chunk.ChunkMissingException;
 import io.lazuli.storage.chunk.ChunkPart;
 import io.lazuli.storage.chunk.DiskStatus;
 import io.lazuli.storage.chunk.DropReport;
 import io.lazuli.storage.chunk.LocalStatus;
 import io.lazuli.storage.chunk.NamedRuns;
 import io.lazuli.storage.chunk.local.LocalChunks;
+import io.lazuli.storage.model.ChunkRun;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -82,6 +84,15 @@ sealed class OpenDisk permits GuardedDisk {
         return false;
     }
 
+    final boolean isFailing() {
+        return !diskStatus.state().serves();
+    }
+
+    /** Whether the disk is slow or failing. */
+    final boolean hasProblem() {
+        return !diskStatus.problem().isEmpty();
+    }
+
     final boolean takesChunks() {
         return isChangeable() && !isEmptying();
     }
@@ -103,6 +114,12 @@ sealed class OpenDisk permits GuardedDisk {
 
     CompletableFuture<ChunkPart> read(ChunkId id, int offset, int maxBytes, ChunkBuffers buffers) {
         return chunks.read(id, offset, maxBytes, buffers).toCompletableFuture();
+    }
+
+    /** See {@link LocalChunks#readDurable}. */
+    final CompletableFuture<ChunkPart> readDurable(ChunkId id, ChunkBuffers buffers) {
+        return isFailing()
+                ? CompletableFuture.failedFuture(new ChunkMissingException(id)) : read(id, 0, ChunkRun.CHUNK_BYTES, buffers);
     }
 
     CompletableFuture<DropReport> drop(int group, NamedRuns named, long begunBeforeMillis) {

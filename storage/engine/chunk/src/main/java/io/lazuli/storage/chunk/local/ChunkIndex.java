@@ -199,11 +199,7 @@ final class ChunkIndex implements AutoCloseable {
             }
             rows.write(batch);
             for (int i = 0; i < counted.size(); i++) {
-                ChunkId id = counted.get(i).id();
-                if (before.get(i) != null) {
-                    tallies.remove(id, before.get(i));
-                }
-                tallies.add(id, counted.get(i).entry());
+                tallies.replace(counted.get(i).id(), before.get(i), counted.get(i).entry());
             }
             wanted.addAndGet(-repaired);
         } catch (RocksDBException e) {
@@ -239,8 +235,7 @@ final class ChunkIndex implements AutoCloseable {
         } catch (RocksDBException e) {
             throw new IllegalStateException("the chunk index fails", e);
         }
-        tallies.remove(id, old);
-        tallies.add(id, old.asDamaged());
+        tallies.replace(id, old, old.asDamaged());
         return true;
     }
 

@@ -30,6 +30,9 @@ final class Compactor {
         }
     }
 
+    /** The extents with garbage, after so many changes of index and extents. */
+    private record Compactable(long changes, List<Usage> usages, long garbageBytes) {}
+
     private final Extents extents;
     private final ChunkIndex index;
     private final ChunkWriter writer;
@@ -45,6 +48,7 @@ final class Compactor {
     private long seenRefusals;
     private volatile long seenRemovals;
     private volatile boolean roomComing;
+    private volatile Compactable cached = new Compactable(-1, List.of(), 0);
 
     Compactor(Extents extents, ChunkIndex index, ChunkReader reader, ChunkWriter writer, DiskSpace space, Clock clock,
             CompactionPolicy policy, Pace pace) {
@@ -79,10 +83,21 @@ final class Compactor {
 
     /** Returns the garbage that a full disk would give back. Any thread. */
     long garbageBytes() {
-        return compactable().mapToLong(Usage::garbageBytes).sum();
+        return compactable().garbageBytes();
     }
 
-    private Stream<Usage> compactable() {
+    private Compactable compactable() {
+        long changes = extents.changes() + index.tallies().changes();
+        Compactable known = cached;
+        if (known.changes() != changes) {
+            List<Usage> usages = findCompactable().toList();
+            known = new Compactable(changes, usages, usages.stream().mapToLong(Usage::garbageBytes).sum());
+            cached = known;
+        }
+        return known;
+    }
+
+    private Stream<Usage> findCompactable() {
         Extent last = extents.last();
         return extents.list().stream()
                 .filter(extent -> !extent.isUnread() && !index.tallies().hasDamaged(extent.number))
@@ -103,7 +118,7 @@ final class Compactor {
             droppedAtNanos = nowNanos;
         }
         failedAtNanos.values().removeIf(nanos -> nowNanos - nanos >= RETRY_NANOS);
-        List<Usage> usages = compactable().filter(usage -> !failedAtNanos.containsKey(usage.extent())).toList();
+        List<Usage> usages = compactable().usages().stream().filter(usage -> !failedAtNanos.containsKey(usage.extent())).toList();
         long garbageBytes = usages.stream().mapToLong(Usage::garbageBytes).sum();
         long lackingBytes = space.reserveBytes() + ExtentShrinker.BATCH_BYTES - space.freeBytes();
         boolean stalled = lastFailed && !failedAtNanos.isEmpty();

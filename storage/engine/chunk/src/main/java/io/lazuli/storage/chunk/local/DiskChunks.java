@@ -6,6 +6,7 @@ import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.storage.chunk.BucketDigest;
 import io.lazuli.storage.chunk.ChunkBuffers;
 import io.lazuli.storage.chunk.ChunkId;
+import io.lazuli.storage.chunk.ChunkMissingException;
 import io.lazuli.storage.chunk.ChunkPart;
 import io.lazuli.storage.chunk.DiskStatus;
 import io.lazuli.storage.chunk.DropReport;
@@ -156,6 +157,12 @@ public final class DiskChunks implements LocalChunks {
     }
 
     @Override
+    public CompletionStage<ChunkPart> readDurable(ChunkId id, ChunkBuffers buffers) {
+        return failure().isPresent()
+                ? CompletableFuture.failedStage(new ChunkMissingException(id)) : read(id, 0, ChunkRun.CHUNK_BYTES, buffers);
+    }
+
+    @Override
     public CompletionStage<Boolean> holds(ChunkId id) {
         return reader.ask(() -> isHeld(id));
     }
@@ -194,6 +201,16 @@ public final class DiskChunks implements LocalChunks {
         String problem = health.isSlow() ? "slow: syncs take more than " + SyncHealth.SLOW_MILLIS + " ms" : "";
         return List.of(new DiskStatus(path, DiskStatus.State.IN_USE, problem, fileSystem, space.freeBytes(), space.reserveBytes(),
                 index.tallies().recordBytes(), compactor.garbageBytes()));
+    }
+
+    @Override
+    public Optional<Path> unreadExtent() {
+        return extents.list().stream().filter(Extent::isUnread).map(extent -> extent.path).findFirst();
+    }
+
+    @Override
+    public long completedSyncs() {
+        return health.completedSyncs();
     }
 
     private Optional<String> failure() {

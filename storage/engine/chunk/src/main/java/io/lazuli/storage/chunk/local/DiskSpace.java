@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * How much room a node's disk has, and whether and why it takes no chunks. Asks the file system from time to time and counts what is written
  * in between. Any thread.
  */
-final class DiskSpace {
+public final class DiskSpace {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskSpace.class);
 
@@ -120,8 +120,12 @@ final class DiskSpace {
 
     /** Whether a write has failed for lack of room. */
     boolean meansFull(IOException e) {
+        return isNoSpaceOrQuota(e) || isBelowReserve();
+    }
+
+    public static boolean isNoSpaceOrQuota(IOException e) {
         // Only its English text tells that a user's quota is used up. In other languages that disk counts as failing.
-        return SystemErrors.isNoSpace(e) || isBelowReserve() || String.valueOf(e.getMessage()).contains("quota exceeded");
+        return SystemErrors.isNoSpace(e) || String.valueOf(e.getMessage()).contains("quota exceeded");
     }
 
     private boolean isBelowReserve() {

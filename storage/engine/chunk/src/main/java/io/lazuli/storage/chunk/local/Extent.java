@@ -25,6 +25,7 @@ final class Extent {
     private volatile boolean open;
     /** Whether what it holds could not be read when the node started, so that the index may lack good records of it. */
     private volatile boolean unread;
+    private volatile Runnable onChange = () -> { };
     /** Guarded by the extents, as all below. */
     FileChannel channel;
     int users;
@@ -46,12 +47,18 @@ final class Extent {
         return new Extent(file.getParent(), Integer.parseInt(name.group(1), 16), Long.parseUnsignedLong(name.group(2), 16), sizeBytes);
     }
 
+    /** The listener runs after each change of size or state. */
+    void onChange(Runnable listener) {
+        onChange = listener;
+    }
+
     long sizeBytes() {
         return sizeBytes;
     }
 
     void size(long bytes) {
         sizeBytes = bytes;
+        onChange.run();
     }
 
     boolean isOpen() {
@@ -61,11 +68,13 @@ final class Extent {
     /** Somebody is going to append to it. */
     void opened() {
         open = true;
+        onChange.run();
     }
 
     /** Nobody appends to it any more. */
     void written() {
         open = false;
+        onChange.run();
     }
 
     boolean isUnread() {
@@ -74,6 +83,7 @@ final class Extent {
 
     void unread() {
         unread = true;
+        onChange.run();
     }
 
     /** Fills the buffer from position to limit. */

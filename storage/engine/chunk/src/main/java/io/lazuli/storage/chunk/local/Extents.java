@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -31,6 +32,7 @@ final class Extents implements AutoCloseable {
     private final TreeMap<Integer, Extent> all = new TreeMap<>();
     /** Least recently used first. */
     private final LinkedHashMap<Integer, Extent> open = new LinkedHashMap<>(16, 0.75f, true);
+    private final AtomicLong changes = new AtomicLong();
     private int nextNumber = 1;
 
     private Extents(Path directory) {
@@ -46,7 +48,7 @@ final class Extents implements AutoCloseable {
         for (Path file : list(directory)) {
             Extent extent = Extent.of(file, Files.size(file));
             if (extent != null) {
-                extents.all.put(extent.number, extent);
+                extents.add(extent);
                 extents.reserve(extent.number);
             }
         }
@@ -67,10 +69,19 @@ final class Extents implements AutoCloseable {
         }
         Files.createFile(extent.path);
         sync(directory);
-        synchronized (this) {
-            all.put(extent.number, extent);
-        }
+        add(extent);
         return extent;
+    }
+
+    private synchronized void add(Extent extent) {
+        extent.onChange(changes::incrementAndGet);
+        all.put(extent.number, extent);
+        changes.incrementAndGet();
+    }
+
+    /** Grows after an extent was added, changed or deleted. */
+    long changes() {
+        return changes.get();
     }
 
     synchronized Extent get(int number) {
@@ -120,6 +131,7 @@ final class Extents implements AutoCloseable {
     void delete(Extent extent) throws IOException {
         synchronized (this) {
             all.remove(extent.number);
+            changes.incrementAndGet();
             extent.deleted = true;
             if (extent.users == 0) {
                 open.remove(extent.number);

@@ -10,9 +10,12 @@ import io.lazuli.storage.chunk.LocalStatus;
 import io.lazuli.storage.chunk.NamedRuns;
 import io.lazuli.storage.chunk.SlotDigest;
 import io.lazuli.storage.chunk.Slots;
+import io.lazuli.storage.model.ChunkRun;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 
@@ -54,6 +57,11 @@ public interface LocalChunks extends AutoCloseable {
      */
     CompletionStage<ChunkPart> read(ChunkId id, int offset, int maxBytes, ChunkBuffers buffers);
 
+    /** Reads a whole chunk so that another copy may go. On a failing disk it is missing, as it may be only in the page cache. */
+    default CompletionStage<ChunkPart> readDurable(ChunkId id, ChunkBuffers buffers) {
+        return read(id, 0, ChunkRun.CHUNK_BYTES, buffers);
+    }
+
     /** Whether a good copy is held, as far as is known. */
     CompletionStage<Boolean> holds(ChunkId id);
 
@@ -74,6 +82,16 @@ public interface LocalChunks extends AutoCloseable {
 
     /** Returns the disks from memory. The first is that of the data directory. */
     List<DiskStatus> disks();
+
+    /** Of a single disk: a file that could not be read at the opening, and may hold chunks that no listing has. */
+    default Optional<Path> unreadExtent() {
+        return Optional.empty();
+    }
+
+    /** Of a single disk: how many syncs of chunks and probes have succeeded. */
+    default long completedSyncs() {
+        return 0;
+    }
 
     /**
      * Tells the id of the cloud, when the node has read its first slot table. Further disks that have waited for it are

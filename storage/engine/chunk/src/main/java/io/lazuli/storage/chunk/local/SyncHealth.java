@@ -18,6 +18,7 @@ final class SyncHealth {
     private static final long SOUND_AFTER_NANOS = TimeUnit.SECONDS.toNanos(20);
     private static final int MIN_FAILURES = 3;
 
+    private long completedSyncs;
     private long syncs;
     private long slowSyncs;
     private boolean slow;
@@ -34,6 +35,7 @@ final class SyncHealth {
     }
 
     synchronized void probed(long tookNanos) {
+        completedSyncs++;
         syncs++;
         slowSyncs += tookNanos > TimeUnit.MILLISECONDS.toNanos(SLOW_MILLIS) ? 1 : 0;
     }
@@ -68,6 +70,10 @@ final class SyncHealth {
             slow = slowNow;
             contradicted = false;
         }
+    }
+
+    synchronized long completedSyncs() {
+        return completedSyncs;
     }
 
     synchronized boolean isSlow() {

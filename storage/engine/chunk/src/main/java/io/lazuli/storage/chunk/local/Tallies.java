@@ -23,6 +23,7 @@ final class Tallies {
     private final Map<Integer, SlotDigest> slots = new HashMap<>();
     private long chunkBytes;
     private long recordBytes;
+    private long changes;
 
     private static final class Extent {
 
@@ -48,6 +49,19 @@ final class Tallies {
 
     synchronized void remove(ChunkId id, IndexEntry entry) {
         count(id, entry, -1);
+    }
+
+    /** No reader sees the sums without the chunk. {@code old} is null for a new one. */
+    synchronized void replace(ChunkId id, IndexEntry old, IndexEntry entry) {
+        if (old != null) {
+            remove(id, old);
+        }
+        add(id, entry);
+    }
+
+    /** Grows with every change. */
+    synchronized long changes() {
+        return changes;
     }
 
     /** What the index names of an extent, records as a whole. */
@@ -98,6 +112,7 @@ final class Tallies {
     }
 
     private void count(ChunkId id, IndexEntry entry, int sign) {
+        changes++;
         Extent extent = extents.computeIfAbsent(entry.extent(), number -> new Extent());
         extent.liveBytes += (long) sign * entry.recordBytes();
         extent.damaged += entry.damaged() ? sign : 0;

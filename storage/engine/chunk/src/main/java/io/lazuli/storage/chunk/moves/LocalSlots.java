@@ -178,7 +178,7 @@ public final class LocalSlots implements SlotPeer {
     }
 
     private CompletionStage<List<ChunkId>> addIfSound(ChunkId id, List<ChunkId> sound) {
-        return chunks.read(id, 0, ChunkRun.CHUNK_BYTES, buffers).handle((part, failure) -> {
+        return chunks.readDurable(id, buffers).handle((part, failure) -> {
             if (failure == null) {
                 part.buffer().release();
                 verifying.spend(part.chunkBytes());

@@ -6,9 +6,11 @@ import static io.lazuli.storage.chunk.disks.DiskNode.join;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.files.DiskInventory;
 import io.lazuli.kernel.files.DiskMarker;
@@ -23,6 +25,7 @@ import io.lazuli.storage.chunk.Slices;
 import io.lazuli.storage.chunk.SlotDigest;
 import io.lazuli.storage.chunk.Slots;
 import io.lazuli.storage.chunk.local.LocalChunks;
+import io.lazuli.storage.chunk.local.RecoveredChunks;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
 import java.io.IOException;
@@ -286,6 +289,108 @@ class MultiDiskChunksTest {
 
         DurableFiles.deleteTree(node.data);
         assertEquals(copy.toString(), ownership.check(node.directory).owner().orElseThrow().dataDirectory());
+    }
+
+    @Test
+    void emptyingDoesNotEndWhileAnExtentIsUnread() throws IOException {
+        startWithChunkOnFurtherDisk();
+        node.stop();
+        Path unreadable = node.directory.chunkDirectories().getFirst().resolve("extents/00000063-0000000000000001.chunks");
+        Files.createDirectories(unreadable.resolve("content"));
+        node.startAndJoin();
+        node.directory.orderEmptying();
+
+        node.awaitWarning(unreadable + " could not be read");
+        assertEquals(DiskStatus.State.EMPTYING, node.state());
+        assertTrue(join(node.own.real.holds(ID)));
+    }
+
+    @Test
+    void emptyingMovesAChunkWhoseReadErrorHasPassed() throws IOException {
+        startWithChunkOnFurtherDisk();
+        Path chunks = node.directory.chunkDirectories().getFirst();
+        Path extent = DurableFiles.list(chunks.resolve("extents")).getFirst();
+        byte[] sound = Files.readAllBytes(extent);
+        damage(chunks);
+        assertThrows(ChunkDamagedException.class, () -> node.assertReads(ID));
+        Files.write(extent, sound);
+
+        node.directory.orderEmptying();
+        node.await(node.directory::isEmptied);
+        node.assertReads(ID);
+        assertEquals(Map.of(), DiskInventory.read(node.data).orElseThrow().paths());
+    }
+
+    @Test
+    void aCopyInAFailingDataDirectoryIsReadButReplacesNoOther() throws IOException {
+        startWithChunkOnFurtherDisk();
+        node.own.failing = true;
+        node.further.capacityBytes = 1 << 20;
+        node.start("node-1", "host:1");
+        append(node.own.real, ID, BYTES);
+        append(node.own.real, id(2), BYTES);
+        node.chunks.joinCloud(DiskNode.CLOUD);
+
+        node.await(() -> !join(node.own.real.holds(ID)));
+        join(node.chunks.readDurable(ID, node.buffers)).buffer().release();
+        assertThrows(ChunkMissingException.class, () -> join(node.chunks.readDurable(id(2), node.buffers)));
+        node.assertReads(id(2));
+    }
+
+    @Test
+    void aDiskThatTakesNoWritesIsReadOnlyByARecovery() throws IOException {
+        startWithChunkOnFurtherDisk();
+        Path chunks = node.directory.chunkDirectories().getFirst();
+        node.further.afterPolls.add(() -> obstruct(chunks.resolve("probe")));
+        node.awaitState(DiskStatus.State.OFFLINE);
+        assertThrows(ChunkMissingException.class, () -> node.assertReads(ID));
+
+        node.stop();
+        try (RecoveredChunks recovered = new RecoveredChunks(root.resolve("scratch"), DiskNode.CHUNKS.local())) {
+            recovered.add(chunks);
+            assertTrue(recovered.holds(ID));
+        }
+    }
+
+    @Test
+    void oneFailedPollLeavesADiskOpen() throws IOException {
+        node.startAndJoin();
+        LocalChunks opened = node.further.real;
+        Path copy = node.directory.root().resolve("lazuli-disk.copy");
+        CompletableFuture<LocalChunks> later = new CompletableFuture<>();
+        node.further.afterPolls.addAll(List.of(
+                () -> obstruct(copy), () -> assertTrue(copy.toFile().delete()), () -> later.complete(node.further.real)));
+        assertSame(opened, join(later));
+    }
+
+    @Test
+    void aNewDiskIsTakenOnlyWhenGroup0HasConfirmedTheCloud() throws IOException {
+        new DiskInventory(new UUID(9, 9), new UUID(3, 3), Map.of()).write(Files.createDirectories(node.data));
+        List<String> before = filesOfDisk();
+        node.start("node-1", "host:1");
+        node.awaitWarning("waits for group 0");
+        assertEquals(before, filesOfDisk());
+
+        node.chunks.joinCloud(DiskNode.CLOUD);
+        node.awaitState(DiskStatus.State.IN_USE);
+    }
+
+    @Test
+    void theInventoryOutlivesAStartWithoutDisksButNotOneWithoutReplicas() throws IOException {
+        node.startAndJoin();
+        node.stop();
+        NodeId name = new NodeId("node-1");
+        MultiDiskChunks.open(node.data.resolve("chunks"), DiskNode.CHUNKS.local(), new DiskSettings(List.of(), 1, 1, 1, 1, 1),
+                new DiskOwnership(node.data, name, "host:1", false), Clock.system(), node.warnings).close();
+        assertTrue(DiskInventory.read(node.data).orElseThrow().paths().containsValue(node.directory.root().toString()));
+
+        assertTrue(new DiskOwnership(node.data, name, "host:1", true).cloudId().isEmpty());
+        assertTrue(new DiskOwnership(node.data, name, "host:1", false).cloudId().isEmpty(), "at the next start");
+    }
+
+    /** Makes reads and writes of the file fail, also for root. */
+    private static void obstruct(Path file) {
+        assertTrue(file.toFile().delete() && file.toFile().mkdir());
     }
 
     private void startWithChunkOnFurtherDisk() throws IOException {

@@ -13,9 +13,12 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /** Real chunks on a disk whose size and troubles the test decides. */
@@ -24,6 +27,9 @@ final class TroubledDisk {
     volatile long capacityBytes = 1L << 40;
     volatile boolean full;
     volatile boolean failing;
+    volatile String problem = "";
+    /** Each poll of the disk ends by running one of these. */
+    final Queue<Runnable> afterPolls = new ConcurrentLinkedQueue<>();
     /** The chunks of the latest opening, without troubles. */
     volatile LocalChunks real;
     final AtomicInteger heldCalls = new AtomicInteger();
@@ -55,9 +61,11 @@ final class TroubledDisk {
 
     private Object call(LocalChunks chunks, Method method, Object... arguments) {
         if (method.getName().equals("disks")) {
+            Optional.ofNullable(afterPolls.poll()).ifPresent(Runnable::run);
             DiskStatus disk = chunks.disks().getFirst();
             return List.of(new DiskStatus(disk.path(), failing ? DiskStatus.State.OFFLINE : disk.state(),
-                    failing ? "Input/output error" : "", disk.path(), capacityBytes - disk.usedBytes(), 0, disk.usedBytes(), 0));
+                    failing ? "Input/output error" : problem, disk.path(), capacityBytes - disk.usedBytes(), 0,
+                    disk.usedBytes(), 0));
         }
         if (full && method.getName().equals("append")) {
             heldCalls.incrementAndGet();

@@ -9,14 +9,22 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.typesafe.config.ConfigFactory;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.DataDisk;
+import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.NodeWarnings;
+import io.lazuli.storage.chunk.ChunkId;
 import io.lazuli.storage.chunk.DiskStatus;
+import io.lazuli.storage.chunk.PooledBuffers;
+import io.lazuli.storage.chunk.moves.LocalSlots;
+import io.lazuli.storage.chunk.node.ChunkSettings;
+import io.lazuli.storage.chunk.placement.SlotTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
@@ -111,6 +119,28 @@ class DiskStatusTest {
             poll(chunks, 4);
             assertEquals(DiskStatus.State.IN_USE, chunks.disks().getFirst().state());
             assertEquals(List.of(), warnings.current());
+        }
+    }
+
+    @Test
+    void aFailingDiskConfirmsNothingButStillServes() throws Exception {
+        ChunkSettings settings = ChunkSettings.of(ConfigFactory.load());
+        SlotTable table = SlotTable.empty(new UUID(1, 1));
+        List<ChunkId> ids = List.of(id(1, 1));
+        try (DiskChunks chunks = open("a", ROOMY); PooledBuffers buffers = settings.buffers()) {
+            LocalSlots slots = new LocalSlots(new NodeId("node-1"), chunks, buffers, settings.replication(), clock);
+            slots.learn(table);
+            await(append(chunks, ids.getFirst(), new byte[10]));
+            assertEquals(ids, await(slots.confirm(table.cloudId(), table.version(), ids)));
+            Files.move(root.resolve("a"), root.resolve("away"));
+            for (int i = 0; i < 3; i++) {
+                assertThrows(IOException.class, () -> poll(chunks, 1));
+            }
+            Files.move(root.resolve("away"), root.resolve("a"));
+
+            assertEquals(List.of(), await(slots.confirm(table.cloudId(), table.version(), ids)));
+            assertEquals(ids, await(slots.heldAmong(ids)));
+            await(slots.copy(ids.getFirst(), true, buffers)).buffer().release();
         }
     }
 

@@ -107,6 +107,17 @@ public final class RocksResources implements AutoCloseable {
         uncompacted = new Options(options).setDisableAutoCompactions(true);
     }
 
+    /**
+     * Adds a flush and a compaction thread for the index on each further disk, which keeps them while it hangs. Call it after the
+     * constructor, which sets the numbers.
+     */
+    public static void addThreadsFor(int furtherDisks) {
+        Env env = Env.getDefault();
+        for (Priority pool : List.of(Priority.LOW, Priority.HIGH)) {
+            env.setBackgroundThreads(env.getBackgroundThreads(pool) + furtherDisks, pool);
+        }
+    }
+
     Options options() {
         return options;
     }
