@@ -17,42 +17,42 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an operator sees while a cloud of five nodes gives up a dead node and a living one. */
+/** What an operator sees while a cloud of four nodes gives up a dead node and a living one. */
 @Tag(Area.SPREAD)
 class PlacementCommandsTest {
 
     private static final int CHUNKS = 12;
 
     @Test
-    void aRemovalReturnsOnlyWhenTheOthersHaveThreeCopies(@TempDir Path directory) throws IOException {
+    void aRemovalReturnsOnlyWhenTheOthersHaveAllChunks(@TempDir Path directory) throws IOException {
         byte[] content = new byte[CHUNKS << 20];
         new Random(TestSeed.get()).nextBytes(content);
-        try (TestCloud cloud = TestCloud.start(5)) {
+        try (TestCloud cloud = TestCloud.start(4)) {
             cloud.awaitStatus("all nodes are holders",
-                    status -> status.at("/placement/complete").asBoolean() && status.at("/placement/members").size() == 5);
+                    status -> status.at("/placement/complete").asBoolean() && status.at("/placement/members").size() == 4);
             cloud.command("blob", "put", Files.write(directory.resolve("file"), content).toString(), "files");
             awaitOutput(cloud, "more, with 3 copies.", "status");
             Await.until("the leader reports the room", () -> cloud.http(cloud.leaderOf(0), "GET", "/metrics", "").body()
                     .contains("lazuli_placement_repair_headroom_bytes "));
 
-            cloud.kill("node-5");
-            awaitOutput(cloud, "lazuli node replace node-5", "status", "--chunks");
+            cloud.kill("node-4");
+            awaitOutput(cloud, "lazuli node replace node-4", "status", "--chunks");
             assertFalse(chunks(cloud).placement().complete());
-            assertEquals(PartitionApi.NodeChunks.silent("node-5"), chunks(cloud).nodes().getLast());
-            remove(cloud, "node-5");
-            assertEquals(Optional.empty(), chunks(cloud).placement().member("node-5"));
+            assertEquals(PartitionApi.NodeChunks.silent("node-4"), chunks(cloud).nodes().getLast());
+            // The order is refused while a group elects its leader.
+            awaitOutput(cloud, "holds nothing any more", "node", "remove", "node-4", "--timeout", "60");
+            assertEquals(Optional.empty(), chunks(cloud).placement().member("node-4"));
+            assertEquals(List.of(CHUNKS, CHUNKS, CHUNKS), heldChunks(cloud));
 
-            remove(cloud, "node-4");
-            assertEquals(List.of(CHUNKS, CHUNKS, CHUNKS, 0),
-                    chunks(cloud).nodes().stream().map(node -> node.chunks().intValue()).toList());
             String refusal = cloud.run("node", "remove", "node-3").error();
             assertTrue(refusal.contains("--fewer-copies"), refusal);
+            awaitOutput(cloud, "holds nothing any more", "node", "remove", "node-3", "--fewer-copies", "--timeout", "60");
+            assertEquals(List.of(CHUNKS, CHUNKS, 0), heldChunks(cloud));
         }
     }
 
-    /** The order is refused while a group elects its leader. */
-    private static void remove(TestCloud cloud, String node) {
-        awaitOutput(cloud, "holds nothing any more", "node", "remove", node, "--timeout", "60");
+    private static List<Integer> heldChunks(TestCloud cloud) {
+        return chunks(cloud).nodes().stream().map(node -> node.chunks().intValue()).toList();
     }
 
     private static PartitionApi.Chunks chunks(TestCloud cloud) {

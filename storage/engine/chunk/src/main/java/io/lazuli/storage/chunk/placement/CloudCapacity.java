@@ -76,6 +76,11 @@ public final class CloudCapacity {
         return Math.clamp(active.size(), 1, SlotTable.COPIES);
     }
 
+    /** Returns an estimate of the content that is stored. */
+    public long contentBytes() {
+        return contentBytes;
+    }
+
     /** Returns the content that still fits with all {@link #copies}. It is 0 while fewer nodes than that answer. */
     public long roomBytes() {
         return Math.max(0, layoutOf(active).maxContentBytes(copies()) - contentBytes);

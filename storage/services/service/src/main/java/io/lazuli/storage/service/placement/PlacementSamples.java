@@ -18,7 +18,7 @@ public final class PlacementSamples {
         if (!placement.known()) {
             return;
         }
-        samples.gauge("lazuli.placement.stored.bytes", "Chunks on all nodes, divided by their copies", placement.storedBytes());
+        samples.gauge("lazuli.placement.stored.bytes", "Content: one copy of each chunk", placement.storedBytes());
         samples.gauge("lazuli.placement.room.bytes", "Content that still fits with all its copies", placement.roomBytes());
         if (placement.repairHeadroomBytes() != null) {
             samples.gauge("lazuli.placement.repair.headroom.bytes",

@@ -25,13 +25,11 @@ final class PlacementSummary {
         CloudCapacity capacity = CloudCapacity.of(report);
         List<Member> members = members(report, moved);
         boolean complete = members.stream().allMatch(member -> member.whyIncomplete().isEmpty());
-        long usedBytes = report.nodes().values().stream().mapToLong(ChunkMoves::usedBytes).sum();
         // The room of a node that is away is not known, and a restart must raise no alarm.
         OptionalLong headroom =
                 ChunkMoves.absentHolders(report).isEmpty() ? capacity.repairHeadroomBytes() : OptionalLong.empty();
         Placement placement = new Placement(report.table().version(), capacity.copies(), complete,
-                usedBytes / Math.max(1, capacity.copies()), capacity.roomBytes(),
-                headroom.isPresent() ? headroom.getAsLong() : null, members,
+                capacity.contentBytes(), capacity.roomBytes(), headroom.isPresent() ? headroom.getAsLong() : null, members,
                 Stream.concat(ChunkMoves.of(report).stream(), emptyings.stream()).toList(), List.of());
         return placement.withConcerns(PlacementConcerns.of(placement, capacity.largestNode()));
     }

@@ -44,6 +44,7 @@ class PlacementSummaryTest {
     @Test
     void anAbsentHolderIsNamedWithItsRemedyAndRaisesNoAlarmAboutRoom() {
         assertFalse(cloud.silent(4).summary().complete());
+        assertEquals(40 * GIB, cloud.summary().storedBytes());
         assertOnlyConcern(new ReportedCloud(5, 60).silent(5), "Start n5 again, or, if its data are lost: lazuli node replace n5");
         assertOnlyConcern(new ReportedCloud(3, 1).silent(3).state(3, SlotMember.State.LOST), "Start another storage node");
     }
