@@ -205,6 +205,11 @@ public final class LazuliCloud implements Cloud {
         killAll(List.of(process(nodeId)));
     }
 
+    /** Sends SIGKILL to all of these before it waits for any. */
+    public void killAtOnce(List<String> nodeIds) {
+        killAll(nodeIds.stream().map(this::process).toList());
+    }
+
     private static void killAll(List<ProcessHandle> processes) {
         processes.forEach(ProcessHandle::destroyForcibly);
         Await.until(processes + " have ended", () -> processes.stream().allMatch(LazuliCloud::isGone));

@@ -45,6 +45,10 @@ final class WatchedCommand implements AutoCloseable {
         throw new AssertionError(name + " has ended before it came to '" + text + "': " + last);
     }
 
+    boolean isRunning() {
+        return process.isAlive();
+    }
+
     /** Waits for its end, which must be a success, and prints its time and memory. */
     JsonNode result() throws IOException, InterruptedException {
         while (readLine()) {
