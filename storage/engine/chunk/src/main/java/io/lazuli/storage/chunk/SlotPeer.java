@@ -46,7 +46,8 @@ public interface SlotPeer {
 
     /**
      * Returns those ids whose synced copies the node has just read and verified. It returns none unless it follows exactly this
-     * table. It drops such a copy only by a decision under this table or a newer one. Fails with ServerBusy above the node's rate.
+     * table. It drops such a copy only by a decision under this table or a newer one. Fails with ServerBusy above the
+     * node's rate.
      */
     CompletionStage<List<ChunkId>> confirm(UUID cloudId, long tableVersion, List<ChunkId> ids);
 

@@ -33,8 +33,9 @@ final class ChunkService {
         if (own.isPresent()) {
             node.stores().trackChunkHolders(chunks::holderAddresses);
             own.get().respectReserve(() -> node.all(Hooks.DiskReserve.class).stream().anyMatch(Hooks.DiskReserve::isReached));
-            SlotController controller = new SlotController(
-                    node.system(), node.rows(), chunks, settings, StoreSettings.of(node.config()).repairAfterMillis(), node.clock());
+            long repairAfterMillis = StoreSettings.of(node.config()).repairAfterMillis();
+            SlotController controller =
+                    new SlotController(node.system(), node.rows(), chunks, settings, repairAfterMillis, node.clock());
             node.repeat(new Periodic.OnLeader(
                     "slot-controller", TABLE_INTERVAL, FormatLevel.SLOTS, controller::plan, controller::resign));
             node.repeat(new Periodic.OnEveryNode(

@@ -5,9 +5,9 @@ import io.lazuli.storage.chunk.ChunkId;
 import io.lazuli.storage.chunk.Slots;
 import io.lazuli.storage.chunk.local.LocalChunks;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -23,7 +23,7 @@ final class DiskSet implements LocalChunks.FaultListener {
 
     private final List<OpenDisk> disks = new CopyOnWriteArrayList<>();
     private final Turns turns = new Turns(task -> Thread.ofVirtual().name("lazuli-disk-change").start(task));
-    private final Set<CompletableFuture<Void>> lookups = ConcurrentHashMap.newKeySet();
+    private final Map<Object, CompletableFuture<Void>> lookups = new ConcurrentHashMap<>();
     private final NavigableSet<Integer> suspectSlots = new ConcurrentSkipListSet<>();
     private volatile Optional<LocalChunks.FaultListener> listener = Optional.empty();
 
@@ -57,16 +57,17 @@ final class DiskSet implements LocalChunks.FaultListener {
     /** Runs a lookup on all disks. They answer at different moments, so a move waits for it before it removes its source. */
     <T> CompletableFuture<T> lookUp(Function<List<OpenDisk>, CompletionStage<T>> lookup) {
         CompletableFuture<Void> ended = new CompletableFuture<>();
-        lookups.add(ended);
+        Object key = new Object();
+        lookups.put(key, ended);
         return CompletableFuture.completedFuture(all()).thenCompose(lookup).whenComplete((answer, failure) -> {
-            lookups.remove(ended);
+            lookups.remove(key);
             ended.complete(null);
         });
     }
 
     /** Completes when the lookups that are under way now have ended. */
     CompletableFuture<Void> afterPresentLookups() {
-        return CompletableFuture.allOf(lookups.toArray(CompletableFuture[]::new));
+        return CompletableFuture.allOf(lookups.values().toArray(CompletableFuture<?>[]::new));
     }
 
     /** Returns the answers in the order of the items. It waits for all calls, also if one fails. */

@@ -22,12 +22,13 @@ final class Backlog {
     private long bytes;
 
     /**
-     * Among equally urgent moves, the list keeps those of some random minutes of writing. These lie together on the disks and are in
-     * all slots, and moves that always fail cannot fill the list for good.
+     * Among equally urgent moves, the list keeps those of some random minutes of writing. These lie together on the disks
+     * and are in all slots, and moves that always fail cannot fill the list for good.
      */
     Backlog(long salt) {
         listed = new PriorityQueue<>(FEWEST_COPIES_FIRST
-                .thenComparingLong(move -> Slots.mix(salt ^ TimeUnit.MILLISECONDS.toMinutes(move.id().createdMillis()))).reversed());
+                .thenComparingLong(move -> Slots.mix(salt ^ TimeUnit.MILLISECONDS.toMinutes(move.id().createdMillis())))
+                .reversed());
     }
 
     /** A move without peers cannot be made yet, and is only counted. */

@@ -25,12 +25,12 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -43,7 +43,8 @@ final class SlotSurvey {
     private static final Logger LOG = LoggerFactory.getLogger(SlotSurvey.class);
 
     /** Differences are mostly recent. A large slot is listed from the first of these ages beyond which nothing is to do. */
-    private static final List<Duration> HORIZONS = List.of(Duration.ofMinutes(1), Duration.ofHours(1), Duration.ofDays(1));
+    private static final List<Duration> HORIZONS =
+            List.of(Duration.ofMinutes(1), Duration.ofHours(1), Duration.ofDays(1));
 
     private final LocalSlots own;
     private final SlotTable table;
@@ -72,7 +73,9 @@ final class SlotSurvey {
     }
 
     void run() {
-        IntStream.range(0, Slots.COUNT).forEach(slot -> attempt(() -> survey(slot)));
+        SortedSet<Integer> used = new TreeSet<>();
+        inventories.values().forEach(inventory -> used.addAll(inventory.digests().keySet()));
+        used.forEach(slot -> attempt(() -> survey(slot)));
         attempt(this::surveyDamaged);
     }
 

@@ -32,8 +32,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes a new {@link SlotTable} when its members have changed. The leader of group 0 runs it. A former leader does no harm, because
- * a table replaces only the one from which it was planned. It blocks, and is for one thread at a time.
+ * Writes a new {@link SlotTable} when its members have changed. The leader of group 0 runs it. A former leader does no harm,
+ * because a table replaces only the one from which it was planned. It blocks, and is for one thread at a time.
  */
 public final class SlotController {
 
@@ -67,8 +67,8 @@ public final class SlotController {
         if (members.equals(table.members())) {
             return;
         }
-        SlotTable next = new SlotTable(
-                table.cloudId(), table.version() + 1, members, SlotPlanner.plan(table.holders(), members.values(), storedSlots()));
+        List<List<NodeId>> holders = SlotPlanner.plan(table.holders(), members.values(), storedSlots());
+        SlotTable next = new SlotTable(table.cloudId(), table.version() + 1, members, holders);
         if (Blocking.await(SlotTableRows.replace(rows, stored, next))) {
             LOG.info("slot table {}: {}", next.version(), members.values().stream()
                     .map(member -> member.node() + " " + member.state() + " " + next.slotCountOf(member.node())).toList());

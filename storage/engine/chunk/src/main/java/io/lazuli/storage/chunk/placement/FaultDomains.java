@@ -15,8 +15,8 @@ public final class FaultDomains {
     private FaultDomains() {}
 
     /**
-     * Returns the candidates that bring {@code taken} up to {@code total} nodes, or all if they are too few. Each is the first in a
-     * domain that is not used yet, or else the first that is left.
+     * Returns the candidates that bring {@code taken} up to {@code total} nodes, or all if they are too few. Each is the first
+     * in a domain that is not used yet, or else the first that is left.
      */
     public static List<NodeId> complete(
             Collection<NodeId> taken, List<NodeId> candidates, int total, Function<NodeId, String> domainOf) {

@@ -32,7 +32,8 @@ public final class SlotMembership {
      * @param statuses of the nodes that have answered
      */
     public record Observation(
-            Map<NodeId, MemberFacts> present, Set<NodeId> voters, List<Retirement> retirements, Map<NodeId, SlotStatus> statuses) {}
+            Map<NodeId, MemberFacts> present, Set<NodeId> voters, List<Retirement> retirements,
+            Map<NodeId, SlotStatus> statuses) {}
 
     private final long repairAfterNanos;
     private final long reweighAfterNanos;
@@ -54,7 +55,8 @@ public final class SlotMembership {
         if (table.members().isEmpty() && !allMeasured && nowNanos - beganNanos < FIRST_TABLE_TIMEOUT_NANOS) {
             return next;
         }
-        boolean reweighs = hasLastingChange(table, measured, nowNanos) || !table.members().keySet().containsAll(measured.keySet());
+        boolean reweighs =
+                hasLastingChange(table, measured, nowNanos) || !table.members().keySet().containsAll(measured.keySet());
         // A node whose chunk port is silent counts as absent. If most are silent, the fault is rather this node's own.
         boolean mostAnswer = 2 * seen.statuses().size() > seen.present().size();
         seen.present().forEach((node, facts) -> {

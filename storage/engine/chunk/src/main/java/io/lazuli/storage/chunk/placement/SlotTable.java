@@ -46,8 +46,8 @@ public record SlotTable(UUID cloudId, long version, SortedMap<NodeId, SlotMember
     }
 
     /**
-     * Returns all members: the holders, the other active ones, and the rest. A node may rely only on those before it when it drops
-     * a copy. So all nodes must compute the same order, whatever their version of Lazuli.
+     * Returns all members: the holders, the other active ones, and the rest. A node may rely only on those before it when it
+     * drops a copy. So all nodes must compute the same order, whatever their version of Lazuli.
      */
     public List<NodeId> preferenceOrder(int slot) {
         List<NodeId> first = holdersOf(slot);

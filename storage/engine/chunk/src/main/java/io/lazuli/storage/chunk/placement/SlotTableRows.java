@@ -122,8 +122,8 @@ public final class SlotTableRows {
             UUID cloudId = new UUID(in.readLong(), in.readLong());
             SortedMap<NodeId, SlotMember> members = new TreeMap<>();
             for (int left = in.readUnsignedShort(); left > 0; left--) {
-                SlotMember member = new SlotMember(
-                        new NodeId(in.readUTF()), in.readUTF(), in.readUTF(), in.readLong(), SlotMember.State.valueOf(in.readUTF()));
+                SlotMember member = new SlotMember(new NodeId(in.readUTF()), in.readUTF(), in.readUTF(), in.readLong(),
+                        SlotMember.State.valueOf(in.readUTF()));
                 members.put(member.node(), member);
             }
             List<NodeId> nodes = List.copyOf(members.keySet());

@@ -30,7 +30,8 @@ record WritePlan(List<NodeId> candidates, int possible, int wanted, int required
 
     /** Nodes that have joined since the table was written count already. */
     static WritePlan ofSlot(SlotTable table, int slot, StorageNodes nodes) {
-        List<NodeId> newcomers = votersAndReachable(nodes, 0).stream().filter(node -> !table.members().containsKey(node)).toList();
+        List<NodeId> newcomers =
+                votersAndReachable(nodes, 0).stream().filter(node -> !table.members().containsKey(node)).toList();
         List<NodeId> order = Stream.concat(table.preferenceOrder(slot).stream(), newcomers.stream())
                 .filter(node -> !table.isRetiredFrom(node, slot)).toList();
         // A cloud does not count as smaller before a lost node is repaired.
