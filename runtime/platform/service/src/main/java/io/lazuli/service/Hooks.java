@@ -77,9 +77,9 @@ public final class Hooks {
         Optional<String> addressOf(String node);
     }
 
-    /** Tells whether a service needs the free space that is left in the data directory. No chunks are moved there meanwhile. */
+    /** Tells how much free space a service needs in the data directory now. Moves of chunks leave it alone. */
     public interface DiskReserve {
-        boolean isReached();
+        long reserveBytes();
     }
 
     /** Hears that these nodes are about to stop together. If they have not within that time, the stop was given up. */

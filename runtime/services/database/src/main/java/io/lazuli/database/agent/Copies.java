@@ -107,9 +107,9 @@ public final class Copies implements LocalCopies, LocalLogs, AutoCloseable {
         return dependencies.disk().spareBytes() - reserveBytes;
     }
 
-    /** Whether there are copies here, and their disk is near the point where they stop. */
-    public boolean isShortOfSpace() {
-        return !workers.isEmpty() && dependencies.disk().pressure() != DiskPressure.AMPLE;
+    /** Returns the free bytes below which the copies run short of space, or 0 if there are no copies. */
+    public long neededFreeBytes() {
+        return workers.isEmpty() ? 0 : 2 * reserveBytes;
     }
 
     /** The node is about to stop. Completes when its primaries have moved or cannot, and fails if that takes too long. */

@@ -79,7 +79,7 @@ public final class NodeDatabaseServers implements Service {
                     copies, engines, place.facts().faultDomain(), node.clock(), supervisors::report)), "database-agent");
             node.provide(LocalCopies.class, copies);
             node.provide(LocalLogs.class, copies);
-            node.provide(Hooks.DiskReserve.class, copies::isShortOfSpace);
+            node.provide(Hooks.DiskReserve.class, copies::neededFreeBytes);
             // The primaries of a node that the others have removed are deposed already.
             node.onStop(StopStage.HAND_OVER, () -> node.stopsByPlan() ? copies.handOver() : copies.stop(false));
             node.onStop(StopStage.FLUSH, () -> copies.stop(true));

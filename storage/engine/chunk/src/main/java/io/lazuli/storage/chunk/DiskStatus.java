@@ -21,6 +21,13 @@ public record DiskStatus(
         return disks.stream().anyMatch(disk -> disk.state() == State.OPENING);
     }
 
+    /** Returns this disk with a reserve of at least so many bytes. */
+    public DiskStatus reserving(long bytes) {
+        return bytes > reserveBytes && state.serves()
+                ? new DiskStatus(path, state, problem, fileSystem, freeBytes, bytes, usedBytes, garbageBytes)
+                : this;
+    }
+
     /** The constants travel by name. */
     public enum State {
         IN_USE,

@@ -32,7 +32,8 @@ final class ChunkService {
         node.repeat(new Periodic.OnEveryNode("slot-table", TABLE_INTERVAL, () -> chunks.refreshTable(node.rows())));
         if (own.isPresent()) {
             node.stores().trackChunkHolders(chunks::holderAddresses);
-            own.get().respectReserve(() -> node.all(Hooks.DiskReserve.class).stream().anyMatch(Hooks.DiskReserve::isReached));
+            own.get().respectReserve(
+                    () -> node.all(Hooks.DiskReserve.class).stream().mapToLong(Hooks.DiskReserve::reserveBytes).max().orElse(0));
             long repairAfterMillis = StoreSettings.of(node.config()).repairAfterMillis();
             SlotController controller =
                     new SlotController(node.system(), node.rows(), chunks, settings, repairAfterMillis, node.clock());

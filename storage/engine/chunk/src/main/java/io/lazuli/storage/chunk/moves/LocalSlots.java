@@ -24,7 +24,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,7 +42,7 @@ public final class LocalSlots implements SlotPeer {
     private final SendLimiter sending;
     private final ByteRate verifying;
     private final AtomicBoolean passRequested = new AtomicBoolean();
-    private volatile BooleanSupplier reserveReached = () -> false;
+    private volatile LongSupplier reserveBytes = () -> 0;
 
     /** @param buffers for the chunks that are verified or fetched */
     public LocalSlots(NodeId node, LocalChunks chunks, ChunkBuffers buffers, ReplicationSettings settings, Clock clock) {
@@ -51,7 +51,7 @@ public final class LocalSlots implements SlotPeer {
         this.buffers = buffers;
         this.clock = clock;
         fence = new DropFence(chunks);
-        progress = new MoveProgress(fence);
+        progress = new MoveProgress(fence, settings);
         sending = new SendLimiter(settings.fetchBytesPerSecond(), settings.rebalanceBytesPerSecond(), clock.nanos());
         verifying = ByteRate.full(settings.fetchBytesPerSecond(), clock.nanos());
     }
@@ -67,9 +67,9 @@ public final class LocalSlots implements SlotPeer {
         fence.advance(table);
     }
 
-    /** @param reached whether others need what is free in the data directory; it must not block */
-    public void respectReserve(BooleanSupplier reached) {
-        reserveReached = reached;
+    /** @param bytes the free space that others need in the data directory; it must not block */
+    public void respectReserve(LongSupplier bytes) {
+        reserveBytes = bytes;
     }
 
     public DropFence fence() {
@@ -144,7 +144,7 @@ public final class LocalSlots implements SlotPeer {
 
     @Override
     public CompletionStage<SlotStatus> status() {
-        return CompletableFuture.completedStage(progress.status(chunks.disks(), clock.nanos()));
+        return CompletableFuture.completedStage(progress.status(disksForMoves(), clock.nanos()));
     }
 
     @Override
@@ -158,7 +158,15 @@ public final class LocalSlots implements SlotPeer {
 
     /** A node with further disks keeps all chunks out of that reserve by itself. */
     boolean wouldUseReserve() {
-        return reserveReached.getAsBoolean() && chunks.disks().size() == 1;
+        long neededBytes = reserveBytes.getAsLong();
+        return neededBytes > 0 && chunks.disks().size() == 1 && chunks.disks().getFirst().freeBytes() < neededBytes;
+    }
+
+    /** Plans must not count on room that moves leave alone. */
+    private List<DiskStatus> disksForMoves() {
+        List<DiskStatus> disks = new ArrayList<>(chunks.disks());
+        disks.set(0, disks.getFirst().reserving(reserveBytes.getAsLong()));
+        return disks;
     }
 
     boolean takePassRequest() {

@@ -11,9 +11,13 @@ final class MoveMeter {
     /** The rate is the average of the last one or two such windows. */
     private static final long RATE_WINDOW_NANOS = TimeUnit.SECONDS.toNanos(60);
 
+    /** A move that has just begun does not stand still. For so long its configured rate is the estimate. */
+    private static final long START_SECONDS = 10;
+
     private record Sample(long nanos, long totalBytes) {}
 
     private final Map<Integer, Long> pendingByGroup = new HashMap<>();
+    private final long configuredBytesPerSecond;
     private long pendingBytes;
     private long doneBytes;
     private long totalChunks;
@@ -21,6 +25,10 @@ final class MoveMeter {
     private long failures;
     private Sample older = new Sample(0, 0);
     private Sample newer = older;
+
+    MoveMeter(long configuredBytesPerSecond) {
+        this.configuredBytesPerSecond = configuredBytesPerSecond;
+    }
 
     synchronized void surveyed(Backlog backlog, long nowNanos) {
         if (pendingByGroup.isEmpty()) {
@@ -55,8 +63,9 @@ final class MoveMeter {
             newer = new Sample(nowNanos, totalBytes);
         }
         long seconds = Math.max(1, TimeUnit.NANOSECONDS.toSeconds(nowNanos - older.nanos()));
+        boolean starts = doneBytes == 0 && seconds < START_SECONDS;
         return new SlotStatus.Progress(pendingByGroup.values().stream().mapToLong(Long::longValue).sum(), pendingBytes, doneBytes,
-                Math.ceilDiv(totalBytes - older.totalBytes(), seconds));
+                starts ? configuredBytesPerSecond : Math.ceilDiv(totalBytes - older.totalBytes(), seconds));
     }
 
     synchronized Map<Integer, Long> pendingByGroup() {

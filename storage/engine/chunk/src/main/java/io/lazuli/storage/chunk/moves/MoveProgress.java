@@ -4,6 +4,7 @@ import io.lazuli.storage.chunk.ChunkNodeStatus.GroupProgress;
 import io.lazuli.storage.chunk.ChunkNodeStatus.RepairTally;
 import io.lazuli.storage.chunk.DiskStatus;
 import io.lazuli.storage.chunk.SlotStatus;
+import io.lazuli.storage.chunk.replication.ReplicationSettings;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -24,10 +25,11 @@ public final class MoveProgress {
     private final AtomicLong losses = new AtomicLong();
     private volatile Survey last = NONE;
 
-    MoveProgress(DropFence fence) {
+    MoveProgress(DropFence fence, ReplicationSettings settings) {
         this.fence = fence;
         for (Move.Kind kind : Move.Kind.values()) {
-            meters.put(kind, new MoveMeter());
+            meters.put(kind, new MoveMeter(
+                    kind == Move.Kind.REPAIR ? settings.fetchBytesPerSecond() : settings.rebalanceBytesPerSecond()));
         }
     }
 

@@ -6,7 +6,6 @@ import io.lazuli.kernel.NodeId;
 import io.lazuli.storage.chunk.ChunkBuffers;
 import io.lazuli.storage.chunk.ChunkNodeStatus;
 import io.lazuli.storage.chunk.PooledBuffers;
-import io.lazuli.storage.chunk.SlotStatus;
 import io.lazuli.storage.chunk.custody.LocalNode;
 import io.lazuli.storage.chunk.local.LocalChunks;
 import io.lazuli.storage.chunk.moves.LocalSlots;
@@ -16,7 +15,7 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /**
  * What a storage node has of the chunk store before it is a member of a cluster, and until after it was one: its own chunks and the port at
@@ -84,13 +83,9 @@ public final class ChunkNode implements AutoCloseable {
         return local.status();
     }
 
-    public CompletionStage<SlotStatus> slotStatus() {
-        return local.slots().status();
-    }
-
     /** See {@link LocalSlots#respectReserve}. */
-    public void respectReserve(BooleanSupplier reached) {
-        local.slots().respectReserve(reached);
+    public void respectReserve(LongSupplier reserveBytes) {
+        local.slots().respectReserve(reserveBytes);
     }
 
     LocalNode local() {

@@ -7,6 +7,7 @@ import io.lazuli.storage.chunk.SlotStatus;
 import io.lazuli.storage.chunk.placement.SlotMember.State;
 import io.lazuli.storage.store.keeper.Retirement;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -14,6 +15,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * Decides who the members of the next {@link SlotTable} are, and what they weigh. It remembers only since when something has been
@@ -40,6 +42,8 @@ public final class SlotMembership {
     private final long beganNanos;
     private final Map<NodeId, Long> absentSinceNanos = new HashMap<>();
     private final Map<NodeId, Long> resizedSinceNanos = new HashMap<>();
+    /** The leaving members whose last report was that they hold nothing. */
+    private final Set<NodeId> emptied = new HashSet<>();
 
     public SlotMembership(long repairAfterMillis, long reweighAfterMillis, long nowNanos) {
         repairAfterNanos = TimeUnit.MILLISECONDS.toNanos(repairAfterMillis);
@@ -68,14 +72,31 @@ public final class SlotMembership {
                 next.put(node, new SlotMember(node, address, facts.faultDomain(), weightBytes, state));
             }
         });
-        absentSinceNanos.keySet().removeIf(node -> next.containsKey(node) || !table.isActive(node));
-        for (SlotMember member : table.members().values()) {
-            if (!next.containsKey(member.node()) && !isReplaced(member, table, seen)) {
+        List<SlotMember> absent = table.members().values().stream().filter(member -> !next.containsKey(member.node())).toList();
+        remember(absent, table, seen, nowNanos);
+        for (SlotMember member : absent) {
+            if (!isReplaced(member, table, seen, nowNanos)) {
                 next.put(member.node(), new SlotMember(member.node(), member.raftAddress(), member.faultDomain(),
                         member.weightBytes(), stateOfAbsent(member, seen, nowNanos)));
             }
         }
         return next;
+    }
+
+    private void remember(List<SlotMember> absent, SlotTable table, Observation seen, long nowNanos) {
+        absentSinceNanos.keySet().retainAll(absent.stream().map(SlotMember::node).toList());
+        absent.forEach(member -> absentSinceNanos.putIfAbsent(member.node(), nowNanos));
+        emptied.retainAll(absentSinceNanos.keySet());
+        seen.statuses().forEach((node, status) -> {
+            boolean isEmpty = status.disks().stream().allMatch(disk -> disk.state().serves() && disk.usedBytes() == 0);
+            if (isEmpty && table.members().containsKey(node) && !table.isActive(node)) {
+                emptied.add(node);
+            }
+        });
+    }
+
+    private boolean isOverdue(SlotMember absent, long nowNanos) {
+        return nowNanos - absentSinceNanos.get(absent.node()) >= repairAfterNanos;
     }
 
     private static Map<NodeId, Long> measuredWeights(Observation seen) {
@@ -109,8 +130,7 @@ public final class SlotMembership {
         boolean hasSuccessor = seen.present().values().stream()
                 .filter(facts -> !facts.node().equals(member.node()))
                 .anyMatch(facts -> facts.raftAddress().orElseThrow().equals(member.raftAddress()));
-        long absentNanos = nowNanos - absentSinceNanos.computeIfAbsent(member.node(), node -> nowNanos);
-        return hasSuccessor || absentNanos >= repairAfterNanos ? State.LOST : State.ACTIVE;
+        return hasSuccessor || isOverdue(member, nowNanos) ? State.LOST : State.ACTIVE;
     }
 
     private static Optional<State> orderedState(String raftAddress, Observation seen) {
@@ -122,10 +142,23 @@ public final class SlotMembership {
     }
 
     /** Whether the others have taken over an absent member's slots, and have repaired its chunks. */
-    private static boolean isReplaced(SlotMember absent, SlotTable table, Observation seen) {
-        boolean isGone = absent.state() == State.LOST || !absent.isActive() && !seen.present().containsKey(absent.node());
-        return isGone && table.slotCountOf(absent.node()) == 0
-                && table.members().keySet().stream().filter(table::isActive).map(seen.statuses()::get).allMatch(status ->
-                        status != null && status.surveyedVersion() == table.version() && status.repair().pendingChunks() == 0);
+    private boolean isReplaced(SlotMember absent, SlotTable table, Observation seen, long nowNanos) {
+        NodeId node = absent.node();
+        if (absent.isActive() || table.slotCountOf(node) > 0) {
+            return false;
+        }
+        boolean repaired = nonePending(SlotStatus::repair, table, seen);
+        if (absent.state() == State.LOST) {
+            return repaired;
+        }
+        // Surveys from before it went away count its chunks as rebalancing. None sees a chunk whose copies are all away.
+        boolean handedOver = repaired && (nonePending(SlotStatus::rebalance, table, seen) || isOverdue(absent, nowNanos))
+                && absentSinceNanos.keySet().stream().filter(other -> !emptied.contains(other)).count() < SlotTable.COPIES;
+        return !seen.present().containsKey(node) && (emptied.contains(node) || handedOver);
+    }
+
+    private static boolean nonePending(Function<SlotStatus, SlotStatus.Progress> moves, SlotTable table, Observation seen) {
+        return table.members().keySet().stream().filter(table::isActive).map(seen.statuses()::get).allMatch(status ->
+                status != null && status.surveyedVersion() == table.version() && moves.apply(status).pendingChunks() == 0);
     }
 }

@@ -147,7 +147,8 @@ class SlotsOnNodesTest {
         start(5, "");
         write();
         cloud.stop(5);
-        cloud.node(4).chunkNode.orElseThrow().respectReserve(() -> true);
+        cloud.node(4).chunkNode.orElseThrow().respectReserve(() -> 2L << 30);
+        assertEquals(2L << 30, statusOf(4).disks().getFirst().reserveBytes());
 
         cloud.plan(State.LOST, 5);
         cloud.reconcile();

@@ -92,6 +92,28 @@ class SlotMembershipTest {
     }
 
     @Test
+    void aLeavingNodeThatRestartsStaysAMemberWhileOthersStillFetchFromIt() {
+        SlotTable leaving = table("abc", "a1 b1 c1 d1LEAVING");
+        statuses.compute(node('a'), (node, status) ->
+                new SlotStatus(status.disks(), leaving.version(), Progress.NONE, new Progress(1, 0, 0, 0), Progress.NONE));
+
+        assertEquals(leaving.members(), next(leaving, 0));
+    }
+
+    @Test
+    void threeLeavingNodesThatVanishStayMembersUnlessTheyWereEmpty() {
+        SlotTable leaving = table("abc", "a1 b1 c1 d1LEAVING e1LEAVING f1LEAVING");
+        next(leaving, 0);
+        assertEquals(leaving.members(), next(leaving, 1_000));
+
+        nodes("def").forEach(node -> arrive(node, node + ":1"));
+        next(leaving, 1_001);
+        nodes("def").forEach(present::remove);
+        nodes("def").forEach(statuses::remove);
+        assertEquals(Set.copyOf(nodes("abc")), next(leaving, 1_002).keySet());
+    }
+
+    @Test
     void onlyALargeAndLastingChangeOfRoomChangesAWeight() {
         SlotTable three = table("abc", "a1 b1 c1");
         report(node('a'), GIB + GIB / 25, 0, 0);

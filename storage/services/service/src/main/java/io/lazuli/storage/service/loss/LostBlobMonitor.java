@@ -131,7 +131,9 @@ final class LostBlobMonitor {
     private void end(LossSummary found) {
         // An election can hide rows from one search, which is not worth a warning.
         boolean wasClean = shown.equals(LossSummary.CLEAN) && (last == null || last.clean());
-        if (found.blobs() > 0 || !wasClean) {
+        if (!found.complete() && found.blobs() < shown.blobs()) {
+            shown = shown.incomplete();
+        } else if (found.blobs() > 0 || !wasClean) {
             shown = found;
         }
         long nowNanos = clock.nanos();

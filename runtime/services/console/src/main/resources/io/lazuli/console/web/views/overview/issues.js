@@ -34,6 +34,9 @@ export function issuesOf({ status, deployments, instances, reasons, work }) {
     link: text.includes(' is gone') && manual('How to replace it', 'replace-a-node'),
   }));
   return [
+    ...status.nodes.flatMap(node => node.warnings).filter(isLoss).map(text => ({
+      ...split(text), tone: 'bad', headline: 'Some blobs cannot be read.', link: manual('Lost blobs', 'lost-blobs'),
+    })),
     ...blocked.map(text => ({
       ...split(text), tone: 'bad', headline: 'Some data can be neither read nor written.',
         link: manual('Data safety', 'data-safety'),
@@ -56,7 +59,7 @@ export function issuesOf({ status, deployments, instances, reasons, work }) {
       tone: 'warn', headline: `${name} cannot start yet.`, title: `Deployment ${name} lacks settings`,
       advice: `Set ${missingSettings.join(', ')}`, link: { label: 'Open deployment', href: href(['deployments', name]) },
     })),
-    ...status.nodes.flatMap(node => node.warnings.map(text => ({
+    ...status.nodes.flatMap(node => node.warnings.filter(text => !isLoss(text)).map(text => ({
       ...split(text), tone: 'warn', headline: `The cloud serves, but ${node.id} has a warning.`,
     }))),
     ...work.troubles.map(trouble => ({
@@ -66,6 +69,8 @@ export function issuesOf({ status, deployments, instances, reasons, work }) {
     })),
   ];
 }
+
+const isLoss = warning => warning.startsWith('all copies of some bytes are ');
 
 /** A repair means that copies are missing, also while it goes well. Other moves are no issue. */
 function placementIssues({ concerns, moves }) {
