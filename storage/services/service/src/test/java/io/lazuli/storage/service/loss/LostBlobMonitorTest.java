@@ -138,8 +138,9 @@ class LostBlobMonitorTest {
         LostBlobMonitor next = new LostBlobMonitor(this::search, documents, warnings, clock);
         for (int attempt = 1; attempt <= LostBlobMonitor.MAX_PAGE_ATTEMPTS; attempt++) {
             assertThrows(StorageException.class, () -> next.run(CALM));
-            assertWarns(attempt < LostBlobMonitor.MAX_PAGE_ATTEMPTS ? "all copies" : "the search for lost bytes cannot read");
+            assertWarns("all copies");
         }
+        assertWarns("all copies of some bytes are gone in at least 1 blob;");
     }
 
     @Test
