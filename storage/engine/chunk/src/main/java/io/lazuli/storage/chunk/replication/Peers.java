@@ -11,7 +11,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
@@ -99,7 +98,14 @@ public final class Peers implements AutoCloseable {
 
     /** Those of the nodes that are members, in the same order. */
     List<NodeChunks> among(Collection<NodeId> ids) {
-        return ids.stream().map(peers::get).filter(Objects::nonNull).toList();
+        List<NodeChunks> members = new ArrayList<>(ids.size());
+        for (NodeId id : ids) {
+            NodeChunks member = peers.get(id);
+            if (member != null) {
+                members.add(member);
+            }
+        }
+        return members;
     }
 
     /** This node, if it is a storage node, and the others that the cluster reaches. */

@@ -11,6 +11,7 @@ import io.lazuli.storage.chunk.NodeChunks;
 import io.lazuli.storage.chunk.SharedBuffer;
 import io.lazuli.storage.chunk.Slices;
 import io.lazuli.storage.chunk.Slots;
+import io.lazuli.storage.chunk.placement.SlotTable;
 import io.lazuli.storage.chunk.transport.CallTimer;
 import io.lazuli.storage.model.ChunkRun;
 import java.nio.ByteBuffer;
@@ -24,6 +25,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
@@ -39,6 +41,8 @@ public final class ReplicatedChunkStore implements ChunkStore, AutoCloseable {
     /** Writes prefer other nodes for so long after one was slow or full. */
     private static final long AVOID_NANOS = TimeUnit.SECONDS.toNanos(2);
 
+    private record CachedPlan(SlotTable table, StorageNodes nodes, WritePlan plan) {}
+
     private final Peers peers;
     private final FormatLevel level;
     private final Runnable updatePeers;
@@ -53,6 +57,7 @@ public final class ReplicatedChunkStore implements ChunkStore, AutoCloseable {
     private final Map<NodeId, Long> avoidedSinceNanos = new ConcurrentHashMap<>();
     /** By slot, the node that last gave a chunk which the holders lacked. */
     private final Map<Integer, NodeId> lastSources = new ConcurrentHashMap<>();
+    private final AtomicReferenceArray<CachedPlan> plansBySlot = new AtomicReferenceArray<>(Slots.COUNT);
     private final AtomicLong failedReads = new AtomicLong();
     private volatile boolean closed;
 
@@ -132,8 +137,17 @@ public final class ReplicatedChunkStore implements ChunkStore, AutoCloseable {
         if (!level.hasReached(FormatLevel.SLOTS)) {
             return nodes.replicasOf(id.group()).map(group -> WritePlan.ofVoters(group.voters(), group.nodes()));
         }
-        return peers.table().map(table -> WritePlan.ofSlot(table, Slots.of(id), nodes))
+        return peers.table().map(table -> planOf(table, Slots.of(id), nodes))
                 .or(() -> WritePlan.withoutTable(id.group(), nodes));
+    }
+
+    private WritePlan planOf(SlotTable table, int slot, StorageNodes nodes) {
+        CachedPlan cached = plansBySlot.get(slot);
+        if (cached == null || cached.table() != table || cached.nodes() != nodes) {
+            cached = new CachedPlan(table, nodes, WritePlan.ofSlot(table, slot, nodes));
+            plansBySlot.set(slot, cached);
+        }
+        return cached.plan();
     }
 
     void avoid(NodeId node) {

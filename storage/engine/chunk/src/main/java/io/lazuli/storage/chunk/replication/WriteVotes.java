@@ -48,6 +48,11 @@ final class WriteVotes {
      * come last.
      */
     List<NodeId> toAsk(Predicate<NodeId> down, Predicate<NodeId> avoided) {
+        if (plan.candidates().size() <= plan.wanted()) {
+            List<NodeId> idle = new ArrayList<>(plan.candidates());
+            idle.removeIf(node -> !isIdle(node));
+            return idle;
+        }
         List<NodeId> taken = new ArrayList<>();
         SortedMap<Integer, List<NodeId>> byPenalty = new TreeMap<>();
         for (NodeId node : plan.candidates()) {
@@ -121,8 +126,10 @@ final class WriteVotes {
 
     /** The preferred nodes that lack the chunk and are not about to get it. */
     List<NodeId> lacking() {
-        return plan.candidates().stream().limit(plan.wanted())
-                .filter(node -> !stored.contains(node) && !underWay.contains(node)).toList();
+        List<NodeId> lacking = new ArrayList<>(plan.candidates().subList(0, Math.min(plan.wanted(), plan.candidates().size())));
+        lacking.removeAll(stored);
+        lacking.removeAll(underWay);
+        return lacking;
     }
 
     private boolean isIdle(NodeId node) {
@@ -130,6 +137,10 @@ final class WriteVotes {
     }
 
     private long count(Set<NodeId> nodes) {
-        return nodes.stream().filter(plan.candidates()::contains).count();
+        long count = 0;
+        for (NodeId node : nodes) {
+            count += plan.candidates().contains(node) ? 1 : 0;
+        }
+        return count;
     }
 }
