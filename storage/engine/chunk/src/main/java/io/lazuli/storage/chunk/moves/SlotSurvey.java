@@ -35,7 +35,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the chunks that this node should fetch or drop. It lists ids only where the nodes' digests call for it. The nodes answer at
+ * Finds the chunks that this node should fetch or drop. It lists ids only where the digests call for it. The nodes answer at
  * different moments, so the result is a hint. It blocks, and is used once.
  */
 final class SlotSurvey {
