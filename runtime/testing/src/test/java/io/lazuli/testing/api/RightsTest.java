@@ -189,6 +189,10 @@ class RightsTest {
                     holder.scope().colors(), reply.join()).ifPresent(fault -> faults.add(row + " by the " + holder + fault)));
             faultOf(row, !row.needsGrant(), List.of(), send(withoutGrant, row))
                     .ifPresent(fault -> faults.add(row + " without a grant" + fault));
+            if (row.uri().endsWith("/crimsondb/restart")) {
+                // The route answers before the server stops, and later rows need the server. The command waits for it.
+                cloud.command("database", "restart", "crimsondb");
+            }
         }
         requireNone(faults);
         assertEquals(digest, must("GET", "/deployments/crimsonapp", "").get("packageDigest").asText());
