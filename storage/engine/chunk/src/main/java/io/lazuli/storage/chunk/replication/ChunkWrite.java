@@ -36,8 +36,6 @@ final class ChunkWrite {
     private static final Logger LOG = LoggerFactory.getLogger(ChunkWrite.class);
 
     private static final long RETRY_MILLIS = 200;
-    /** When all nodes are loaded, a node gets so many times as long as the first one took before it counts as slow. */
-    private static final int SLOW_FACTOR = 2;
 
     private final ReplicatedChunkStore store;
     private final ChunkId id;
@@ -51,8 +49,8 @@ final class ChunkWrite {
     private Future<?> deadline;
     /** Null unless nodes are being timed. */
     private Future<?> slowTimer;
-    /** 0 until the first node has stored the chunk. */
-    private long slowAfterMillis;
+    /** Negative until the first node has stored the chunk. */
+    private long firstCopyMillis = -1;
     /** Nobody will be asked any more. */
     private boolean settled;
     /** What the caller is told is known. */
@@ -123,20 +121,31 @@ final class ChunkWrite {
             if (peer != null && (retries || !peer.down() && votes.mayAskAtOnce(node))) {
                 votes.asked(node);
                 bytes.retain();
-                effects.add(() -> {
-                    peer.append(id, checksums, bytes).whenComplete((stored, failure) -> step(false, () -> answered(node, failure)));
-                    bytes.release();
-                });
+                effects.add(() -> send(peer));
             }
         }
+    }
+
+    private void send(NodeChunks peer) {
+        long sentNanos = store.clock().nanos();
+        peer.append(id, checksums, bytes).whenComplete((stored, failure) -> {
+            if (failure == null && !store.isOwn(peer)) {
+                store.hedgeDelay().observe(millisSince(sentNanos));
+            }
+            step(false, () -> answered(peer.node(), failure));
+        });
+        bytes.release();
+    }
+
+    private long millisSince(long nanos) {
+        return TimeUnit.NANOSECONDS.toMillis(store.clock().nanos() - nanos);
     }
 
     private void answered(NodeId node, Throwable failure) {
         if (failure == null) {
             votes.stored(node);
-            if (slowAfterMillis == 0) {
-                long tookMillis = TimeUnit.NANOSECONDS.toMillis(store.clock().nanos() - beganNanos);
-                slowAfterMillis = Math.max(store.settings().slowAfterMillis(), SLOW_FACTOR * tookMillis);
+            if (firstCopyMillis < 0) {
+                firstCopyMillis = millisSince(beganNanos);
             }
         } else if (Failures.cause(failure) instanceof StorageException refused
                 && refused.error() == StorageErrorCode.INSUFFICIENT_STORAGE) {
@@ -194,11 +203,11 @@ final class ChunkWrite {
     }
 
     private void timeAwaited() {
-        if (settled || slowTimer != null || slowAfterMillis == 0 || !votes.hasSpare() || votes.awaited().isEmpty()) {
+        if (settled || slowTimer != null || firstCopyMillis < 0 || !votes.hasSpare() || votes.awaited().isEmpty()) {
             return;
         }
         List<NodeId> awaited = votes.awaited();
-        slowTimer = store.timer().after(slowAfterMillis, () -> step(false, () -> {
+        slowTimer = store.timer().after(store.hedgeDelay().millis(firstCopyMillis), () -> step(false, () -> {
             slowTimer = null;
             awaited.stream().filter(votes::markOverdue).forEach(store::avoid);
         }));

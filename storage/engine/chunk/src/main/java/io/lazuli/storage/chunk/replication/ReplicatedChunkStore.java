@@ -52,6 +52,7 @@ public final class ReplicatedChunkStore implements ChunkStore, AutoCloseable {
     private final CallTimer timer;
     private final Clock clock;
     private final LongSupplier nonces;
+    private final HedgeDelay hedgeDelay;
     private final AtomicLong laggingBytes = new AtomicLong();
     private final Map<NodeId, Long> toldLackingNanos = new ConcurrentHashMap<>();
     private final Map<NodeId, Long> avoidedSinceNanos = new ConcurrentHashMap<>();
@@ -78,6 +79,7 @@ public final class ReplicatedChunkStore implements ChunkStore, AutoCloseable {
         this.timer = timer;
         this.clock = clock;
         this.nonces = nonces;
+        this.hedgeDelay = new HedgeDelay(settings.slowAfterMillis(), settings.appendTimeoutMillis());
     }
 
     @Override
@@ -148,6 +150,10 @@ public final class ReplicatedChunkStore implements ChunkStore, AutoCloseable {
             plansBySlot.set(slot, cached);
         }
         return cached.plan();
+    }
+
+    HedgeDelay hedgeDelay() {
+        return hedgeDelay;
     }
 
     void avoid(NodeId node) {
