@@ -32,6 +32,8 @@ final class ChunkCopier {
     /** A pause follows only several refusals in a row, so that a busy source does not hold up the others. */
     private static final int BUSY_ANSWERS_PER_PAUSE = 4;
     private static final long BUSY_PAUSE_MILLIS = 100;
+    /** A longer wait for the rate is taken in parts, so that a new table ends it. */
+    private static final long MAX_RATE_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
     private enum Outcome { DONE, SOURCES_BUSY, NOT_FOUND, NOT_STORED }
 
@@ -67,9 +69,12 @@ final class ChunkCopier {
         int busyInARow = 0;
         while ((!waiting.isEmpty() || !inFlight.isEmpty()) && goesOn.getAsBoolean() && !own.wouldUseReserve()) {
             if (!waiting.isEmpty() && inFlight.size() < maxInFlight) {
-                TimeUnit.NANOSECONDS.sleep(rate.waitNanos(clock.nanos()));
-                Move move = waiting.remove();
-                inFlight.add(new Fetch(move, fetchUnlessHeld(move, sources)));
+                long waitNanos = rate.waitNanos(clock.nanos());
+                TimeUnit.NANOSECONDS.sleep(Math.min(waitNanos, MAX_RATE_PAUSE_NANOS));
+                if (waitNanos <= MAX_RATE_PAUSE_NANOS) {
+                    Move move = waiting.remove();
+                    inFlight.add(new Fetch(move, fetchUnlessHeld(move, sources)));
+                }
                 continue;
             }
             Move move = inFlight.element().move();

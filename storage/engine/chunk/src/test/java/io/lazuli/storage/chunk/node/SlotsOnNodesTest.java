@@ -143,6 +143,23 @@ class SlotsOnNodesTest {
     }
 
     @Test
+    void aRepairDoesNotWaitForTheRateOfRebalancing() throws Exception {
+        start(3, "lazuli.chunk.replication.rebalance-per-second = 64 KiB");
+        byte[] content = ChunkCloud.content(random, 16 * ChunkRun.CHUNK_BYTES);
+        written.put(ChunkCloud.write(cloud.node(CLIENT).store(), 0, content), content);
+        cloud.awaitOnHoldersOnly(ids());
+        MemoryChunks added = cloud.startStorage(4).memory;
+        cloud.plan(State.ACTIVE, 4);
+        cloud.reconcile();
+        awaitThat("the rate is used up", () -> !added.held().isEmpty());
+
+        cloud.stop(1);
+        cloud.plan(State.LOST, 1);
+
+        cloud.awaitHeld(ids(), 4);
+    }
+
+    @Test
     void aRepairLeavesTheReserveOfDatabasesAlone() throws Exception {
         start(5, "");
         write();
