@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What an operator sees while a cloud of four nodes gives up a dead node and a living one. */
+/** What an operator sees while a cloud gives up a dead node and a living one. */
 @Tag(Area.SPREAD)
 class PlacementCommandsTest {
 
@@ -48,6 +48,26 @@ class PlacementCommandsTest {
             assertTrue(refusal.contains("--fewer-copies"), refusal);
             awaitOutput(cloud, "holds nothing any more", "node", "remove", "node-3", "--fewer-copies", "--timeout", "60");
             assertEquals(List.of(CHUNKS, CHUNKS, 0), heldChunks(cloud));
+        }
+    }
+
+    @Test
+    void aNodeThatStopsWithTheOnlyCopiesIsNotCalledEmptyAndBringsThemBack(@TempDir Path directory) throws IOException {
+        try (TestCloud cloud = TestCloud.start(1, "lazuli.chunk.replication.fetch-per-second = 1 MiB")) {
+            // At this rate the others need minutes for it.
+            cloud.command("blob", "put", Files.write(directory.resolve("file"), new byte[160 << 20]).toString(), "files");
+            cloud.growTo(3);
+            cloud.awaitStatus("all nodes are holders", status -> status.at("/placement/members").size() == 3);
+            cloud.stop("node-1");
+
+            Await.until("the removal warns", () -> {
+                Output removal = cloud.run("node", "remove", "node-1", "--fewer-copies", "--timeout", "60");
+                assertFalse(removal.text().contains("holds nothing"), removal.toString());
+                return removal.error().contains("do not wipe node-1");
+            });
+
+            cloud.start("node-1");
+            awaitOutput(cloud, "No bytes are lost", "blob", "lost");
         }
     }
 

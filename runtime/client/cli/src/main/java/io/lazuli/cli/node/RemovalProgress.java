@@ -16,7 +16,7 @@ final class RemovalProgress {
 
     private RemovalProgress() {}
 
-    /** Returns what the removal waits for. If that is empty, the node's chunks may be wiped. */
+    /** Returns what the removal waits for. If that is empty, the others have all chunks that they can see. */
     static Optional<String> pending(String node, PartitionApi.Chunks chunks) {
         Optional<NodeChunks> held = chunks.nodes().stream().filter(one -> one.node().equals(node)).findFirst();
         Placement placement = chunks.placement();
@@ -36,6 +36,12 @@ final class RemovalProgress {
                     ? "No other node can take its copies; start one, or use --fewer-copies" : repair(placement)));
         }
         return ofLiving(member.get(), held.get(), placement);
+    }
+
+    /** Whether the node or one of its disks is silent. The others cannot miss a chunk whose only copy is there. */
+    static boolean mayHideChunks(String node, Placement placement) {
+        return placement != null && placement.member(node)
+                .filter(member -> member.answered() && member.disks().stream().noneMatch(PlacementApi.Disk::offline)).isEmpty();
     }
 
     private static Optional<String> ofLiving(Member member, NodeChunks held, Placement placement) {

@@ -2,16 +2,19 @@ package io.lazuli.cli.node;
 
 import io.lazuli.api.cluster.NodeApi;
 import io.lazuli.api.monitor.StatusApi;
+import io.lazuli.api.storage.LostBlobApi;
 import io.lazuli.api.storage.PartitionApi;
 import io.lazuli.api.storage.PlacementApi;
 import io.lazuli.api.storage.PlacementApi.Placement;
 import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.Patience;
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.database.DatabaseClient;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.NumberOptions;
+import java.time.Duration;
 import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -25,6 +28,8 @@ import picocli.CommandLine.Parameters;
 public final class RemoveNodeCommand extends CloudCommand {
 
     private static final int PAUSES_PER_LOOK = 10;
+    /** A page of the search for lost blobs may wait for nodes that hang. */
+    private static final Duration PAGE_TIMEOUT = Duration.ofSeconds(40);
 
     @Parameters(paramLabel = "NAME", description = "The node, or the host:port of its Raft port.")
     private String name;
@@ -43,6 +48,7 @@ public final class RemoveNodeCommand extends CloudCommand {
 
     /** The slot table may be the last to know which id and address belong together, and it forgets a dead node too. */
     private Optional<PlacementApi.Member> member = Optional.empty();
+    private boolean mayHideChunks;
 
     @Override
     public Integer call() {
@@ -60,14 +66,45 @@ public final class RemoveNodeCommand extends CloudCommand {
                         + (status.placement() == null ? "" : " (" + pending.get() + ")"));
             }
             console().progress(pending.get());
-            for (int pause = 0; pause < PAUSES_PER_LOOK; pause++) {
-                Processes.pause();
-            }
+            pause();
             status = admin.call(StatusApi.STATUS);
         }
         new DatabaseClient(admin, console()).awaitNoCopyOn(() -> idIn(admin.call(StatusApi.STATUS)), deadline);
+        if (mayHideChunks) {
+            requireAllBlobs(admin.impatient(PAGE_TIMEOUT), deadline);
+        }
         console().print(name + " holds nothing any more. Stop it if it runs: when it is started again, it takes a share again.");
         return 0;
+    }
+
+    /** Only the rows of blobs tell whether bytes are lacking on all other nodes. */
+    private void requireAllBlobs(AdminClient admin, long deadlineNanos) {
+        String marker = "";
+        while (marker != null) {
+            console().progress("checking that no blob needs " + name);
+            LostBlobApi.SearchLostBlobs search = new LostBlobApi.SearchLostBlobs(marker);
+            LostBlobApi.LostBlobs page = Patience.patiently(() -> admin.call(LostBlobApi.SEARCH, search));
+            if (!page.blobs().isEmpty()) {
+                throw new CliException("do not wipe " + name + ": it may have the only copies of the blobs that 'lazuli blob"
+                        + " lost' lists. Start it with all its disks, and repeat this command");
+            }
+            if (page.unread().isEmpty()) {
+                marker = page.nextMarker();
+            } else {
+                console().progress("waiting for the rows of the container " + page.unread().getFirst());
+                pause();
+            }
+            if (marker != null && System.nanoTime() - deadlineNanos > 0) {
+                throw new CliException("not all blobs are checked after " + timeoutSeconds + " s; wipe " + name
+                        + " only when 'lazuli blob lost' finds none");
+            }
+        }
+    }
+
+    private static void pause() {
+        for (int pause = 0; pause < PAUSES_PER_LOOK; pause++) {
+            Processes.pause();
+        }
     }
 
     private Optional<String> pending(AdminClient admin, StatusApi.Status status) {
@@ -77,6 +114,7 @@ public final class RemoveNodeCommand extends CloudCommand {
         }
         PartitionApi.Chunks chunks = admin.call(PartitionApi.CHUNKS);
         remember(chunks.placement());
+        mayHideChunks = RemovalProgress.mayHideChunks(idIn(status), chunks.placement());
         return RemovalProgress.pending(idIn(status), chunks);
     }
 

@@ -34,6 +34,14 @@ class RemovalProgressTest {
     }
 
     @Test
+    void blobsAreCheckedUnlessTheNodeAndAllItsDisksAnswer() {
+        assertFalse(mayHideChunks(EMPTY));
+        assertTrue(mayHideChunks(EMPTY.replace("in_use", "offline")));
+        assertTrue(mayHideChunks("{\"placement\": {\"tableVersion\": 4}}"));
+        assertFalse(mayHideChunks("{}"), "an older cloud has no such search, and waits for the chunks by itself");
+    }
+
+    @Test
     void damagedChunksThatRemainAreNamed() {
         assertTrue(pending(with("damagedChunks", 2)).startsWith("only 2 damaged chunks left on a"));
     }
@@ -43,6 +51,10 @@ class RemovalProgressTest {
         assertEquals("Removal of a: 25%, 3.0 KiB left, about 5 minutes at 10 B/s", pending(with("chunks", 3).replace("[]", """
                 [{"kind": "removal", "node": "a", "doneBytes": 1024, "pendingBytes": 3072, "bytesPerSecond": 10,
                   "remainingSeconds": 308}]""")));
+    }
+
+    private static boolean mayHideChunks(String json) {
+        return RemovalProgress.mayHideChunks("a", ApiJson.read(json, PartitionApi.Chunks.class).placement());
     }
 
     private static String with(String field, Object value) {
