@@ -152,8 +152,8 @@ public final class SlotMembership {
             return repaired;
         }
         // Surveys from before it went away count its chunks as rebalancing. None sees a chunk whose copies are all away.
-        boolean handedOver = repaired && (nonePending(SlotStatus::rebalance, table, seen) || isOverdue(absent, nowNanos))
-                && absentSinceNanos.keySet().stream().filter(other -> !emptied.contains(other)).count() < SlotTable.COPIES;
+        boolean handedOver = repaired && (isOverdue(absent, nowNanos) || nonePending(SlotStatus::rebalance, table, seen)
+                && absentSinceNanos.keySet().stream().filter(other -> !emptied.contains(other)).count() < SlotTable.COPIES);
         return !seen.present().containsKey(node) && (emptied.contains(node) || handedOver);
     }
 

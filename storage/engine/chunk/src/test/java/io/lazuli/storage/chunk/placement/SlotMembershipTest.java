@@ -101,16 +101,24 @@ class SlotMembershipTest {
     }
 
     @Test
-    void threeLeavingNodesThatVanishStayMembersUnlessTheyWereEmpty() {
+    void aNewLeaderForgetsThreeRemovedNodesAfterRepairAfter() {
         SlotTable leaving = table("abc", "a1 b1 c1 d1LEAVING e1LEAVING f1LEAVING");
         next(leaving, 0);
-        assertEquals(leaving.members(), next(leaving, 1_000));
+
+        assertEquals(Set.copyOf(nodes("abc")), next(leaving, 600).keySet());
+    }
+
+    @Test
+    void threeLeavingNodesThatVanishStayMembersForRepairAfterUnlessTheyWereEmpty() {
+        SlotTable leaving = table("abc", "a1 b1 c1 d1LEAVING e1LEAVING f1LEAVING");
+        next(leaving, 0);
+        assertEquals(leaving.members(), next(leaving, 597));
 
         nodes("def").forEach(node -> arrive(node, node + ":1"));
-        next(leaving, 1_001);
+        next(leaving, 598);
         nodes("def").forEach(present::remove);
         nodes("def").forEach(statuses::remove);
-        assertEquals(Set.copyOf(nodes("abc")), next(leaving, 1_002).keySet());
+        assertEquals(Set.copyOf(nodes("abc")), next(leaving, 599).keySet());
     }
 
     @Test

@@ -9,6 +9,7 @@ import io.lazuli.storage.chunk.SlotStatus;
 import io.lazuli.storage.chunk.SlotStatus.Progress;
 import io.lazuli.storage.chunk.placement.ChunkPlacement.Report;
 import io.lazuli.storage.chunk.placement.SlotMember;
+import io.lazuli.storage.chunk.placement.SlotTable;
 import io.lazuli.storage.model.ChunkRun;
 import java.util.ArrayList;
 import java.util.List;
@@ -66,7 +67,10 @@ final class ChunkMoves {
         SlotStatus status = report.nodes().get(node);
         long pendingBytes = usedBytes(status);
         long bytesPerSecond = fetchedPerSecond > 0 ? fetchedPerSecond : status.release().bytesPerSecond();
-        boolean irreplaceable = report.table().slotCountOf(node) > 0;
+        // A later removal with --fewer-copies can leave too few nodes to confirm the copies of this one.
+        boolean irreplaceable = report.table().slotCountOf(node) > 0
+                || (report.table().members().get(node).state() == SlotMember.State.LEAVING
+                        && report.table().holders().stream().anyMatch(holders -> holders.size() < SlotTable.COPIES));
         boolean moving = bytesPerSecond > 0 && !irreplaceable;
         String reason = irreplaceable ? "no other node can take its copies; start one, or remove it with --fewer-copies"
                 : whyStalled(MoveKind.REMOVAL, report, List.of(node));
