@@ -67,7 +67,7 @@ public final class MultiDiskChunks implements LocalChunks {
         if (settings.paths().isEmpty()) {
             return DiskChunks.open(directory, local, clock, warnings);
         }
-        return new MultiDiskChunks(DiskChunks.open(directory, local.besideFurtherDisks(), clock, warnings),
+        return new MultiDiskChunks(DiskChunks.openBesideFurtherDisks(directory, local, clock, warnings),
                 (path, ofDisk) -> DiskChunks.open(path, local, clock, ofDisk), settings, ownership, clock, warnings);
     }
 

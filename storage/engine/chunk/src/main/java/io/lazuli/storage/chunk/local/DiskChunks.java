@@ -98,12 +98,27 @@ public final class DiskChunks implements LocalChunks {
         return chunks;
     }
 
+    /** Opens the data directory of a node with further disks. Its chunks stop before rows and databases run short. */
+    public static DiskChunks openBesideFurtherDisks(Path directory, LocalSettings settings, Clock clock, NodeWarnings warnings)
+            throws IOException {
+        DataDisk disk = DataDisk.of(Files.createDirectories(directory));
+        long minReserveBytes = 2 * new DiskCapacity(disk, settings.rowReserveBytes()).reserveBytes();
+        DiskChunks chunks = new DiskChunks(directory, settings, clock, disk, warnings, minReserveBytes);
+        chunks.lookAfter(settings);
+        return chunks;
+    }
+
     /** Looks after nothing by itself. */
     DiskChunks(Path directory, LocalSettings settings, Clock clock, DataDisk disk) throws IOException {
         this(directory, settings, clock, disk, new NodeWarnings());
     }
 
     DiskChunks(Path directory, LocalSettings settings, Clock clock, DataDisk disk, NodeWarnings nodeWarnings) throws IOException {
+        this(directory, settings, clock, disk, nodeWarnings, 0);
+    }
+
+    private DiskChunks(Path directory, LocalSettings settings, Clock clock, DataDisk disk, NodeWarnings nodeWarnings,
+            long minReserveBytes) throws IOException {
         this.directory = directory;
         this.clock = clock;
         lock = lock(directory);
@@ -113,7 +128,7 @@ public final class DiskChunks implements LocalChunks {
             extents = Extents.open(directory.resolve("extents"));
             recovered = Recovery.run(directory.resolve("index"), extents, settings);
             index = recovered.index();
-            space = new DiskSpace(disk, settings.reserveBytes());
+            space = new DiskSpace(disk, settings.reserveBytes(), minReserveBytes);
             warnings = new ChunkWarnings(nodeWarnings, directory, extents, recovered, health);
             faults = new Faults(index, warnings);
             faults.lostBefore(recovered.lostChunks());

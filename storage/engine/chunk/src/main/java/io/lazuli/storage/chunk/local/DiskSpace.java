@@ -32,9 +32,10 @@ public final class DiskSpace {
     private volatile String full = "";
     private volatile String failure = "";
 
-    DiskSpace(DataDisk disk, long configuredReserveBytes) throws IOException {
+    /** @param minReserveBytes are left free also on a small disk */
+    DiskSpace(DataDisk disk, long configuredReserveBytes, long minReserveBytes) throws IOException {
         this.disk = disk;
-        this.reserveBytes = disk.reserveBytes(configuredReserveBytes, RESERVED_PARTS);
+        this.reserveBytes = Math.max(minReserveBytes, disk.reserveBytes(configuredReserveBytes, RESERVED_PARTS));
         ask();
     }
 

@@ -37,11 +37,4 @@ public record LocalSettings(
                 reader.millisIn("scrub-interval", 1_000, 365L * 24 * 3_600_000),
                 rowReserveBytes);
     }
-
-    /** For the data directory of a node with further disks. Its chunks stop before rows and databases run short. */
-    public LocalSettings besideFurtherDisks() {
-        return new LocalSettings(extentBytes, writeLanes, maxPendingBytes, maxPendingAppends, readThreads, maxPendingReads,
-                indexCacheBytes, indexWriteBufferBytes, Math.max(reserveBytes, 2 * rowReserveBytes), careIntervalMillis,
-                compactGarbagePercent, compactBytesPerSecond, scrubBytesPerSecond, scrubIntervalMillis, rowReserveBytes);
-    }
 }
