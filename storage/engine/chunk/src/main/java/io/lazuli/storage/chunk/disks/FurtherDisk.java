@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
@@ -246,6 +247,10 @@ final class FurtherDisk {
             throw new DiskRefusedException("has been exchanged for another disk");
         }
         if (!directory.hasMarker(marker)) {
+            if (!Files.isDirectory(directory.chunks(marker.diskId()))) {
+                // It has gone since the check above. A marker would turn the bare mount point into a disk.
+                throw new DiskRefusedException("is not mounted");
+            }
             LOG.info("the marker of the disk {} is new, outdated or damaged, and is written", directory.root());
             directory.write(marker);
         }
