@@ -71,7 +71,8 @@ final class NewDisks implements AutoCloseable {
 
     private static void requireEmpty(Path path) throws IOException {
         if (!Set.of(CloudDirectory.UNFINISHED_RECOVERY).containsAll(new DiskDirectory(path).content())) {
-            throw new RecoveryException(path + " is not empty; name an empty directory with --to-disk");
+            throw new RecoveryException(path + " is not empty; name an empty directory with --to-disk,"
+                    + " or erase it if a recovery onto it was cut off");
         }
     }
 
