@@ -42,7 +42,7 @@ final class RatedBlobs implements AutoCloseable {
     private static final int REQUEST_TIMEOUT_SECONDS = 60;
     private static final HttpClient HTTP = new JdkHttpClientBuilder().build();
 
-    private final List<BlobContainerClient> clients;
+    private volatile List<BlobContainerClient> clients;
     private final Random random;
     private final List<Integer> acknowledged = new CopyOnWriteArrayList<>();
     private final List<String> failures = new CopyOnWriteArrayList<>();
@@ -54,9 +54,14 @@ final class RatedBlobs implements AutoCloseable {
 
     /** @param nodeIds the nodes that get the requests */
     RatedBlobs(Cloud cloud, List<String> nodeIds, long seed) {
-        clients = nodeIds.stream().map(node -> client(cloud, node)).toList();
+        sendTo(cloud, nodeIds);
         random = new Random(seed);
         Traffic.create(attempt -> clients.getFirst().createIfNotExists());
+    }
+
+    /** Chooses the nodes that get the requests. It must be called while none is under way. */
+    void sendTo(Cloud cloud, List<String> nodeIds) {
+        clients = nodeIds.stream().map(node -> client(cloud, node)).toList();
     }
 
     private static BlobContainerClient client(Cloud cloud, String nodeId) {

@@ -46,8 +46,8 @@ class SpreadFaultIT {
     /** The backup is slowed down to this duration, so that the kill comes in its middle. */
     private static final int BACKUP_SECONDS = 30;
     /**
-     * All rows are in group 0, whose five voters can lose any two. The moves would take minutes at their rate. A node that is
-     * short of CPU time, or paused for a copy of its directory, counts neither as slow nor as dead.
+     * Five nodes get as few groups as they can, which is two. The moves would take minutes at their rate. A node that is short of
+     * CPU time, or paused for a copy of its directory, counts neither as slow nor as dead.
      */
     private static final String OPTIONS = "-Dlazuli.store.max-groups=1 -Dlazuli.cluster.acceptable-pause=10s"
             + " -Dlazuli.chunk.replication.compare-interval=2s -Dlazuli.chunk.replication.settle=2s"
@@ -55,26 +55,35 @@ class SpreadFaultIT {
             + " -Dlazuli.chunk.replication.rebalance-per-second=" + LongForm.choose("128KiB", "1MiB");
 
     private final long startNanos = System.nanoTime();
-    private final List<String> victims = chooseVictims();
-    private final List<String> survivors = NODES.stream().filter(node -> !victims.contains(node)).toList();
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path files;
     private LazuliCloud cloud;
     private RatedBlobs blobs;
+    private List<String> victims;
+    private List<String> survivors;
 
-    /** In the short form one has the backup's checkpoint, and the other has the copies that have just moved. */
-    private static List<String> chooseVictims() {
+    /**
+     * A backup needs all rows, so each group must keep its majority. The short form prefers the node with the backup's checkpoint
+     * and the one with the copies that have just moved.
+     */
+    private void chooseVictims(JsonNode status) {
         List<String> shuffled = new ArrayList<>(NODES);
         Collections.shuffle(shuffled, new Random(TestSeed.get()));
-        return LongForm.choose(List.of(NODES.getFirst(), NODES.getLast()), shuffled.subList(0, 2));
+        List<String> order = LongForm.choose(List.of("node-1", "node-5", "node-4", "node-3", "node-2"), shuffled);
+        List<List<String>> groups =
+                status.path("groups").valueStream().map(group -> group.path("replicas").findValuesAsText("node")).toList();
+        victims = order.stream().skip(1).map(second -> List.of(order.getFirst(), second))
+                .filter(pair -> groups.stream().allMatch(voters -> voters.size() == NODES.size() || !voters.containsAll(pair)))
+                .findFirst().orElseThrow();
+        survivors = NODES.stream().filter(node -> !victims.contains(node)).toList();
+        log("the voters are " + groups);
     }
 
     @Test
     void noAcknowledgedByteIsLostWhenTwoOfFiveNodesDieDuringMovesAndABackup() throws Exception {
-        List<String> edges = FIRST_NODES.stream().filter(survivors::contains).toList();
         try (LazuliCloud started = LazuliCloud.start(FIRST_NODES.size(), OPTIONS);
-                RatedBlobs load = new RatedBlobs(started, edges, TestSeed.get())) {
+                RatedBlobs load = new RatedBlobs(started, FIRST_NODES, TestSeed.get())) {
             cloud = started;
             blobs = load;
             cloud.keepLogs();
@@ -82,7 +91,10 @@ class SpreadFaultIT {
             blobs.write(FIRST_BLOBS);
             aRestartMovesNoOlderBytes();
             chunksBeginToMoveToAFifthNode();
+            chooseVictims(cloud.awaitStatus("no replica moves", status -> Cloud.isWhole(status, NODES.size(), NODES.size())
+                    && status.at("/groups/1/replicas").size() == COPIES));
 
+            blobs.sendTo(cloud, FIRST_NODES.stream().filter(survivors::contains).toList());
             blobs.start(WRITES_PER_SECOND, READS_PER_SECOND);
             blobs.awaitSuccesses(WRITES_PER_STEP);
             List<Integer> beforeBackup = blobs.acknowledged();
