@@ -27,7 +27,6 @@ import picocli.CommandLine.Parameters;
     "Returns when it holds nothing any more. Interrupt it, and the cloud goes on."})
 public final class RemoveNodeCommand extends CloudCommand {
 
-    private static final int PAUSES_PER_LOOK = 10;
     /** A page of the search for lost blobs may wait for nodes that hang. */
     private static final Duration PAGE_TIMEOUT = Duration.ofSeconds(40);
 
@@ -66,7 +65,7 @@ public final class RemoveNodeCommand extends CloudCommand {
                         + (status.placement() == null ? "" : " (" + pending.get() + ")"));
             }
             console().progress(pending.get());
-            pause();
+            Processes.pauseLong();
             status = admin.call(StatusApi.STATUS);
         }
         new DatabaseClient(admin, console()).awaitNoCopyOn(() -> idIn(admin.call(StatusApi.STATUS)), deadline);
@@ -92,18 +91,12 @@ public final class RemoveNodeCommand extends CloudCommand {
                 marker = page.nextMarker();
             } else {
                 console().progress("waiting for the rows of the container " + page.unread().getFirst());
-                pause();
+                Processes.pauseLong();
             }
             if (marker != null && System.nanoTime() - deadlineNanos > 0) {
                 throw new CliException("not all blobs are checked after " + timeoutSeconds + " s; wipe " + name
                         + " only when 'lazuli blob lost' finds none");
             }
-        }
-    }
-
-    private static void pause() {
-        for (int pause = 0; pause < PAUSES_PER_LOOK; pause++) {
-            Processes.pause();
         }
     }
 
