@@ -75,6 +75,7 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
     private final EdgeState state;
     private final NodeWarnings warnings;
     private final Supplier<Optional<StoreVoters>> voters;
+    private final CatalogCounters counters;
     private final MajorityWatch majority = new MajorityWatch();
     private final Cluster cluster;
     private final ActorRef<WebReport> subscriber;
@@ -86,20 +87,21 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
     private boolean reportsDemand;
 
     public static Behavior<Command> create(Gateway gateway, EdgeState state, NodeWarnings warnings,
-            Supplier<Optional<StoreVoters>> voters) {
+            Supplier<Optional<StoreVoters>> voters, CatalogCounters counters) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(Tick.NOW, TICK);
-            return new GatewayFeed(context, gateway, state, warnings, voters);
+            return new GatewayFeed(context, gateway, state, warnings, voters, counters);
         }));
     }
 
     private GatewayFeed(ActorContext<Command> context, Gateway gateway, EdgeState state, NodeWarnings warnings,
-            Supplier<Optional<StoreVoters>> voters) {
+            Supplier<Optional<StoreVoters>> voters, CatalogCounters counters) {
         super(context);
         this.gateway = gateway;
         this.state = state;
         this.warnings = warnings;
         this.voters = voters;
+        this.counters = counters;
         this.cluster = Cluster.get(context.getSystem());
         // No adapter: all adapters of an actor are one reference, and the receptionist fails if one registers and subscribes.
         ActorRef<Command> self = context.getSelf();
@@ -128,6 +130,7 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
                 update();
             }
             case Reported(WebReport report) -> {
+                counters.count(report);
                 if (reports.add(report)) {
                     update();
                     release(report);

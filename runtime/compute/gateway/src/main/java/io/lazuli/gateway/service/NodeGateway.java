@@ -5,6 +5,7 @@ import io.lazuli.gateway.GatewayLocation;
 import io.lazuli.gateway.GatewaySettings;
 import io.lazuli.gateway.RequestObserver;
 import io.lazuli.gateway.TrafficListener;
+import io.lazuli.gateway.feed.CatalogCounters;
 import io.lazuli.gateway.feed.CloudRequestLog;
 import io.lazuli.gateway.feed.EdgeState;
 import io.lazuli.gateway.feed.GatewayFeed;
@@ -84,8 +85,12 @@ public final class NodeGateway implements Service {
         gateway.shortcut(node.require(EntityShortcut.class));
         gateway.signIn(new Identities(
                 node.require(Authenticator.class), node.require(BrowserSignIn.class), node.require(ManagedIdentities.class)));
-        node.spawn(GatewayFeed.create(gateway, state, node.warnings(), node::storeVoters), "gateway");
-        node.metrics("gateway", samples -> DemandSamples.addTo(samples, gateway.loads()));
+        CatalogCounters catalogs = new CatalogCounters(node.system());
+        node.spawn(GatewayFeed.create(gateway, state, node.warnings(), node::storeVoters, catalogs), "gateway");
+        node.metrics("gateway", samples -> {
+            DemandSamples.addTo(samples, gateway.loads());
+            catalogs.addTo(samples);
+        });
         node.provide(Hooks.KnownDrains.class, state::isDrained);
         GatewayView view = new View(node.system(), place, security.mode(), state);
         node.provide(Hooks.RoutedHosts.class, gateway::hosts);

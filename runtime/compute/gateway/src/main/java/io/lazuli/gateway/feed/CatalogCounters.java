@@ -1,0 +1,33 @@
+package io.lazuli.gateway.feed;
+
+import io.lazuli.host.WebCatalog;
+import io.lazuli.host.publish.WebReport;
+import io.lazuli.service.Samples;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.serialization.SerializationExtension;
+
+/** Counts the catalogs that a gateway receives. Written by its {@link GatewayFeed}, read by any thread. */
+public final class CatalogCounters {
+
+    private final ActorSystem<?> system;
+    private final AtomicLong catalogs = new AtomicLong();
+    private final AtomicLong bytes = new AtomicLong();
+
+    public CatalogCounters(ActorSystem<?> system) {
+        this.system = system;
+    }
+
+    /** Adds both counters to the node's metrics. */
+    public void addTo(Samples samples) {
+        samples.counter("lazuli.gateway.catalogs.received", "Catalogs of web roles that the gateway received", catalogs.get());
+        samples.counter("lazuli.gateway.catalog.received.bytes", "Serialized size of the received catalogs", bytes.get());
+    }
+
+    void count(WebReport report) {
+        if (report.catalog().isNewerThan(WebCatalog.UNKNOWN)) {
+            bytes.addAndGet(SerializationExtension.get(system).findSerializerFor(report).toBinary(report.catalog()).length);
+            catalogs.incrementAndGet();
+        }
+    }
+}
