@@ -42,6 +42,8 @@ final class StorageSamples {
             samples.gauge("lazuli.raft.term", "The newest term with a leader", raft.term(), group);
             samples.gauge("lazuli.raft.applied.index", "The last entry applied here", raft.appliedIndex(), group);
             samples.counter("lazuli.raft.elections", "Times that this node became leader", replica.electionsWon(), group);
+            samples.counter("lazuli.raft.committed.changes", "Changes of partitions that this node committed as leader",
+                    replica.committedChanges(), group);
             for (PeerLag lag : raft.peerLags()) {
                 String[] peer = {"group", number, "peer", lag.peer().address()};
                 samples.gauge("lazuli.raft.lag.entries", "How far a voter is behind this leader", lag.lagEntries(), peer);

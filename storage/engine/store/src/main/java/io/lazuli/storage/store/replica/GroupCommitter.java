@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 
 /**
@@ -36,6 +37,7 @@ final class GroupCommitter {
     private final long maxPendingBytes;
     /** Wake-ups of the one thread that sends; entries must leave in order, so only one sends at a time. */
     private final AtomicInteger wakeUps = new AtomicInteger();
+    private final AtomicLong committedChanges = new AtomicLong();
     private final Object lock = new Object();
     private final ArrayDeque<Item> waiting = new ArrayDeque<>();
     private long pendingBytes;
@@ -59,6 +61,11 @@ final class GroupCommitter {
         List<CompletionStage<ItemResult>> results = items.stream().map(this::add).toList();
         send();
         return results;
+    }
+
+    /** Returns how many items were answered as applied. Claims and refused batches are not among them. */
+    long committedChanges() {
+        return committedChanges.get();
     }
 
     private CompletionStage<ItemResult> add(byte[] bytes) {
@@ -131,10 +138,14 @@ final class GroupCommitter {
         });
     }
 
-    private static void succeed(List<Item> run, Applied applied) {
+    private void succeed(List<Item> run, Applied applied) {
         ByteBuffer results = ByteBuffer.wrap(applied.result());
         for (Item item : run) {
-            item.result().complete(ItemResult.read(results, applied.index()));
+            ItemResult result = ItemResult.read(results, applied.index());
+            if (result.kind() == ItemResult.Kind.APPLIED) {
+                committedChanges.incrementAndGet();
+            }
+            item.result().complete(result);
         }
     }
 

@@ -53,7 +53,8 @@ public final class Replica implements GroupAccess, AutoCloseable {
     }
 
     public ReplicaFigures figures(long electionsWon, Set<String> databaseProperties) {
-        return new ReplicaFigures(raft.status(), electionsWon, machine.properties(databaseProperties));
+        return new ReplicaFigures(
+                raft.status(), electionsWon, committer.committedChanges(), machine.properties(databaseProperties));
     }
 
     public RaftGroup raft() {

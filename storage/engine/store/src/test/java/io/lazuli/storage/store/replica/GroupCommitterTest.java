@@ -51,6 +51,19 @@ class GroupCommitterTest {
     }
 
     @Test
+    void eachAppliedItemOfAnEntryCountsAsAChange() {
+        GroupCommitter committer = new GroupCommitter(this::submit, 1 << 20, 1 << 20);
+        List<ItemResult.Kind> kinds =
+                List.of(ItemResult.Kind.APPLIED, ItemResult.Kind.CLAIMED, ItemResult.Kind.FENCED, ItemResult.Kind.APPLIED);
+        committer.submitAll(kinds.stream().map(kind -> ITEM).toList());
+        assertEquals(0, committer.committedChanges());
+        ByteBuffer results = ByteBuffer.allocate(kinds.size() * ItemResult.BYTES);
+        kinds.forEach(kind -> ItemResult.write(results, kind, 0));
+        inFlight.poll().complete(new Applied(1, results.array()));
+        assertEquals(2, committer.committedChanges());
+    }
+
+    @Test
     void anEntryIsBoundedByBytesAndALargerItemTravelsAlone() {
         GroupCommitter committer = new GroupCommitter(this::submit, 3 * ITEM.length, 1 << 20);
         byte[] large = EntryFormat.claim(PartitionPrefix.of(new PartitionId(0, PartitionKind.QUEUE, "q".repeat(500))));
