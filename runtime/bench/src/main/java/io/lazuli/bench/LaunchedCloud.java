@@ -150,7 +150,12 @@ final class LaunchedCloud {
     }
 
     URI admin() {
-        return URI.create(scheme() + "://127.0.0.1:" + (FIRST_ADMIN_PORT + portOffset) + "/api/v1");
+        return URI.create(adminEndpoint(1) + "/api/v1");
+    }
+
+    /** @param node counted from 1 */
+    String adminEndpoint(int node) {
+        return scheme() + "://127.0.0.1:" + (FIRST_ADMIN_PORT + portOffset + (node - 1) * PORTS_PER_NODE);
     }
 
     private String scheme() {

@@ -31,11 +31,9 @@ enum Workload implements ClosedLoop.Requests {
     /** Of entities and of blobs: so many are there to be read. */
     private static final int STORED = 500;
     private static final int PARTITION_KEYS = 16;
-    static final String SAS = "?" + AccountSas
-            .until(Instant.now().plus(1, ChronoUnit.DAYS).truncatedTo(ChronoUnit.SECONDS).toString(), "bqt", "sco", "rwdlacp")
-            .token(ConfiguredAccounts.DEVELOPMENT_ACCOUNT, SigningKey.ofBase64(ConfiguredAccounts.DEVELOPMENT_KEY));
-    private static final String JSON = "Content-Type: application/json\r\nPrefer: return-no-content\r\n";
-    private static final String MESSAGE = "<QueueMessage><MessageText>" + "m".repeat(1 << 10) + "</MessageText></QueueMessage>";
+    static final String SAS = sasQuery(ConfiguredAccounts.DEVELOPMENT_ACCOUNT, ConfiguredAccounts.DEVELOPMENT_KEY);
+    static final String JSON = "Content-Type: application/json\r\nPrefer: return-no-content\r\n";
+    static final String MESSAGE = "<QueueMessage><MessageText>" + "m".repeat(1 << 10) + "</MessageText></QueueMessage>";
     private static final String BLOB = "b".repeat(100 << 10);
     private static final String LARGE_BLOB = "b".repeat(1 << 20);
 
@@ -45,6 +43,11 @@ enum Workload implements ClosedLoop.Requests {
     Workload(String title, Service service) {
         this.title = title;
         this.service = service;
+    }
+
+    static String sasQuery(String account, String base64Key) {
+        String expiry = Instant.now().plus(1, ChronoUnit.DAYS).truncatedTo(ChronoUnit.SECONDS).toString();
+        return "?" + AccountSas.until(expiry, "bqt", "sco", "rwdlacp").token(account, SigningKey.ofBase64(base64Key));
     }
 
     /** Makes what this workload needs in a new cloud. Those before it in its list are prepared already. */
