@@ -27,7 +27,8 @@ public enum AgreedSetting {
     ADMIN_TOKEN("lazuli.admin.token", Kind.SECRET, true, "a token is accepted by some management APIs only"),
     CUSTOM_DOMAINS("lazuli.http.custom-domains", Kind.TEXT, true, "a host name leads to its account at some nodes only"),
     COPY_SOURCES("lazuli.blob.copy-sources", Kind.TEXT, true, "a copy from outside is allowed at some nodes only"),
-    MAX_GROUPS("lazuli.store.max-groups", Kind.TEXT, false, "a node may wait for Raft groups that are never made"),
+    MAX_GROUPS("lazuli.store.max-groups", Kind.GROUPS, false,
+            "the value of whichever node leads group 0 counts, so the highest wins in the end"),
     MAX_ENTRY("lazuli.store.max-entry-bytes", Kind.BYTES, false, "the limit of a commit depends on the node that leads"),
     MAX_FRAME("lazuli.store.raft.max-frame", Kind.BYTES, false, "a replica may refuse what its leader sends"),
     GARBAGE_GRACE("lazuli.partition.blob-service.garbage-grace", Kind.DURATION, false,
@@ -38,8 +39,11 @@ public enum AgreedSetting {
             "one node may refuse bytes of blobs that another takes");
 
     private static final int DIGEST_BYTES = 8;
+    private static final String AUTO = "auto";
+    /** Older nodes report this default, and older doctors compare the texts. So {@code auto} is reported as the same. */
+    private static final String AUTO_GROUPS = "3";
 
-    private enum Kind { TEXT, SET, BYTES, DURATION, SECRET, ACCOUNTS }
+    private enum Kind { TEXT, SET, BYTES, DURATION, SECRET, ACCOUNTS, GROUPS }
 
     private final String key;
     private final Kind kind;
@@ -85,10 +89,21 @@ public enum AgreedSetting {
         return kind == Kind.SECRET || kind == Kind.ACCOUNTS;
     }
 
+    /** Whether only the values of storage nodes count. */
+    public boolean isOfStorageNodes() {
+        return kind == Kind.GROUPS;
+    }
+
+    /** A reported value as people should read it. */
+    public String shown(String value) {
+        return kind == Kind.GROUPS && value.equals(AUTO_GROUPS) ? AUTO + " or " + AUTO_GROUPS : value;
+    }
+
     private String valueOf(Config config, String salt) {
         return switch (kind) {
             case TEXT -> config.getAnyRef(key) instanceof Map
                     ? config.getValue(key).render(ConfigRenderOptions.concise()) : config.getString(key);
+            case GROUPS -> config.getString(key).equals(AUTO) ? AUTO_GROUPS : config.getString(key);
             case SET -> config.getStringList(key).stream().map(entry -> entry.replace(" ", "")).sorted().toList().toString();
             case BYTES -> config.getBytes(key) + " bytes";
             case DURATION -> config.getDuration(key).toMillis() + " ms";

@@ -40,10 +40,19 @@ public record JvmFacts(
         return new JvmFacts(version, feature, releaseDate, maxFiles, 0, memoryBytes, availableBytes, heapBytes, 0);
     }
 
+    /** The memory of the whole machine, also in a container. */
+    public static long readMachineBytes() {
+        return readMeminfoBytes("MemTotal:");
+    }
+
     /** The JDK tells only free memory, which the page cache keeps near zero. */
     private static long readAvailableBytes() {
+        return readMeminfoBytes("MemAvailable:");
+    }
+
+    private static long readMeminfoBytes(String label) {
         try {
-            return Files.readAllLines(Path.of("/proc/meminfo")).stream().filter(line -> line.startsWith("MemAvailable:"))
+            return Files.readAllLines(Path.of("/proc/meminfo")).stream().filter(line -> line.startsWith(label))
                     .mapToLong(line -> Long.parseLong(line.replaceAll("\\D", "")) << 10).findFirst().orElse(0);
         } catch (IOException notLinux) {
             return 0;

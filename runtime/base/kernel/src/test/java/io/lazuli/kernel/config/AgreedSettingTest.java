@@ -29,6 +29,12 @@ class AgreedSettingTest {
         assertNotEquals(one, values("t", "admin.token = first"));
     }
 
+    @Test
+    void automaticGroupsAreReportedAsOlderNodesReportTheirDefault() {
+        assertEquals(Map.of("lazuli.store.max-groups", "3"), values("s", "store.max-groups = auto"));
+        assertEquals(Map.of("lazuli.store.max-groups", "9"), values("s", "store.max-groups = 9"));
+    }
+
     private static Map<String, String> values(String salt, String settings) {
         return AgreedSetting.valuesOf(ConfigFactory.parseString(settings).atKey("lazuli"), true, salt);
     }

@@ -16,6 +16,8 @@ public record Check(String label) {
     public static final Check JDK = new Check("jdk");
     public static final Check FILES = new Check("files");
     public static final Check MEMORY = new Check("memory");
+    public static final Check SIZING = new Check("sizing");
+    public static final Check GROUPS = new Check("groups");
     public static final Check CONFIGURATION = new Check("configuration");
     public static final Check VERSIONS = new Check("versions");
     public static final Check CERTIFICATES = new Check("certificates");
@@ -27,7 +29,7 @@ public record Check(String label) {
     /** All checks in the order of the output. */
     static List<Check> inOrder(List<Check> ofServices) {
         List<Check> order = new ArrayList<>(List.of(NODES, START, COPIES, CLOCKS, DISK_SPEED, DISK_ROOM, PORTS, JDK, FILES,
-                MEMORY, CONFIGURATION, VERSIONS, CERTIFICATES));
+                MEMORY, SIZING, GROUPS, CONFIGURATION, VERSIONS, CERTIFICATES));
         order.addAll(ofServices);
         // The released output has the isolation right after the access, among the checks of services.
         order.add(order.contains(ACCESS) ? order.indexOf(ACCESS) + 1 : order.size(), ISOLATION);

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -38,14 +39,17 @@ final class AgreementRules {
             diagnosis.unchecked("", "there is no second node to compare with", Check.CONFIGURATION);
         }
         for (AgreedSetting setting : AgreedSetting.values()) {
-            Map<String, List<String>> values = nodesBy(nodes, node -> node.measures().settings().get(setting.key()));
+            Map<String, List<String>> values = nodesBy(nodes, node -> Optional
+                    .ofNullable(node.measures().settings().get(setting.key()))
+                    .filter(value -> node.member().stores() || !setting.isOfStorageNodes()).map(setting::shown).orElse(null));
             if (values.size() > 1) {
                 String differences = setting.isSecret()
                         ? values.values().stream().map(ids -> String.join(", ", ids))
                                 .collect(Collectors.joining("; another on ", "one value on ", ""))
                         : words(values);
                 diagnosis.add(WARNING, Check.CONFIGURATION, "", setting.key() + " differs: " + differences, setting.consequence(),
-                        "set the same value on all nodes, and restart those that change");
+                        "set the same value on all " + (setting.isOfStorageNodes() ? "storage nodes" : "nodes")
+                                + ", and restart those that change");
             }
         }
     }

@@ -3,6 +3,7 @@ package io.lazuli.cli.doctor;
 import static java.util.Objects.requireNonNullElse;
 
 import com.typesafe.config.ConfigFactory;
+import io.lazuli.api.Nullable;
 import io.lazuli.api.access.IsolationApi;
 import io.lazuli.api.certs.CertificateApi;
 import io.lazuli.api.certs.CertificateApi.NodeTlsReport;
@@ -19,6 +20,7 @@ import io.lazuli.cli.terminal.CliException;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.config.JvmFacts;
 import io.lazuli.kernel.config.Redactor;
+import io.lazuli.kernel.config.SizeFacts;
 import io.lazuli.kernel.files.DiskProbe;
 import io.lazuli.net.client.Trust;
 import java.util.ArrayList;
@@ -41,7 +43,7 @@ final class Examination {
 
     private record Told(
             String build, JvmFacts jvm, List<DiskProbe.Disk> disks, Map<String, List<Facts.FreeSpace>> room,
-            List<Facts.Peer> peers, Map<String, String> settings) {}
+            List<Facts.Peer> peers, Map<String, String> settings, @Nullable SizeFacts size) {}
 
     private record Time(long epochMillis) {}
 
@@ -193,8 +195,8 @@ final class Examination {
             chunks = Optional.empty();
         }
         return new Facts.Cloud(
-                status.mode().equals("production"), contacts.areAllOlder(), notServing, status.groups(), status.problems(),
-                chunks.map(told -> told.nodes().stream().map(Examination::chunks).toList()),
+                status.mode().equals("production"), contacts.areAllOlder(), status.ready(), notServing, status.groups(),
+                status.problems(), chunks.map(told -> told.nodes().stream().map(Examination::chunks).toList()),
                 status.nodes().stream().filter(node -> node.room() != null && node.room().limitProblem() != null)
                         .collect(Collectors.toMap(StatusApi.Node::id, node -> node.room().limitProblem(), (one, same) -> one)),
                 chunks.map(PartitionApi.Chunks::placement).or(() -> Optional.ofNullable(status.placement())));
@@ -215,7 +217,8 @@ final class Examination {
             Facts.ClockOffset clock = clock(id);
             Told told = contacts.ask(id, "facts", salt, 0, Told.class);
             Facts.Measures measures = new Facts.Measures(
-                    told.build(), Optional.of(told.jvm()), told.disks(), told.room(), told.peers(), told.settings());
+                    told.build(), Optional.of(told.jvm()), told.disks(), told.room(), told.peers(), told.settings(),
+                    Optional.ofNullable(told.size()));
             // It runs, even if its process is hidden from this one, as in a container.
             return new Facts.Node(patient.member(), level, "", measures, Optional.of(clock),
                     patient.site().map(site -> site.knownToRun().directory(true)));

@@ -4,12 +4,15 @@ import io.lazuli.api.certs.CertificateApi;
 import io.lazuli.api.monitor.StatusApi.Group;
 import io.lazuli.api.storage.PlacementApi.Placement;
 import io.lazuli.cli.diagnosis.ServiceCheck;
+import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.config.JvmFacts;
+import io.lazuli.kernel.config.SizeFacts;
 import io.lazuli.kernel.files.DiskProbe;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 
 /**
  * All that was found out, not judged yet. A text that gives a reason or a failure is empty where there is none.
@@ -40,7 +43,7 @@ record Facts(long nowMillis, Optional<Cloud> cloud, String silence, List<Node> n
      * @param placement empty before chunks are placed by slots
      */
     record Cloud(
-            boolean production, boolean older, String notServing, List<Group> groups, List<String> problems,
+            boolean production, boolean older, boolean ready, String notServing, List<Group> groups, List<String> problems,
             Optional<List<Chunks>> chunks, Map<String, String> limitProblems, Optional<Placement> placement) {}
 
     /** Of a node that did not answer, nothing else is known. */
@@ -65,19 +68,33 @@ record Facts(long nowMillis, Optional<Cloud> cloud, String silence, List<Node> n
     }
 
     /** A node as the status shows it. The state of one that no status lists is {@code down}. */
-    record Member(String id, String state, Set<String> roles, Map<String, String> endpoints, List<String> warnings) {}
+    record Member(String id, String state, Set<String> roles, Map<String, String> endpoints, List<String> warnings) {
+
+        private static final Pattern LOOPBACK = Pattern.compile("127(\\.[0-9]+){3}|\\[?[0:]+:1]?");
+
+        boolean stores() {
+            return roles.contains(MemberFacts.STORAGE);
+        }
+
+        /** Of its cluster port. All loopback addresses count as one. */
+        String host() {
+            String host = endpoints.getOrDefault("cluster", "").replaceFirst(":[0-9]+$", "");
+            return LOOPBACK.matcher(host).matches() ? "localhost" : host;
+        }
+    }
 
     /**
      * From the node itself, or in part from its directory.
      *
      * @param room earlier free bytes by the path of a disk, the oldest first
      * @param settings of {@link io.lazuli.kernel.config.AgreedSetting}
+     * @param size empty unless the node answers, and is of a version that reports it
      */
     record Measures(
             String build, Optional<JvmFacts> jvm, List<DiskProbe.Disk> disks, Map<String, List<FreeSpace>> room,
-            List<Peer> peers, Map<String, String> settings) {
+            List<Peer> peers, Map<String, String> settings, Optional<SizeFacts> size) {
 
-        static final Measures NONE = new Measures("", Optional.empty(), List.of(), Map.of(), List.of(), Map.of());
+        static final Measures NONE = new Measures("", Optional.empty(), List.of(), Map.of(), List.of(), Map.of(), Optional.empty());
     }
 
     record FreeSpace(long ageMillis, long freeBytes) {}

@@ -27,6 +27,8 @@ final class Judge {
         ClockRules.judge(facts, diagnosis);
         PortRules.judge(facts, diagnosis);
         AgreementRules.judge(facts, diagnosis);
+        SizingRules.judge(facts, diagnosis);
+        GroupRules.judge(facts, diagnosis);
         CertificateRules.judge(facts, diagnosis);
         facts.services().forEach(service -> judgeService(service, diagnosis));
         for (Facts.Node node : facts.nodes()) {

@@ -9,6 +9,7 @@ import io.lazuli.kernel.DevelopmentMode;
 import io.lazuli.kernel.config.AgreedSetting;
 import io.lazuli.kernel.config.JvmFacts;
 import io.lazuli.kernel.config.MovedAddresses;
+import io.lazuli.kernel.config.Sizing;
 import io.lazuli.kernel.config.StoreWaits;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.DiskProbe;
@@ -44,8 +45,6 @@ import java.util.regex.Pattern;
  */
 record NodeSite(String id, ConfFile conf, Optional<Path> data, List<Obstacle> obstacles, boolean running) {
 
-    /** As the launcher sets it. */
-    private static final long DEFAULT_HEAP_BYTES = 512L << 20;
     private static final Pattern HEAP = Pattern.compile("-Xmx(\\d{1,12})([kKmMgG]?)");
     private static final Pattern ID = Pattern.compile("[a-z0-9-]+");
     private static final Set<String> STORAGE_PORTS = Set.of("raft", "chunk");
@@ -167,14 +166,15 @@ record NodeSite(String id, ConfFile conf, Optional<Path> data, List<Obstacle> ob
                 data.map(place -> DiskProbe.await(DiskProbe.start(place, reserveBytes), place)).orElse(List.of()),
                 Map.of(), List.of(),
                 conf.config().filter(config -> conf.isComplete())
-                        .map(config -> AgreedSetting.valuesOf(config, roles(config).contains("edge"), salt)).orElse(Map.of()));
+                        .map(config -> AgreedSetting.valuesOf(config, roles(config).contains("edge"), salt)).orElse(Map.of()),
+                Optional.empty());
     }
 
     private long heapBytes() {
         return HEAP.matcher(conf.jvmOptions()).results().reduce((earlier, later) -> later).map(heap -> {
             String unit = heap.group(2).toLowerCase(Locale.ROOT);
             return Long.parseLong(heap.group(1)) << (unit.isEmpty() ? 0 : 10 * ("kmg".indexOf(unit) + 1));
-        }).orElse(DEFAULT_HEAP_BYTES);
+        }).orElse(Sizing.Heap.DEFAULT.maxBytes());
     }
 
     private static Set<String> roles(Config config) {

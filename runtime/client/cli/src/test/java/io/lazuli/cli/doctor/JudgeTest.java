@@ -12,6 +12,8 @@ import io.lazuli.cli.diagnosis.Check;
 import io.lazuli.cli.diagnosis.Diagnosis;
 import io.lazuli.cli.diagnosis.Finding;
 import io.lazuli.kernel.config.JvmFacts;
+import io.lazuli.kernel.config.SizeFacts;
+import io.lazuli.kernel.config.Sizing;
 import io.lazuli.kernel.config.StoreWaits;
 import io.lazuli.kernel.files.DiskProbe.Disk;
 import io.lazuli.kernel.files.MasterKeyFile;
@@ -38,6 +40,7 @@ class JudgeTest {
     private final Patient c = new Patient("c");
     private String notServing = "";
     private boolean older;
+    private boolean ready = true;
     private StatusApi.Group group = group("a", replica("a", 0), replica("b", 0), replica("c", 0));
     private List<String> problems = List.of();
     private Map<String, String> limitProblems = Map.of();
@@ -47,6 +50,9 @@ class JudgeTest {
 
     private static final class Patient {
         final String id;
+        String host;
+        Set<String> duties = Set.of("storage");
+        Optional<SizeFacts> size = Optional.empty();
         String state = "up";
         String silence = "";
         int formatLevel = 7;
@@ -61,13 +67,14 @@ class JudgeTest {
 
         Patient(String id) {
             this.id = id;
+            this.host = id;
         }
 
         Facts.Node node() {
             Facts.Member member = new Facts.Member(
-                    id, state, Set.of("storage"), Map.of("cluster", id + ":1", "raft", id + ":2", "chunk", id + ":3"), warnings);
+                    id, state, duties, Map.of("cluster", host + ":1", "raft", id + ":2", "chunk", id + ":3"), warnings);
             Facts.Measures measures =
-                    new Facts.Measures(build, Optional.of(jvm), List.of(disk), Map.of("/data", room), peers, settings);
+                    new Facts.Measures(build, Optional.of(jvm), List.of(disk), Map.of("/data", room), peers, settings, size);
             return silence.isEmpty() ? new Facts.Node(member, formatLevel, "", measures, Optional.of(clock), Optional.empty())
                     : new Facts.Node(member, formatLevel, silence, Facts.Measures.NONE, Optional.empty(), Optional.empty());
         }
@@ -325,6 +332,88 @@ class JudgeTest {
         assertOnly("note memory b", "only watched: the node may not write");
     }
 
+    @Test
+    void aLargeMachineGetsItsSettingsInANoteThatEqualNodesShare() {
+        c.size = size("third", false, 63);
+        List<String> lines =
+                assertOnly("note sizing c", "c has 63.0 GiB and 32 cores").remedy().lines().map(String::strip).toList();
+        assertTrue(lines.contains("-Xmx8192m -Xms4096m -Xmn2048m -XX:+UseG1GC"), lines::toString);
+        assertTrue(lines.contains("lazuli.store.block-cache = 8192 MiB"), lines::toString);
+        a.size = size("first", false, 8);
+        b.size = size("second", false, 63);
+        assertOnly("note sizing ", "b, c each have 63.0 GiB");
+        assertEquals(0, judge().exitCode());
+    }
+
+    @Test
+    void nodesShareTheirMachineUnlessEachHasAContainerWithALimit() {
+        b.size = c.size = size("one", false, 64);
+        assertOnly("note sizing ", "32.0 GiB and 16 cores of a machine with 2 nodes");
+        b.size = c.size = size("one", true, 32);
+        assertOnly("note sizing ", "32.0 GiB and 32 cores,");
+        moveToLoopback();
+        assertEquals(List.of(), judge().findings());
+    }
+
+    @Test
+    void moreGroupsAreAdvisedWithTheirPriceUntilTheSettingSuffices() {
+        allowGroups("1", a, b, c);
+        assertTrue(assertOnly("note groups ", "1 Raft group for 3 storage nodes").remedy().startsWith("upgrade all nodes"));
+        a.size = b.size = c.size = size("one", false, 8);
+        String remedy = assertOnly("note groups ", "for 3 storage nodes").remedy();
+        assertTrue(remedy.startsWith("set lazuli.store.max-groups = 3 ") && remedy.contains("never removed"), remedy);
+        assertEquals(0, judge().exitCode());
+        allowGroups("3", a, b, c);
+        assertEquals(List.of(), judge().findings());
+    }
+
+    @Test
+    void noGroupsAreAdvisedForOneMachineOrACloudThatIsNotReady() {
+        allowGroups("1", a, b, c);
+        ready = false;
+        assertEquals(List.of(), judge().findings());
+        ready = true;
+        moveToLoopback();
+        assertEquals(List.of(), judge().findings());
+    }
+
+    @Test
+    void onlyStorageNodesThatAreUpAndStayNeedAGroup() {
+        allowGroups("1", a, b, c);
+        PlacementApi.Member leaving = new PlacementApi.Member("c", "c:2", "c", "leaving", 0, true, true, 0, 0, List.of());
+        placement = Optional.of(new Placement(2, 3, false, GIB, GIB, null, List.of(leaving), List.of(), List.of()));
+        assertOnly("note groups ", "for 2 storage nodes");
+        placement = Optional.empty();
+        c.duties = Set.of("compute");
+        assertOnly("note groups ", "for 2 storage nodes");
+        b.state = "down";
+        assertTrue(judge().findings().stream().noneMatch(finding -> finding.check().equals(Check.GROUPS)));
+    }
+
+    @Test
+    void onlyStorageNodesMustAgreeOnTheGroups() {
+        allowGroups("3", a, b);
+        allowGroups("9", c);
+        assertOnly("warning configuration ", "max-groups differs: auto or 3 on a, b; 9 on c");
+        c.duties = Set.of("compute", "edge");
+        assertEquals(List.of(), judge().findings());
+    }
+
+    private void moveToLoopback() {
+        a.host = "localhost";
+        b.host = "127.0.0.2";
+        c.host = "[::1]";
+    }
+
+    private static void allowGroups(String value, Patient... patients) {
+        Stream.of(patients).forEach(patient -> patient.settings = Map.of("lazuli.store.max-groups", value));
+    }
+
+    private static Optional<SizeFacts> size(String machine, boolean limited, int memoryGib) {
+        return Optional.of(new SizeFacts(
+                machine, limited, memoryGib * GIB, 32, Sizing.Heap.DEFAULT, Map.of("lazuli.store.block-cache", 48L << 20)));
+    }
+
     private Finding assertOnly(String kind, String words) {
         List<Finding> findings = judge().findings();
         assertEquals(List.of(kind), findings.stream()
@@ -337,7 +426,7 @@ class JudgeTest {
 
     private Diagnosis judge() {
         Facts.Cloud cloud = new Facts.Cloud(
-                true, older, notServing, List.of(group), problems, Optional.of(List.of(chunks)), limitProblems, placement);
+                true, older, ready, notServing, List.of(group), problems, Optional.of(List.of(chunks)), limitProblems, placement);
         return Judge.judge(new Facts(NOW, Optional.of(cloud), "", List.of(a.node(), b.node(), c.node()), certificates));
     }
 

@@ -4,10 +4,11 @@ import com.sun.management.OperatingSystemMXBean;
 import io.lazuli.host.NodeCapacity;
 import io.lazuli.host.ResourceSettings;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Path;
 import java.util.Map;
 
 /** The memory and CPU of a machine, or less where a container or a service manager limits the node. */
-record MachineSize(long memoryBytes, int cpuMillicores) {
+public record MachineSize(long memoryBytes, int cpuMillicores) {
 
     /** Of the node's JVM: classes, compiled code and threads. */
     private static final long JVM_OVERHEAD_BYTES = 128L << 20;
@@ -15,11 +16,20 @@ record MachineSize(long memoryBytes, int cpuMillicores) {
     private static final int STORAGE_MILLICORES = 250;
     private static final int CORE = 1_000;
 
+    /** Of the node that runs in this process. Blocks. */
+    public static MachineSize ofNode(Path dataDirectory) {
+        return of(Kernel.THIS, Cgroups.findOwn(Kernel.THIS, Cgroups.prefix(dataDirectory.toAbsolutePath().normalize())));
+    }
+
     /** The JDK rounds a limit of CPU up to whole cores, and some versions miss the limits of groups above the own. */
     static MachineSize of(Kernel kernel, Map<Controller, OwnCgroup> own) {
         long memoryBytes = ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system
                 ? system.getTotalMemorySize() : 0;
         return new MachineSize(memoryBytes, Runtime.getRuntime().availableProcessors() * CORE).within(kernel, own);
+    }
+
+    public int cores() {
+        return Math.ceilDiv(cpuMillicores, CORE);
     }
 
     MachineSize within(Kernel kernel, Map<Controller, OwnCgroup> own) {

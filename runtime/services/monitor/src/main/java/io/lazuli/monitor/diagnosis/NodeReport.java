@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -98,10 +99,12 @@ public final class NodeReport {
         CompletableFuture<List<DiskProbe.Disk>> disks = probeDisks();
         List<PeerProbe.Result> peers = PeerProbe.connect(peerAddresses.get());
         boolean edge = config.getStringList("lazuli.node.roles").contains(MemberFacts.EDGE);
-        return Map.of(
+        Map<String, Object> facts = new HashMap<>(Map.of(
                 "build", build(), "jvm", jvm, "disks", DiskProbe.await(disks, data), "room",
                 freeSpace.samples(machineClock.nanos()),
-                "peers", peers, "settings", AgreedSetting.valuesOf(config, edge, salt));
+                "peers", peers, "settings", AgreedSetting.valuesOf(config, edge, salt)));
+        SizeProbe.read(config, data).ifPresent(size -> facts.put("size", size));
+        return facts;
     }
 
     /** Questions that come together share one probe. */

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.config.AgreedSetting;
+import io.lazuli.kernel.config.SizeFacts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -44,6 +45,14 @@ class NodeReportTest {
             assertEquals(AgreedSetting.values().length, facts.path("settings").size(), facts.toString());
             assertFalse(facts.toString().contains(TOKEN));
         }
+    }
+
+    @Test
+    void factsHaveTheSizeOfTheMachineAndWhatTheNodeUsesOfIt() throws IOException {
+        SizeFacts size = new ObjectMapper().treeToValue(ask(report(), "facts", "salt", 0).path("size"), SizeFacts.class);
+        assertTrue(size.memoryBytes() > 0 && size.cores() > 0, size::toString);
+        assertTrue(size.heap().maxBytes() >= Runtime.getRuntime().maxMemory(), size::toString);
+        assertEquals(48L << 20, size.settings().get("lazuli.store.block-cache"));
     }
 
     @Test
