@@ -156,7 +156,8 @@ public final class TestCloud implements Cloud {
         nodes.forEach(TestNode::start);
         Await.until("all nodes know each other as members", () -> nodes.stream().allMatch(TestNode::runs) && areAllMembers());
         up();
-        int maxGroups = StoreSettings.of(system(nodeIds().getFirst()).settings().config()).maxGroups();
+        int maxGroups = StoreSettings.of(system(nodeIds().getFirst()).settings().config()).maxGroups()
+                .orElse(StoreSettings.MAX_GROUPS);
         awaitStatus("the cloud is whole", status -> Cloud.isWhole(status, nodes.size(), nodes.size())
                 && status.path("groups").size() >= StoreStatus.wantedGroups(maxGroups, nodes.size()));
     }

@@ -7,7 +7,6 @@ import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.config.MovedAddresses;
 import io.lazuli.service.Hooks;
 import io.lazuli.service.ServiceContext;
-import io.lazuli.storage.store.StoreSettings;
 import io.lazuli.storage.store.StoreStatus;
 import io.lazuli.storage.store.wiring.Stores;
 import java.time.Duration;
@@ -41,7 +40,6 @@ public final class ClusterView implements CloudView {
     private final ActorSystem<?> system;
     private final ActorRef<Roster.Command> roster;
     private final Stores stores;
-    private final int maxGroups;
     private final MovedAddresses moved;
     private final String whyNoMember;
     private final Supplier<Optional<String>> storeWait;
@@ -56,7 +54,6 @@ public final class ClusterView implements CloudView {
         this.system = context.system();
         this.roster = roster;
         this.stores = context.stores();
-        this.maxGroups = StoreSettings.of(context.config()).maxGroups();
         this.moved = moved;
         this.whyNoMember = whyNoMember;
         this.storeWait = storeWait;
@@ -137,14 +134,15 @@ public final class ClusterView implements CloudView {
     }
 
     private List<String> storageReasons(StoreStatus status) {
-        long storageNodes = upStorageNodes();
-        if (storageNodes == 0) {
+        if (upStorageNodes(Set.of()) == 0) {
             return List.of("no node with the role 'storage' is up");
         }
         List<String> reasons = new ArrayList<>();
-        int groups = StoreStatus.wantedGroups(maxGroups, (int) storageNodes);
+        int groups = StoreStatus.wantedGroups(status.maxGroups(), upStorageNodes(status.leaving()));
         if (status.groups().size() < groups) {
             reasons.add("the store has started " + status.groups().size() + " of " + groups + " groups");
+        } else if (status.groups().stream().noneMatch(group -> group.group() == 0)) {
+            reasons.add("the store has not started group 0");
         }
         status.groups().stream().filter(group -> group.leader().isEmpty())
                 .forEach(group -> reasons.add("group " + group.group()
@@ -157,9 +155,7 @@ public final class ClusterView implements CloudView {
 
     /** Of groups that serve, but with fewer copies than there are nodes for. */
     private List<String> missingCopies(List<NodeStatus> nodes, StoreStatus status) {
-        int storageNodes = (int) upMembers().stream()
-                .filter(facts -> facts.nodeRoles().contains(MemberFacts.STORAGE)
-                        && facts.raftAddress().filter(status.leaving()::contains).isEmpty()).count();
+        int storageNodes = upStorageNodes(status.leaving());
         CopyReport report = report(nodes, status);
         return groups(status).stream()
                 .filter(group -> group.leader().isPresent() && group.replicas().stream().filter(ReplicaStatus::alive).count()
@@ -168,8 +164,10 @@ public final class ClusterView implements CloudView {
                 .toList();
     }
 
-    private long upStorageNodes() {
-        return upMembers().stream().filter(facts -> facts.nodeRoles().contains(MemberFacts.STORAGE)).count();
+    private int upStorageNodes(Set<String> exceptRaftAddresses) {
+        return (int) upMembers().stream()
+                .filter(facts -> facts.nodeRoles().contains(MemberFacts.STORAGE)
+                        && facts.raftAddress().filter(exceptRaftAddresses::contains).isEmpty()).count();
     }
 
     private List<MemberFacts> upMembers() {

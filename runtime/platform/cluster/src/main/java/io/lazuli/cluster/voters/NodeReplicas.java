@@ -21,7 +21,7 @@ public final class NodeReplicas implements Service {
     public Descriptor describe() {
         return Descriptor.named("replicas").onlyOn(MemberFacts.STORAGE)
                 .listeningOn(PortTable.RAFT, PortTable.CHUNK)
-                .storing(Stream.of("groups", "formats", "retirements", "digests", "holds", "slots")
+                .storing(Stream.of("groups", "group-limit", "formats", "retirements", "digests", "holds", "slots")
                         .map(name -> RowKind.notBackedUp(PartitionKind.MAP, name, Lifetime.CLOUD, OWN_STATE))
                         .toArray(RowKind[]::new));
     }

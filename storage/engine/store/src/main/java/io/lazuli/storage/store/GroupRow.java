@@ -13,7 +13,7 @@ import java.util.List;
  * opens, so that they all start alike whatever crashes in between. Key: the group's number, 4 bytes. Value: version(1)=1
  * state(1) peerCount(1) (length(2) utf8)*, big-endian.
  *
- * @param open true once every initial peer has opened its replica
+ * @param open true once every initial peer has opened its replica, or the group has elected a leader
  */
 public record GroupRow(int group, boolean open, List<RaftPeer> initialPeers) {
 

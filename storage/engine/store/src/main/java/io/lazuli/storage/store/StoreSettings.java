@@ -2,11 +2,12 @@ package io.lazuli.storage.store;
 
 import com.typesafe.config.Config;
 import io.lazuli.kernel.SettingsReader;
+import java.util.OptionalInt;
 
 /**
  * What can be configured of the store ({@code lazuli.store} in {@code reference.conf}, where each key is explained).
  *
- * @param maxGroups Raft groups of the cloud, 1 to 64; one per storage node up to this number
+ * @param maxGroups Raft groups of the cloud, 1 to 64; one per storage node up to this number. Empty for {@code auto}
  * @param requestTimeoutMillis how long a call goes on trying before it fails as unavailable
  * @param attemptTimeoutMillis how long one try waits for a leader's answer
  * @param maxEntryBytes what one Raft entry gathers at most (a larger single batch travels alone)
@@ -16,21 +17,25 @@ import io.lazuli.kernel.SettingsReader;
  * @param reserveBytes of the disk that are left free by whatever grows; 0 never refuses anything
  */
 public record StoreSettings(
-        int maxGroups, long requestTimeoutMillis, long attemptTimeoutMillis, int maxEntryBytes, long maxPendingBytes,
+        OptionalInt maxGroups, long requestTimeoutMillis, long attemptTimeoutMillis, int maxEntryBytes, long maxPendingBytes,
         long blockCacheBytes, long writeBufferBytes, int backgroundThreads, int readThreads, int maxPendingReads,
         long announceIntervalMillis, long keepIntervalMillis, long repairAfterMillis, long reserveBytes,
         long scrubIntervalMillis,
         long scrubBytesPerSecond,
         long digestIntervalMillis) {
 
-    private static final int MAX_GROUPS = 64;
+    /** No cloud has more Raft groups. */
+    public static final int MAX_GROUPS = 64;
+    /** What {@code auto} means in a cloud that has not stored a default of its own at its founding. */
+    public static final int LEGACY_MAX_GROUPS = 3;
+
     private static final long MAX_INTERVAL_MILLIS = 365L * 24 * 3_600_000;
 
     /** @throws io.lazuli.kernel.SettingsException if a value is missing or wrong */
     public static StoreSettings of(Config config) {
         SettingsReader reader = new SettingsReader(config).under("lazuli.store");
         return new StoreSettings(
-                reader.intIn("max-groups", 1, MAX_GROUPS),
+                maxGroups(reader),
                 reader.millisIn("request-timeout", 100, 120_000),
                 reader.millisIn("attempt-timeout", 50, 60_000),
                 (int) reader.bytesIn("max-entry-bytes", 4 << 10, 16 << 20),
@@ -47,5 +52,16 @@ public record StoreSettings(
                 reader.millisIn("scrub.interval", 100, MAX_INTERVAL_MILLIS),
                 reader.bytesIn("scrub.rate", 1L << 20, 16L << 30),
                 reader.millisIn("digest-interval", 100, MAX_INTERVAL_MILLIS));
+    }
+
+    private static OptionalInt maxGroups(SettingsReader reader) {
+        String value = reader.string("max-groups").strip();
+        if (value.equalsIgnoreCase("auto")) {
+            return OptionalInt.empty();
+        }
+        if (Character.isLetter(value.charAt(0))) {
+            throw reader.wrong("max-groups", "must be auto or a whole number from 1 to " + MAX_GROUPS + ", not '" + value + "'");
+        }
+        return OptionalInt.of(reader.intIn("max-groups", 1, MAX_GROUPS));
     }
 }

@@ -9,8 +9,9 @@ import java.util.Set;
  * The groups of the cloud as their leaders describe them; a group whose leader does not answer has none.
  *
  * @param leaving Raft addresses of nodes that are to hold no replicas
+ * @param maxGroups the limit by which the leader of group 0 creates groups; 0 if it is silent or does not tell
  */
-public record StoreStatus(List<GroupStatus> groups, Set<String> leaving) {
+public record StoreStatus(List<GroupStatus> groups, Set<String> leaving, int maxGroups) {
 
     private static final int REPLICAS = 3;
     private static final int FIRST_GROUP_REPLICAS = 5;
@@ -32,10 +33,11 @@ public record StoreStatus(List<GroupStatus> groups, Set<String> leaving) {
     /**
      * How many groups the cloud should have: one per storage node up to a maximum, and in any case so many that no node is without a replica.
      *
-     * @param maxGroups {@code lazuli.store.max-groups}
+     * @param storageNodes without those that are to hold nothing
      */
     public static int wantedGroups(int maxGroups, int storageNodes) {
-        return Math.min(storageNodes, Math.max(maxGroups, (storageNodes + REPLICAS - 1) / REPLICAS));
+        int fewest = Math.min(Math.ceilDiv(storageNodes, REPLICAS), StoreSettings.MAX_GROUPS);
+        return Math.min(storageNodes, Math.max(maxGroups, fewest));
     }
 
     /** @param term and appliedIndex are 0, and the replicas unknown, where there is no leader */

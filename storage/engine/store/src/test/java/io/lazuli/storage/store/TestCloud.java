@@ -58,7 +58,7 @@ public final class TestCloud implements AutoCloseable {
     /** Of its own, because another cloud may get the cluster port of a node that has stopped. */
     private final String name = "test-" + CLOUDS.incrementAndGet();
     private final Path root;
-    private final StoreSettings settings;
+    private StoreSettings settings;
     private final Config raftConfig;
     private final List<Node> nodes = new ArrayList<>();
     private final Map<NodeId, Address> stopped = new HashMap<>();
@@ -110,6 +110,11 @@ public final class TestCloud implements AutoCloseable {
     /** What nodes that start from now on say that they understand. */
     public void announce(FormatRange range) {
         announced = range;
+    }
+
+    /** Replaces the settings of the store for nodes that start from now on. */
+    public void configure(String overrides) {
+        settings = TestSettings.of(PATIENT + overrides);
     }
 
     public Node startStorage(int number) throws IOException {

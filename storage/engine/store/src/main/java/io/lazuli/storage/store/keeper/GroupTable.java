@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 
 /**
  * The store's groups besides group 0, as its rows ({@link GroupRow}) tell them. Known only while this node leads group 0,
- * where it is the one who writes them. A complete group is made known to this node's board, from where it spreads. For
- * the keeper's thread.
+ * where it is the one who writes them. The groups that it reads are made known to this node's board, from where they
+ * spread. A new group is announced by its first leader, so nobody uses it or misses its leader before. For the keeper's thread.
  *
  * <pre>
  * none --claim, read--> known --write failed, leadership lost--> none
@@ -23,17 +23,23 @@ import java.util.stream.Collectors;
  */
 final class GroupTable {
 
-    /** As read and written under one claim while this node led group 0 in one term. */
-    record Known(long term, long epoch, Map<Integer, GroupRow> groups) {}
+    /**
+     * As read and written under one claim while this node led group 0 in one term.
+     *
+     * @param defaultMaxGroups see {@link GroupLimitRow}
+     */
+    record Known(long term, long epoch, Map<Integer, GroupRow> groups, int defaultMaxGroups) {}
 
     private final RowStore store;
     private final LiveLeaderBoard board;
+    private final boolean isFounder;
     private Optional<Known> known = Optional.empty();
     private boolean reading;
 
-    GroupTable(RowStore store, LiveLeaderBoard board) {
+    GroupTable(RowStore store, LiveLeaderBoard board, boolean isFounder) {
         this.store = store;
         this.board = board;
+        this.isFounder = isFounder;
     }
 
     Optional<Known> known() {
@@ -61,15 +67,17 @@ final class GroupTable {
     private CompletionStage<Known> read(long term) {
         return store.claim(GroupRow.PARTITION).thenCompose(claim -> store
                 .scan(GroupRow.PARTITION, RowRange.ascending(new byte[0], null, GroupRow.MAX_ROWS), claim.at())
-                .thenApply(page -> new Known(term, claim.epoch(), page.rows().stream()
+                .thenApply(page -> page.rows().stream()
                         .map(GroupRow::decode)
-                        .collect(Collectors.toMap(GroupRow::group, row -> row, (a, b) -> b, TreeMap::new)))));
+                        .collect(Collectors.toMap(GroupRow::group, row -> row, (a, b) -> b, TreeMap::new)))
+                .thenCombine(GroupLimitRow.readOrCreate(store, isFounder),
+                        (groups, limit) -> new Known(term, claim.epoch(), groups, limit)));
     }
 
     void learn(Known read) {
         reading = false;
         known = Optional.of(read);
-        read.groups().values().forEach(this::announce);
+        read.groups().values().stream().filter(GroupRow::open).map(GroupRow::group).forEach(board::learnGroup);
     }
 
     void readingFailed() {
@@ -97,12 +105,5 @@ final class GroupTable {
 
     void written(GroupRow row) {
         known.ifPresent(table -> table.groups().put(row.group(), row));
-        announce(row);
-    }
-
-    private void announce(GroupRow row) {
-        if (row.open()) {
-            board.learnGroup(row.group());
-        }
     }
 }

@@ -9,6 +9,7 @@ import io.lazuli.storage.store.raft.RaftGroup.RaftPeer;
 import io.lazuli.storage.store.raft.RaftGroup.RaftStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -27,8 +28,6 @@ public final class KeeperPlan {
 
     /** A voter that lags by more is no target for a leadership. */
     public static final long MAX_TARGET_LAG_ENTRIES = 64;
-    /** Leadership moves only if it makes the difference between two nodes smaller. */
-    private static final int MIN_LEADERSHIP_DIFFERENCE = 2;
 
     /** A storage member of the cluster that is up, reachable and has been heard of. */
     record StorageMember(NodeId node, RaftPeer peer, String faultDomain) {}
@@ -40,9 +39,10 @@ public final class KeeperPlan {
      * @param storageNodes how many there are; one that is away counts until it is replaced, one that is to leave does not
      * @param full nodes whose disk is
      * @param changing groups whose voters are being changed
+     * @param leaders by group
      */
     record Cloud(Map<Integer, LeaderBoard.Replicas> replicas, int storageNodes, Set<NodeId> full, Set<Integer> changing,
-            CloudPlan plan) {}
+            CloudPlan plan, Map<Integer, NodeId> leaders) {}
 
     /**
      * @param members by node id
@@ -65,6 +65,10 @@ public final class KeeperPlan {
 
         private Optional<StorageMember> memberAt(RaftPeer peer) {
             return members.stream().filter(member -> member.peer().address().equals(peer.address())).findFirst();
+        }
+
+        private Set<NodeId> nodesAt(List<RaftPeer> peers) {
+            return peers.stream().flatMap(peer -> memberAt(peer).stream()).map(StorageMember::node).collect(Collectors.toSet());
         }
 
         private Set<NodeId> leaving() {
@@ -98,6 +102,14 @@ public final class KeeperPlan {
         @Override
         public int group() {
             return row.group();
+        }
+    }
+
+    /** Write down that a group is open because it has a leader, which replaces an initial peer that has not opened. */
+    record MarkOpen(GroupRow opened) implements Step {
+        @Override
+        public int group() {
+            return opened.group();
         }
     }
 
@@ -142,13 +154,16 @@ public final class KeeperPlan {
                 .map(member -> new MoveLeadership(status.group(), member.peer()));
     }
 
-    /** A leadership that some other node should have, if leaderships are uneven. */
+    /** A leadership that some other node should have, if leaderships are uneven. Group 0 is the last choice. */
     static Optional<Step> leadershipStep(View view) {
-        int own = view.led().size();
+        Map<NodeId, Integer> candidates = new HashMap<>();
+        candidates(view).forEach(member -> candidates.put(member.node(), view.leaderships().getOrDefault(member.node(), 0)));
+        Set<NodeId> targets = new LeadershipSpread(candidates, view.cloud().leaders(), voters(view))
+                .targets(view.led().stream().map(RaftStatus::group).toList());
         return view.led().stream()
                 .sorted(Comparator.comparingInt(RaftStatus::group).reversed())
                 .flatMap(status -> successors(view, status)
-                        .filter(member -> own - view.leaderships().getOrDefault(member.node(), 0) >= MIN_LEADERSHIP_DIFFERENCE)
+                        .filter(member -> targets.contains(member.node()))
                         .min(Comparator.comparingInt(member -> view.leaderships().getOrDefault(member.node(), 0)))
                         .<Step>map(member -> new MoveLeadership(status.group(), member.peer()))
                         .stream())
@@ -156,10 +171,14 @@ public final class KeeperPlan {
     }
 
     private static Stream<StorageMember> successors(View view, RaftStatus status) {
+        return candidates(view).filter(member -> caughtUp(status, member.peer()));
+    }
+
+    /** The other nodes that may lead. */
+    private static Stream<StorageMember> candidates(View view) {
         return view.members().stream()
                 .filter(member -> !member.peer().equals(view.self()))
-                .filter(member -> !view.banned().contains(member.node()))
-                .filter(member -> caughtUp(status, member.peer()));
+                .filter(member -> !view.banned().contains(member.node()));
     }
 
     private static boolean caughtUp(RaftStatus status, RaftPeer peer) {
@@ -245,8 +264,7 @@ public final class KeeperPlan {
     }
 
     private static boolean othersHaveAll(View view, RaftStatus status, RaftPeer removed) {
-        Set<NodeId> present = status.peers().stream().flatMap(voter -> view.memberAt(voter).stream())
-                .map(StorageMember::node).collect(Collectors.toSet());
+        Set<NodeId> present = view.nodesAt(status.peers());
         return status.peers().stream().filter(voter -> !voter.equals(removed)).allMatch(voter -> {
             Optional<NodeId> node = view.memberAt(voter).map(StorageMember::node);
             Set<NodeId> has = node.map(known -> view.whole().getOrDefault(known, Map.of()).get(status.group())).orElse(null);
@@ -293,10 +311,7 @@ public final class KeeperPlan {
     private static Map<Integer, Set<NodeId>> voters(View view) {
         Map<Integer, Set<NodeId>> voters = new TreeMap<>();
         view.cloud().replicas().forEach((group, replicas) -> voters.put(group, Set.copyOf(replicas.nodes())));
-        view.led().forEach(status -> voters.put(status.group(), status.peers().stream()
-                .flatMap(voter -> view.memberAt(voter).stream())
-                .map(StorageMember::node)
-                .collect(Collectors.toSet())));
+        view.led().forEach(status -> voters.put(status.group(), view.nodesAt(status.peers())));
         return voters;
     }
 
@@ -324,9 +339,18 @@ public final class KeeperPlan {
 
     private static List<Step> groupSteps(View view, Map<Integer, GroupRow> groups) {
         List<Step> steps = new ArrayList<>();
-        groups.values().stream().filter(row -> !row.open()).map(OpenGroup::new).forEach(steps::add);
         Map<Integer, Set<NodeId>> spread = voters(view);
-        for (int group = groups.size() + 1; group < StoreStatus.wantedGroups(view.maxGroups(), view.members().size()); group++) {
+        for (GroupRow row : groups.values()) {
+            if (!row.open()) {
+                steps.add(view.cloud().leaders().containsKey(row.group()) ? new MarkOpen(row.opened()) : new OpenGroup(row));
+            }
+            spread.computeIfAbsent(row.group(), unheard -> view.nodesAt(row.initialPeers()));
+        }
+        int wanted = StoreStatus.wantedGroups(view.maxGroups(), view.members().size() - view.leaving().size());
+        for (int group = 1; group < wanted; group++) {
+            if (groups.containsKey(group)) {
+                continue;
+            }
             List<RaftPeer> peers = new ArrayList<>();
             Set<NodeId> voters = new HashSet<>();
             spread.put(group, voters);

@@ -18,6 +18,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /** The {@link LeaderBoard} that {@link LeaderBoardActor} fills: an immutable picture, exchanged whole with each change. */
@@ -139,6 +140,11 @@ public final class LiveLeaderBoard implements LeaderBoard {
                     old.leaders(), old.replicas(), old.keepers(), old.whole(), old.banned(), old.full(), old.kept(), old.groups(),
                     old.changing(), plan);
         }
+    }
+
+    /** The leaders by group, as last heard. */
+    Map<Integer, NodeId> leaders() {
+        return picture.leaders().values().stream().map(Entry::leader).collect(Collectors.toMap(Leader::group, Leader::node));
     }
 
     /** How many groups each node leads; nodes that lead none are absent. */

@@ -15,15 +15,17 @@ import java.util.stream.Stream;
  * <ol>
  * <li>no replica is on a node that is to leave,
  * <li>the replicas of a group are in different fault domains,
- * <li>each node has the same number of replicas.
+ * <li>each node has the same number of replicas,
+ * <li>where there is a group for each node, each votes in another one than group 0, which only one of its five voters can lead.
  * </ol>
  * A move makes the first of these that it changes better. So no move undoes another, and moving ends.
  */
 final class ReplicaSpread {
 
     private static final Comparator<Change> BETTER =
-            Comparator.comparingInt(Change::onLeaving).thenComparingInt(Change::crowding).thenComparingInt(Change::load);
-    private static final Change NONE = new Change(0, 0, 0);
+            Comparator.comparingInt(Change::onLeaving).thenComparingInt(Change::crowding).thenComparingInt(Change::load)
+                    .thenComparingInt(Change::spare);
+    private static final Change NONE = new Change(0, 0, 0, 0);
 
     private final SortedMap<NodeId, String> domains;
     private final Map<Integer, Set<NodeId>> voters;
@@ -33,11 +35,15 @@ final class ReplicaSpread {
     /** A replica of the group that {@code to} should have instead of {@code from}. */
     record Move(int group, NodeId from, NodeId to) {}
 
-    /** By how much something gets worse. */
-    private record Change(int onLeaving, int crowding, int load) {
+    /**
+     * By how much something gets worse.
+     *
+     * @param spare counts the replicas that their nodes do not need to lead something
+     */
+    private record Change(int onLeaving, int crowding, int load, int spare) {
 
         private Change minus(Change other) {
-            return new Change(onLeaving - other.onLeaving, crowding - other.crowding, load - other.load);
+            return new Change(onLeaving - other.onLeaving, crowding - other.crowding, load - other.load, spare - other.spare);
         }
     }
 
@@ -92,14 +98,17 @@ final class ReplicaSpread {
     private Change change(Move move) {
         boolean sameDomain = domain(move.from()).equals(domain(move.to()));
         Change change = weight(move.group(), move.to(), 0).minus(weight(move.group(), move.from(), 1));
-        return sameDomain ? new Change(change.onLeaving(), 0, change.load()) : change;
+        return sameDomain ? new Change(change.onLeaving(), 0, change.load(), change.spare()) : change;
     }
 
     /** @param own 1 if the node has the replica that is weighed, 0 if it would get it */
     private Change weight(int group, NodeId node, int own) {
         String domain = domain(node);
         int inDomain = (int) voters.getOrDefault(group, Set.of()).stream().filter(voter -> domain(voter).equals(domain)).count();
-        return new Change(leaving.contains(node) ? 1 : 0, inDomain - own, loads.getOrDefault(node, 0) - own);
+        int load = loads.getOrDefault(node, 0) - own;
+        boolean isNeeded = group != 0 && voters.size() >= domains.size() - leaving.size()
+                && load == (voters.getOrDefault(0, Set.of()).contains(node) ? 1 : 0);
+        return new Change(leaving.contains(node) ? 1 : 0, inDomain - own, load, isNeeded ? 0 : 1);
     }
 
     private String domain(NodeId node) {

@@ -44,6 +44,8 @@ public final class StoreKeeper extends AbstractBehavior<StoreKeeper.Command> {
 
     private static final Logger LOG = LoggerFactory.getLogger(StoreKeeper.class);
     private static final Duration RETRY_AFTER = Duration.ofSeconds(1);
+    /** A recovered node leads all groups. Each new replica may take a snapshot's bandwidth, and a thread of its target. */
+    private static final int MAX_CONCURRENT_ADDITIONS = 4;
 
     public sealed interface Command {}
 
@@ -85,7 +87,8 @@ public final class StoreKeeper extends AbstractBehavior<StoreKeeper.Command> {
      */
     public record Opened(String problem, int incarnation) implements Reply {}
 
-    public record Description(List<GroupDescription> led) implements Reply {}
+    /** @param maxGroups the limit by which the node creates groups while it leads group 0; 0 from an older version */
+    public record Description(List<GroupDescription> led, int maxGroups) implements Reply {}
 
     /** @param changing whether its voters are being changed */
     public record GroupDescription(int group, long term, long appliedIndex, List<PeerDescription> peers, boolean changing)
@@ -130,7 +133,7 @@ public final class StoreKeeper extends AbstractBehavior<StoreKeeper.Command> {
         this.surroundings = new Surroundings(node, board, settings, clock, Cluster.get(context.getSystem()));
         this.peerClient = new StorePeerClient(board, context.getSystem());
         this.replicas = new OwnReplicas(node, board, context.getSystem().dispatchers().lookup(DispatcherSelector.blocking()));
-        this.table = new GroupTable(store, board);
+        this.table = new GroupTable(store, board, node.isFounder());
         this.planner = new CloudPlanner(board, new Retirements(store), store.formatLevel());
         this.leadershipPace = new LeadershipPace(clock.nanos());
         // A keeper before this one may have failed amid a change.
@@ -160,7 +163,8 @@ public final class StoreKeeper extends AbstractBehavior<StoreKeeper.Command> {
     }
 
     private Behavior<Command> onDescribe(Describe request) {
-        request.replyTo().tell(new Description(replicas.led().stream().map(this::describe).toList()));
+        request.replyTo().tell(new Description(
+                replicas.led().stream().map(this::describe).toList(), surroundings.maxGroups(table.known())));
         return this;
     }
 
@@ -211,7 +215,8 @@ public final class StoreKeeper extends AbstractBehavior<StoreKeeper.Command> {
     }
 
     private void takeUnlessBusy(KeeperPlan.Step step) {
-        if (busyGroups.add(step.group())) {
+        boolean isThrottled = step instanceof KeeperPlan.AddReplica && changing.size() >= MAX_CONCURRENT_ADDITIONS;
+        if (!isThrottled && busyGroups.add(step.group())) {
             take(step);
         }
     }
@@ -286,6 +291,7 @@ public final class StoreKeeper extends AbstractBehavior<StoreKeeper.Command> {
                 finish(row, table.write(row));
             }
             case KeeperPlan.OpenGroup open -> openEverywhere(open);
+            case KeeperPlan.MarkOpen mark -> finish(mark.opened(), table.write(mark.opened()));
             case KeeperPlan.MoveLeadership move -> finish(move,
                     replicas.with(move.group(), raft -> raft.transferLeadership(move.target())));
         }

@@ -96,7 +96,12 @@ final class Surroundings {
         members.sort(Comparator.comparing(StorageMember::node));
         return new KeeperPlan.View(
                 node.self(), members, led, board.leaderships(), table.map(GroupTable.Known::groups), lost(led, known),
-                emptied(led, members), banned(members), board.whole(), settings.maxGroups(), cloud(led, known));
+                emptied(led, members), banned(members), board.whole(), maxGroups(table), cloud(led, known));
+    }
+
+    /** This node's setting, or else the cloud's default. */
+    int maxGroups(Optional<GroupTable.Known> table) {
+        return settings.maxGroups().orElse(table.map(GroupTable.Known::defaultMaxGroups).orElse(StoreSettings.LEGACY_MAX_GROUPS));
     }
 
     private KeeperPlan.Cloud cloud(List<RaftStatus> led, Set<RaftPeer> known) {
@@ -104,7 +109,7 @@ final class Surroundings {
         Set<String> voters = voters(led).stream().map(RaftPeer::address).collect(Collectors.toSet());
         return new KeeperPlan.Cloud(
                 board.replicas(), storageNodes.count(present, voters, board.plan().leaving(), clock.nanos()), board.full(),
-                board.changing(), board.plan());
+                board.changing(), board.plan(), board.leaders());
     }
 
     private static Set<RaftPeer> voters(List<RaftStatus> led) {

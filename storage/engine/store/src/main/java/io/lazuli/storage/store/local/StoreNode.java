@@ -88,6 +88,7 @@ public final class StoreNode implements AutoCloseable {
     private final Set<Integer> halfReopened = ConcurrentHashMap.newKeySet();
     private volatile ReplicaFigures.CommitListener commitListener = (group, durationNanos) -> {};
     private volatile boolean leaving;
+    private volatile boolean isFounder;
     /** While a node starts that knows no others: it sets nothing aside. */
     private boolean refusesDamage;
     private volatile boolean closed;
@@ -153,8 +154,10 @@ public final class StoreNode implements AutoCloseable {
                 throw new DamagedFileException(directory, started.damage.findings().getFirst().what());
             }
             if (founds && started.kept().isEmpty() && started.setAside.isEmpty()) {
+                started.directory.home(0).noteFounder();
                 started.open(0, List.of(started.self));
             }
+            started.isFounder = started.directory.home(0).isFounder();
             started.spaceMonitor.start();
             started.diskHealth.start();
             return started;
@@ -268,6 +271,11 @@ public final class StoreNode implements AutoCloseable {
         return self;
     }
 
+    /** Whether this node has founded the cloud, and has noted that. Versions without {@code max-groups = auto} did not. */
+    public boolean isFounder() {
+        return isFounder;
+    }
+
     /** True once {@link #prepareLeave} was called: this node wants no leadership. */
     public boolean leaving() {
         return leaving;
@@ -373,6 +381,7 @@ public final class StoreNode implements AutoCloseable {
             setAside.setAside(group, directory.home(group).directory(), Cause.DAMAGED, forgotten.getMessage());
         }
         damage.set("log " + group, Optional.empty());
+        sizeFlushPool();
         soleVoters.remove(group);
         halfReopened.remove(group);
         leaderships.tellListeners();
@@ -420,6 +429,13 @@ public final class StoreNode implements AutoCloseable {
     private void closeReplica(int group) {
         Optional.ofNullable(replicas.remove(group)).ifPresent(Replica::close);
         Optional.ofNullable(witnesses.remove(group)).ifPresent(witness -> witness.raft().close());
+        sizeFlushPool();
+    }
+
+    private void sizeFlushPool() {
+        if (!closed) {
+            resources.setOpenReplicas(replicas.size() + witnesses.size());
+        }
     }
 
     /** Groups whose replica here has stopped, or could not be opened again after that. */

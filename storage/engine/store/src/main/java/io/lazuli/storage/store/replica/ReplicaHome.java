@@ -26,6 +26,7 @@ import org.slf4j.LoggerFactory;
  * <pre>
  * initial-peers   the voters that the group was created with, one a line; empty where this replica was added later
  * incarnation     made with the replica, in decimal; without this file 0
+ * founder         empty; only in the replica of group 0 with which a node has founded its cloud
  * marked          empty; there once raft/ has a mark, so that the loss of all of raft/ is noticed
  * rows/           {@link RowDatabase}
  * raft/           log, votes, snapshots and mark
@@ -37,6 +38,7 @@ public record ReplicaHome(Path directory) {
     private static final Logger LOG = LoggerFactory.getLogger(ReplicaHome.class);
     private static final String INCARNATION = "incarnation";
     private static final String MARKED = "marked";
+    private static final String FOUNDER = "founder";
 
     /** Either the rows, or why there are none. */
     public record Rows(Optional<RowDatabase> database, Optional<String> damage, boolean rebuilt) {}
@@ -54,6 +56,17 @@ public record ReplicaHome(Path directory) {
         if (!isMarked() && StoredReplica.hasMark(raft())) {
             DurableFiles.replace(directory.resolve(MARKED), "");
         }
+    }
+
+    /** Call it before {@link #create}, so that no crash leaves a founder without the file. */
+    public void noteFounder() throws IOException {
+        DurableFiles.ensureDirectory(directory);
+        DurableFiles.replace(directory.resolve(FOUNDER), "");
+    }
+
+    /** A node that crashed before {@link #create} may have joined another cloud since. Then it has no initial peers. */
+    public boolean isFounder() throws IOException {
+        return exists() && Files.exists(directory.resolve(FOUNDER)) && !initialPeers().isEmpty();
     }
 
     public Path raft() {

@@ -32,8 +32,8 @@ public final class RocksResources implements AutoCloseable {
     private static final int FILE_MEMTABLES = 2;
     /** A larger compaction that is asked for is done in pieces. */
     private static final int COMPACTED_FILES = 8;
-    /** Rows and Raft log. All databases of a process share RocksDB's default environment and its threads. */
-    private static final int DATABASES_PER_GROUP = 2;
+    /** Rows and Raft log. */
+    private static final int DATABASES_PER_REPLICA = 2;
     /** The index of chunks. */
     private static final int OTHER_DATABASES = 1;
     private static final int MAX_OPEN_FILES = 512;
@@ -72,8 +72,7 @@ public final class RocksResources implements AutoCloseable {
         deletionCollector = TablePropertiesCollectorFactory.NewCompactOnDeletionCollectorFactory(DELETION_WINDOW, DELETION_TRIGGER, 0.0);
         Env env = Env.getDefault();
         env.setBackgroundThreads(settings.backgroundThreads(), Priority.LOW);
-        // These threads flush, one database each at a time. With fewer, a Raft log whose memtables are full stands still while rows are flushed.
-        env.setBackgroundThreads(DATABASES_PER_GROUP * settings.maxGroups() + OTHER_DATABASES, Priority.HIGH);
+        setOpenReplicas(0);
         options = new Options()
                 .setCreateIfMissing(true)
                 .setEnv(env)
@@ -113,9 +112,13 @@ public final class RocksResources implements AutoCloseable {
      */
     public static void addThreadsFor(int furtherDisks) {
         Env env = Env.getDefault();
-        for (Priority pool : List.of(Priority.LOW, Priority.HIGH)) {
-            env.setBackgroundThreads(env.getBackgroundThreads(pool) + furtherDisks, pool);
-        }
+        env.setBackgroundThreads(env.getBackgroundThreads(Priority.LOW) + furtherDisks, Priority.LOW);
+        FlushPool.setFurtherDisks(furtherDisks);
+    }
+
+    /** Starts or ends flush threads, so that the node has those of so many replicas. */
+    public void setOpenReplicas(int replicas) {
+        FlushPool.setDatabases(this, DATABASES_PER_REPLICA * replicas + OTHER_DATABASES);
     }
 
     Options options() {
@@ -129,6 +132,7 @@ public final class RocksResources implements AutoCloseable {
 
     @Override
     public void close() {
+        FlushPool.release(this);
         uncompacted.close();
         options.close();
         deletionCollector.close();

@@ -56,6 +56,7 @@ public final class Stores implements AutoCloseable {
     private static final Duration DESCRIBE_TIMEOUT = Duration.ofMillis(1_500);
     private static final Duration RESTART_AFTER = Duration.ofMillis(200);
     private static final Duration MAX_RESTART_AFTER = Duration.ofSeconds(5);
+    private static final StoreKeeper.Description NO_ANSWER = new StoreKeeper.Description(List.of(), 0);
 
     private final ActorSystem<?> system;
     private final LiveLeaderBoard board;
@@ -150,7 +151,9 @@ public final class Stores implements AutoCloseable {
                                 .flatMap(answer -> status(group, leader.node(), answer.join(), nodes)))
                         .orElse(new StoreStatus.GroupStatus(group, Optional.empty(), 0, 0, List.of())));
             }
-            return new StoreStatus(groups, board.plan().leaving());
+            int maxGroups = groups.stream().filter(group -> group.group() == 0).flatMap(group -> group.leader().stream())
+                    .mapToInt(leader -> answers.get(leader).join().maxGroups()).findFirst().orElse(0);
+            return new StoreStatus(groups, board.plan().leaving(), maxGroups);
         });
     }
 
@@ -213,12 +216,10 @@ public final class Stores implements AutoCloseable {
     private CompletableFuture<StoreKeeper.Description> describe(NodeId node) {
         Optional<ActorRef<StoreKeeper.Command>> keeper = board.keeperOf(node);
         if (keeper.isEmpty()) {
-            return CompletableFuture.completedFuture(new StoreKeeper.Description(List.of()));
+            return CompletableFuture.completedFuture(NO_ANSWER);
         }
         return Asking.<StoreKeeper.Command, StoreKeeper.Reply>ask(keeper.get(), StoreKeeper.Describe::new, DESCRIBE_TIMEOUT, system)
-                .handle((reply, failure) -> reply instanceof StoreKeeper.Description description
-                        ? description
-                        : new StoreKeeper.Description(List.of()));
+                .handle((reply, failure) -> reply instanceof StoreKeeper.Description description ? description : NO_ANSWER);
     }
 
     private static Optional<StoreStatus.GroupStatus> status(

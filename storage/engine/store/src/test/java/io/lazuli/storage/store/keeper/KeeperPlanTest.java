@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lazuli.kernel.NodeId;
 import io.lazuli.storage.store.GroupRow;
+import io.lazuli.storage.store.LeaderBoard;
 import io.lazuli.storage.store.keeper.KeeperPlan.AddReplica;
 import io.lazuli.storage.store.keeper.KeeperPlan.CreateGroup;
 import io.lazuli.storage.store.keeper.KeeperPlan.MoveLeadership;
@@ -93,7 +94,7 @@ class KeeperPlanTest {
 
     private static View leaving(View view, Set<String> dispensable) {
         KeeperPlan.Cloud cloud = new KeeperPlan.Cloud(
-                Map.of(), 2, Set.of(), Set.of(), new CloudPlan(1, Set.of("host:3"), dispensable, Optional.empty()));
+                Map.of(), 2, Set.of(), Set.of(), new CloudPlan(1, Set.of("host:3"), dispensable, Optional.empty()), Map.of());
         return new View(
                 view.self(), view.members(), view.led(), view.leaderships(), view.groups(), view.lost(), view.emptied(), view.banned(), view.whole(),
                 view.maxGroups(), cloud);
@@ -223,6 +224,54 @@ class KeeperPlanTest {
         assertEquals(Optional.empty(), KeeperPlan.leadershipStep(banned(view, 3)));
     }
 
+    @Test
+    void aSurplusLeadershipTravelsTowardsAnIdleNodeThatVotesInNoneOfTheOwnGroups() {
+        View view = view(members(1, 2, 3, 4), List.of(led(0, 1, 2, 3), led(1, 1, 2, 3)), null, Set.of(), 2, 1, 1, 0);
+        View heard = hearing(view, Map.of(2, List.of(2, 1, 3), 3, List.of(3, 1, 4)));
+        assertEquals(Optional.of(new MoveLeadership(1, peer(3))), KeeperPlan.leadershipStep(heard));
+        assertEquals(Optional.empty(), KeeperPlan.leadershipStep(banned(heard, 3)));
+        assertEquals(Optional.empty(), KeeperPlan.leadershipStep(banned(heard, 4)));
+    }
+
+    @Test
+    void aLeadershipTakesNoDetourAroundAReplicaThatLagsBecauseItWouldComeBack() {
+        RaftStatus behind = status(1, List.of(new PeerLag(peer(1), 0, true), new PeerLag(peer(2), 0, true), new PeerLag(peer(3), 5_000, true)));
+        View view = view(members(1, 2, 3), List.of(led(0, 1, 2), behind), null, Set.of(), 2, 1, 0);
+        assertEquals(Optional.empty(), KeeperPlan.leadershipStep(hearing(view, Map.of(2, List.of(2, 1, 3)))));
+    }
+
+    @Test
+    void aNewGroupThatHasALeaderDoesNotWaitForAnInitialPeerThatIsGone() {
+        GroupRow one = new GroupRow(1, false, List.of(peer(1), peer(2), peer(3)));
+        View view = view(members(1, 2), List.of(led(0, 1, 2)), Map.of(1, one), Set.of());
+        assertEquals(List.of(new KeeperPlan.MarkOpen(one.opened())), KeeperPlan.replicaSteps(hearing(view, Map.of(1, List.of(2, 1, 3)))));
+    }
+
+    @Test
+    void aGroupWhoseRowWasNotWrittenIsCreatedAndAHigherOneKeepsItsPeers() {
+        View view = view(members(1, 2, 3), List.of(led(0, 1, 2, 3)), Map.of(2, new GroupRow(2, true, List.of(peer(1)))), Set.of());
+        assertEquals(List.of(new CreateGroup(1, List.of(peer(2), peer(3), peer(1)))), KeeperPlan.replicaSteps(view));
+    }
+
+    @Test
+    void aNodeThatIsBeingRemovedBringsNoGroup() {
+        View view = view(members(1, 2, 3), List.of(led(0, 1, 2)), Map.of(1, new GroupRow(1, true, List.of(peer(1)))), Set.of());
+        assertEquals(List.of(), KeeperPlan.replicaSteps(leaving(view, Set.of())));
+    }
+
+    /** @param voters of other nodes' groups, the leader first */
+    private static View hearing(View view, Map<Integer, List<Integer>> voters) {
+        Map<Integer, LeaderBoard.Replicas> replicas = new TreeMap<>();
+        Map<Integer, NodeId> leaders = new TreeMap<>();
+        voters.forEach((group, numbers) -> {
+            replicas.put(group, new LeaderBoard.Replicas(group, 1, numbers.size(), numbers.stream().map(one -> member(one).node()).toList()));
+            leaders.put(group, member(numbers.getFirst()).node());
+        });
+        return new View(
+                view.self(), view.members(), view.led(), view.leaderships(), view.groups(), view.lost(), view.emptied(), view.banned(), view.whole(),
+                view.maxGroups(), new KeeperPlan.Cloud(replicas, view.members().size(), Set.of(), Set.of(), CloudPlan.NONE, leaders));
+    }
+
     private static View banned(View view, Integer... numbers) {
         Set<NodeId> banned = Stream.of(numbers).map(number -> member(number).node()).collect(Collectors.toSet());
         return new View(
@@ -252,7 +301,7 @@ class KeeperPlanTest {
     }
 
     private static KeeperPlan.Cloud cloud(int storageNodes) {
-        return new KeeperPlan.Cloud(Map.of(), storageNodes, Set.of(), Set.of(), CloudPlan.NONE);
+        return new KeeperPlan.Cloud(Map.of(), storageNodes, Set.of(), Set.of(), CloudPlan.NONE, Map.of());
     }
 
     private static List<StorageMember> members(Integer... numbers) {

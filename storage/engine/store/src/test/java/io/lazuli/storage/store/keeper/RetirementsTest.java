@@ -51,7 +51,7 @@ class RetirementsTest {
 
     private static Optional<String> refusal(Kind kind, boolean fewerCopies, Set<String> present, GroupStatus group) {
         Retirement wish = new Retirement("h:3", "node-3", kind, fewerCopies);
-        return Retirements.refusal(wish, present, new StoreStatus(List.of(group), Set.of()));
+        return Retirements.refusal(wish, present, new StoreStatus(List.of(group), Set.of(), 1));
     }
 
     /** @param voters numbers of their nodes, negative if they cannot be reached */

@@ -18,6 +18,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Random;
 import java.util.Set;
 import java.util.SortedMap;
@@ -38,11 +39,14 @@ final class SimulatedCloud {
     private final SortedMap<NodeId, String> domains = new TreeMap<>();
     private final SortedMap<Integer, Group> groups = new TreeMap<>();
     private final MovePace pace = new MovePace();
+    private final Map<NodeId, LeadershipPace> leadershipPaces = new HashMap<>();
     private final Set<NodeId> leaving = new HashSet<>();
     private Map<Integer, LeaderBoard.Replicas> heardReplicas = Map.of();
     private Set<Integer> heardChanging = Set.of();
     private CloudPlan plan = CloudPlan.NONE;
     private CloudPlan heardPlan = CloudPlan.NONE;
+    private Map<Integer, NodeId> heardLeaders = Map.of();
+    private OptionalInt maxGroups = OptionalInt.empty();
     private long tick;
 
     private static final class Group {
@@ -58,6 +62,20 @@ final class SimulatedCloud {
 
     void join(NodeId node, String domain) {
         domains.put(node, domain);
+    }
+
+    /** Without this call the cloud has only the groups that were placed. */
+    void createGroupsUpTo(int limit) {
+        maxGroups = OptionalInt.of(limit);
+    }
+
+    Map<Integer, NodeId> leaders() {
+        return groups.keySet().stream().collect(Collectors.toMap(group -> group, group -> groups.get(group).leader));
+    }
+
+    /** Gives each group any of its voters as leader, as a restart of the cloud does. */
+    void electAll() {
+        groups.forEach((number, group) -> group.leader = List.copyOf(voters(number)).get(random.nextInt(voters(number).size())));
     }
 
     void leave(NodeId node) {
@@ -113,6 +131,7 @@ final class SimulatedCloud {
             heardReplicas = groups.keySet().stream().collect(Collectors.toMap(group -> group, this::replicas));
             heardChanging = changing();
             heardPlan = plan;
+            heardLeaders = leaders();
         }
         boolean busy = !changing().isEmpty();
         List<NodeId> nodes = new ArrayList<>(domains.keySet());
@@ -130,10 +149,21 @@ final class SimulatedCloud {
         }
         boolean leadsFirst = groups.get(0).leader.equals(node);
         KeeperPlan.View view = view(node, led, leadsFirst);
-        boolean busy = false;
-        for (KeeperPlan.Step step : KeeperPlan.replicaSteps(view)) {
+        List<KeeperPlan.Step> steps = new ArrayList<>(KeeperPlan.replicaSteps(view));
+        Optional<KeeperPlan.Step> handOver = KeeperPlan.leadershipStep(view);
+        LeadershipPace leadershipPace = leadershipPaces.computeIfAbsent(node, first -> new LeadershipPace(0));
+        if (leadershipPace.isDue(handOver.isPresent(), tick * TICK_NANOS)) {
+            leadershipPace.moved(tick * TICK_NANOS);
+            steps.add(handOver.orElseThrow());
+        }
+        boolean busy = handOver.isPresent();
+        for (KeeperPlan.Step step : steps) {
             Group group = groups.get(step.group());
-            if (group.change == null) {
+            if (step instanceof KeeperPlan.CreateGroup create) {
+                place(step.group(),
+                        create.initialPeers().stream().map(peer -> new NodeId(peer.address())).collect(Collectors.toSet()));
+                busy = true;
+            } else if (group.change == null) {
                 group.change = step;
                 group.changedAtTick = tick + random.nextInt(MAX_CHANGE_TICKS);
                 busy = true;
@@ -182,7 +212,7 @@ final class SimulatedCloud {
         Map<Integer, GroupRow> rows = groups.keySet().stream().filter(group -> group > 0)
                 .collect(Collectors.toMap(group -> group, group -> new GroupRow(group, true, List.of())));
         SortedMap<NodeId, Integer> leaderships = new TreeMap<>();
-        groups.values().forEach(group -> leaderships.merge(group.leader, 1, Integer::sum));
+        heardLeaders.values().forEach(leader -> leaderships.merge(leader, 1, Integer::sum));
         Map<NodeId, Map<Integer, Set<NodeId>>> whole = new HashMap<>();
         groups.forEach((number, group) -> group.completeAtTick.forEach((voter, at) -> {
             if (at <= tick) {
@@ -194,7 +224,8 @@ final class SimulatedCloud {
         CloudPlan known = leadsFirst ? new CloudPlan(1, addresses(leaving), Set.of(), plan.move()) : heardPlan;
         return new KeeperPlan.View(
                 peer(node), members, led, leaderships, leadsFirst ? Optional.of(rows) : Optional.empty(), Set.of(), Map.of(),
-                leaving, whole, groups.size(), new KeeperPlan.Cloud(heardReplicas, storageNodes(), Set.of(), changing, known));
+                leaving, whole, maxGroups.orElse(groups.size()),
+                new KeeperPlan.Cloud(heardReplicas, storageNodes(), Set.of(), changing, known, heardLeaders));
     }
 
     private RaftStatus status(int number, Group group) {

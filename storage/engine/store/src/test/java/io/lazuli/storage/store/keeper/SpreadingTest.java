@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.kernel.NodeId;
+import io.lazuli.storage.store.StoreSettings;
 import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.TestSeed;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -63,6 +65,39 @@ class SpreadingTest {
         cloud.join(fourth, "domain-4");
         settle(cloud, 3, "four nodes");
         assertEquals(2, cloud.load(fourth));
+    }
+
+    @Test
+    void eachNodeLeadsOneGroupHoweverTheCloudHasGrownAndWhoeverWasElected() {
+        Random random = new Random(TestSeed.get());
+        for (int round = 0; round < Integer.getInteger("clouds", CLOUDS); round++) {
+            SimulatedCloud cloud = new SimulatedCloud(random);
+            cloud.createGroupsUpTo(StoreSettings.MAX_GROUPS);
+            cloud.place(0, Set.of(new NodeId("node-1")));
+            int nodes = round == 0 ? 30 : 2 + random.nextInt(11);
+            int domains = 1 + random.nextInt(nodes);
+            double shareOfLargeDomain = random.nextDouble();
+            for (int number = 1; number <= nodes; number++) {
+                cloud.join(new NodeId("node-" + number),
+                        "domain-" + (random.nextDouble() < shareOfLargeDomain ? 0 : random.nextInt(domains)));
+                for (int ticks = random.nextBoolean() ? 0 : random.nextInt(50); ticks > 0; ticks--) {
+                    cloud.tick();
+                }
+            }
+            assertEachLeadsOne(cloud);
+            cloud.electAll();
+            assertEachLeadsOne(cloud);
+        }
+    }
+
+    private static void assertEachLeadsOne(SimulatedCloud cloud) {
+        for (int tick = 0, quiet = 0; quiet < QUIET_TICKS; tick++) {
+            assertTrue(tick < MAX_TICKS, () -> "still moving: " + cloud.domains());
+            quiet = cloud.tick() ? 0 : quiet + 1;
+        }
+        checkSpread(cloud, cloud.domains().size(), cloud.domains().toString());
+        assertEquals(List.copyOf(cloud.domains().keySet()), cloud.leaders().values().stream().sorted().toList(),
+                () -> cloud.domains() + " vote in " + cloud.leaders().keySet().stream().map(cloud::voters).toList());
     }
 
     private static SimulatedCloud randomCloud(Random random) {

@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lazuli.storage.store.TestSettings;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.rocksdb.Env;
 import org.rocksdb.Priority;
 
+@Isolated("the pools belong to the process")
 class RocksResourcesTest {
 
     @Test
