@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Keeps requests to a group that does not answer from taking all places of a front end. Once {@value #MAX_WAITING} of
- * them wait, and many have waited for {@value #SILENCE_MILLIS} ms without any answer, further ones are to be refused at
- * once. A group that answers, however slowly, has no such limit here. Pure; safe for use by any thread.
+ * Keeps requests to groups that do not answer from taking all places of a front end. A group is silent when many requests have
+ * waited for {@value #SILENCE_MILLIS} ms without any answer. Once {@value #MAX_WAITING} wait for silent groups, further ones to
+ * these are to be refused at once. A group that answers, however slowly, has no such limit here. Pure; thread-safe.
  */
 final class SilentGroups {
 
@@ -20,6 +20,10 @@ final class SilentGroups {
     private static final class Group {
         private int waiting;
         private long silentSinceNanos;
+
+        private boolean isSilent(long nowNanos) {
+            return waiting >= MANY && nowNanos - silentSinceNanos >= TimeUnit.MILLISECONDS.toNanos(SILENCE_MILLIS);
+        }
     }
 
     private final Map<Integer, Group> groups = new HashMap<>();
@@ -30,8 +34,8 @@ final class SilentGroups {
         if (asked.waiting < MANY) {
             asked.silentSinceNanos = nowNanos;
         }
-        boolean silent = nowNanos - asked.silentSinceNanos >= TimeUnit.MILLISECONDS.toNanos(SILENCE_MILLIS);
-        if (silent && asked.waiting >= MAX_WAITING) {
+        if (asked.isSilent(nowNanos)
+                && groups.values().stream().mapToInt(one -> one.isSilent(nowNanos) ? one.waiting : 0).sum() >= MAX_WAITING) {
             return false;
         }
         asked.waiting++;

@@ -37,6 +37,16 @@ class SilentGroupsTest {
         assertFalse(groups.begins(1, 2 * SILENCE), "the end of a wait is no answer");
     }
 
+    @Test
+    void twoSilentGroupsShareTheLimit() {
+        for (int i = 0; i < SilentGroups.MAX_WAITING; i++) {
+            assertTrue(groups.begins(1 + i % 2, 0));
+        }
+        assertFalse(groups.begins(1, SILENCE));
+        assertFalse(groups.begins(2, SILENCE));
+        assertTrue(groups.begins(3, SILENCE));
+    }
+
     private void fill() {
         for (int i = 0; i < SilentGroups.MAX_WAITING; i++) {
             assertTrue(groups.begins(1, 0));
