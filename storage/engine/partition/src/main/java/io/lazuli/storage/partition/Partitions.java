@@ -8,11 +8,13 @@ import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.partition.blob.BlobDecisions;
 import io.lazuli.storage.partition.blob.BlobService;
 import io.lazuli.storage.partition.blob.OutsideSources;
+import io.lazuli.storage.partition.blob.SystemBlobs;
 import io.lazuli.storage.partition.blob.service.BlobUpkeep;
 import io.lazuli.storage.partition.blob.service.ContainerWays;
 import io.lazuli.storage.partition.blob.service.ImmutableBlobs;
 import io.lazuli.storage.partition.blob.service.PartitionedBlobService;
 import io.lazuli.storage.partition.directory.DirectoryKind;
+import io.lazuli.storage.partition.directory.GroupPlacement;
 import io.lazuli.storage.partition.directory.RangeSharding;
 import io.lazuli.storage.partition.directory.TableDirectory;
 import io.lazuli.storage.partition.directory.TableDirectoryCommand;
@@ -52,6 +54,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.function.IntPredicate;
 import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -134,9 +137,12 @@ public final class Partitions {
                 .withSettings(shardingSettings)
                 .withRole(MemberFacts.STORAGE));
 
+        GroupPlacement queuePlacement = placement(system, leaders);
+        GroupPlacement tablePlacement = placement(system, leaders);
+        GroupPlacement containerPlacement = placement(system, leaders);
         ActorRef<AccountRequest> accounts = sharding.init(Entity
                 .of(ACCOUNTS, entity -> AccountPartition.create(PartitionId.parse(entity.getEntityId()),
-                        new AccountPartition.Needs(store, queues, leaders::groups, settings.account(), leaders::takesGrowth, clock),
+                        new AccountPartition.Needs(store, queues, queuePlacement, settings.account(), leaders::takesGrowth, clock),
                         Optional.of(entity.getShard())))
                 .withMessageExtractor(new GroupMessageExtractor<AccountRequest, AccountCommand>(AccountRequest::entityId))
                 .withAllocationStrategy(new LeaderAllocation(leaders, self, () -> isSettled(system), clock))
@@ -149,13 +155,15 @@ public final class Partitions {
         RangeSharding.Started tables = rangeSharding.start(new RangeSharding.Kind(
                 TABLE_RANGES, TABLE_DIRECTORIES, new EntityLogic(), settings.table(),
                 ranges -> new TableDirectory.Needs(
-                        store, ranges, leaders::groups, settings.tableDirectory(), clock, TableDirectory.NO_BLOBS, leaders::takesGrowth)));
+                        store, ranges, leaders::groups, settings.tableDirectory(), clock, TableDirectory.NO_BLOBS, leaders::takesGrowth,
+                        tablePlacement)));
         ImmutableBlobs immutableBlobs = new ImmutableBlobs(
                 ContainerWays.rangesByNumber(store, Duration.ofMillis(settings.requestTimeoutMillis())), store, system.executionContext(), clock);
         RangeSharding.Started blobs = rangeSharding.start(new RangeSharding.Kind(
                 BLOB_RANGES, CONTAINER_DIRECTORIES, new BlobDecisions(UUID::randomUUID), settings.blob(),
                 ranges -> new TableDirectory.Needs(
-                        store, ranges, leaders::groups, settings.containerDirectory(), clock, immutableBlobs, leaders::takesGrowth)));
+                        store, ranges, leaders::groups, settings.containerDirectory(), clock, immutableBlobs, leaders::takesGrowth,
+                        containerPlacement)));
 
         system.systemActorOf(QueueSpreader.create(new QueueSpreader.Needs(store, accounts, leaders::groups,
                 () -> mayMoveQueues(system, leaders, self), leaders::takesGrowth, clock, random::nextInt), QueueSpreader.Pace.USUAL),
@@ -207,6 +215,13 @@ public final class Partitions {
                         .onFailure(SupervisorStrategy.restart()), "blob-upkeep")
                 .withSettings(ClusterSingletonSettings.create(system).withRole(MemberFacts.STORAGE))),
                 (account, container) -> ways.describe(account, container).thenApply(PartitionedTableService::infos));
+    }
+
+    /** The cloud's own containers begin in group 0. It has the most voters, and no instance starts without its package. */
+    private static GroupPlacement placement(ActorSystem<?> system, LeaderBoard leaders) {
+        IntPredicate hasReachableLeader =
+                group -> leaders.leaderOf(group).filter(leader -> storageNodes(system).reachable().contains(leader.member())).isPresent();
+        return new GroupPlacement(leaders::groups, leaders::takesGrowth, hasReachableLeader, Set.of(SystemBlobs.ACCOUNT));
     }
 
     private static boolean isSettled(ActorSystem<?> system) {

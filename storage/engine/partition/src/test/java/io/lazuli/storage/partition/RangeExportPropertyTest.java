@@ -86,10 +86,12 @@ class RangeExportPropertyTest {
         try {
             cluster.leaders.lead(2, Cluster.get(cluster.kit.system()).selfMember().address());
             tables = cluster.services(store, new MemoryChunkStore(), Clock.system()).tables();
-            // The second table of an account begins in group 1.
-            now(tables.createTable(ACCOUNT, "first"));
-            now(tables.deleteTable(ACCOUNT, "first"));
+            // The table has to begin in group 1. An account's tables take the groups in turn.
             now(tables.createTable(ACCOUNT, TABLE));
+            while (PartitionId.parse(now(tables.ranges(ACCOUNT, TABLE)).getFirst().partition()).group() != 1) {
+                now(tables.deleteTable(ACCOUNT, TABLE));
+                now(tables.createTable(ACCOUNT, TABLE));
+            }
             created = store.commits().size();
             writeUntil(cluster, LARGE_CHARS, ranges ->
                     ranges.stream().map(range -> PartitionId.parse(range.partition()).group()).distinct().count() == GROUPS.size()

@@ -2,6 +2,8 @@ package io.lazuli.storage.partition.directory;
 
 import io.lazuli.storage.model.PartitionId;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -148,12 +150,9 @@ final class RangePlan {
         if (borne.size() < 2) {
             return Optional.empty();
         }
-        int most = borne.firstKey();
-        int least = borne.firstKey();
-        for (int group : borne.keySet()) {
-            most = borne.get(group) > borne.get(most) ? group : most;
-            least = borne.get(group) < borne.get(least) ? group : least;
-        }
+        int most = Collections.max(borne.keySet(), Comparator.comparing(borne::get));
+        // Of equal groups the next higher one wins. With the lowest, all accounts would move their ranges into group 0.
+        int least = Collections.min(borne.keySet(), Comparator.<Integer, Double>comparing(borne::get).thenComparing(group -> group <= most));
         double difference = borne.get(most) - borne.get(least);
         Move best = null;
         double bestRest = Double.MAX_VALUE;

@@ -32,7 +32,6 @@ import io.lazuli.storage.store.Row;
 import io.lazuli.storage.store.RowOp;
 import io.lazuli.storage.store.RowRange;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -68,6 +67,7 @@ final class ServingDirectory {
     private final Optional<ActorRef<ClusterSharding.ShardCommand>> shard;
     private final Errands errands;
     private final RangeWatch watch;
+    private final GroupPlacement.Cursor groups;
 
     private final Calls<TableDirectoryReply> calls;
     private final OperationLines<TableDirectoryRequest, TableOperation> lines;
@@ -81,6 +81,7 @@ final class ServingDirectory {
         this.shard = shard;
         this.errands = new Errands(incarnation);
         this.watch = new RangeWatch(incarnation, errands);
+        this.groups = incarnation.needs.placement().cursorFor(incarnation.partition);
         this.calls = new Calls<>(new TableDirectoryAnswers(), DirectoryRows.CALLS, answered, incarnation.needs.clock()::nanos);
         this.lines = new OperationLines<>(
                 incarnation.settings().maxPendingRequests(), TableDirectorySettings.MAX_UNFINISHED,
@@ -259,25 +260,15 @@ final class ServingDirectory {
         }
         return switch ((TableDirectoryRequest.OfTable) operation.request().get()) {
             case TableDirectoryRequest.CreateTable create -> {
-                TablePlan plan = TablePlan.create(
-                        entry, incarnation.partition.name(), create.table(), incarnation.nextNumber(), groupOf(incarnation.nextNumber()));
-                incarnation.used(entry.isEmpty() ? TablePlan.NUMBERS_OF_A_CREATION : 0);
-                yield plan;
+                ContainerPlan.Place place = place(entry.isEmpty());
+                yield TablePlan.create(entry, place.account(), create.table(), place.number(), place.group());
             }
-            case TableDirectoryRequest.ChangeContainer change -> {
-                long number = incarnation.nextNumber();
-                incarnation.used(entry.isEmpty() && change.command() instanceof ContainerCommand.Create ? TablePlan.NUMBERS_OF_A_CREATION : 0);
-                yield ContainerPlan.change(entry.map(this::afterStep), change.container(), change.command(),
-                        new ContainerPlan.Place(incarnation.partition.name(), number, groupOf(number)), incarnation.needs.clock().epochMillis());
-            }
+            case TableDirectoryRequest.ChangeContainer change -> ContainerPlan.change(
+                    entry.map(this::afterStep), change.container(), change.command(),
+                    place(entry.isEmpty() && change.command() instanceof ContainerCommand.Create), incarnation.needs.clock().epochMillis());
             case TableDirectoryRequest.RestoreContainer restore ->
                     ContainerPlan.restore(other, entry, restore.newName(), incarnation.needs.clock().epochMillis());
-            case TableDirectoryRequest.BeginImport begin -> {
-                long number = incarnation.nextNumber();
-                incarnation.used(entry.isEmpty() ? TablePlan.NUMBERS_OF_A_CREATION : 0);
-                yield ImportPlan.begin(entry, incarnation.kind(), begin.staged(),
-                        new ContainerPlan.Place(incarnation.partition.name(), number, groupOf(number)));
-            }
+            case TableDirectoryRequest.BeginImport begin -> ImportPlan.begin(entry, incarnation.kind(), begin.staged(), place(entry.isEmpty()));
             case TableDirectoryRequest.AbortImport abort -> ImportPlan.abort(entry);
             case TableDirectoryRequest.FinishImport finish -> ImportPlan.finish(entry, other, incarnation.kind(), finish);
             case TableDirectoryRequest.DeleteTable delete -> TablePlan.delete(entry);
@@ -290,9 +281,11 @@ final class ServingDirectory {
         return entry.with(container.withLease(container.lease().after(incarnation.needs.clock().recentStep())));
     }
 
-    private int groupOf(long number) {
-        List<Integer> groups = new ArrayList<>(incarnation.needs.groups().get());
-        return groups.isEmpty() ? incarnation.partition.group() : groups.get((int) (number / TablePlan.NUMBERS_OF_A_CREATION % groups.size()));
+    /** Takes numbers and a group only if something is created. Other plans use only the account of their place. */
+    private ContainerPlan.Place place(boolean creates) {
+        long number = incarnation.nextNumber();
+        incarnation.used(creates ? TablePlan.NUMBERS_OF_A_CREATION : 0);
+        return new ContainerPlan.Place(incarnation.partition.name(), number, creates ? groups.next(number) : incarnation.partition.group());
     }
 
     private void settled(Settled settled) {

@@ -106,15 +106,16 @@ public final class TableDirectory implements PartitionOpening.Kind<TableDirector
      *
      * @param groups the Raft groups that ranges are spread over
      * @param takesGrowth whether a group takes what makes data grow ({@link DataGrowth})
+     * @param placement chooses the groups of new tables or containers
      */
     public record Needs(
             RowStore store, ActorRef<RangeRequest> ranges, Supplier<SortedSet<Integer>> groups, TableDirectorySettings settings, Clock clock,
-            ImmutabilitySearch immutability, IntPredicate takesGrowth) {
+            ImmutabilitySearch immutability, IntPredicate takesGrowth, GroupPlacement placement) {
 
         /** On disks without end. */
         public Needs(RowStore store, ActorRef<RangeRequest> ranges, Supplier<SortedSet<Integer>> groups, TableDirectorySettings settings, Clock clock,
                 ImmutabilitySearch immutability) {
-            this(store, ranges, groups, settings, clock, immutability, DataGrowth.ALWAYS_TAKEN);
+            this(store, ranges, groups, settings, clock, immutability, DataGrowth.ALWAYS_TAKEN, new GroupPlacement(groups));
         }
 
         /** Of tables, on disks without end. */

@@ -265,4 +265,12 @@ class RangePlanTest {
         }
         throw new AssertionError("unknown range " + id);
     }
+
+    @Test
+    void ofEquallyEmptyGroupsARangeMovesToTheNextOne() {
+        for (int group = 0; group < 4; group++) {
+            assertEquals(List.of(new Move(TABLE, id(group, 1), (group + 1) % 4)),
+                    decide(4, table(TABLE, false, range(group, 1, 500), range(group, 2, 500))));
+        }
+    }
 }

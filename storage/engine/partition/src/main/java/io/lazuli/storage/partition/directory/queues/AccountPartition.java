@@ -4,6 +4,7 @@ import io.lazuli.kernel.Clock;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.partition.directory.DirectoryRows;
+import io.lazuli.storage.partition.directory.GroupPlacement;
 import io.lazuli.storage.partition.queue.QueueReply;
 import io.lazuli.storage.partition.queue.QueueRequest;
 import io.lazuli.storage.partition.writer.CallRows;
@@ -77,16 +78,16 @@ public final class AccountPartition implements PartitionOpening.Kind<AccountComm
     /**
      * What a partition needs besides its id.
      *
-     * @param groups the Raft groups that new queues are spread over
+     * @param placement chooses the groups of new queues
      * @param takesGrowth whether a group takes what makes data grow ({@link DataGrowth})
      */
     public record Needs(
-            RowStore store, ActorRef<QueueRequest> queues, Supplier<SortedSet<Integer>> groups, AccountPartitionSettings settings,
+            RowStore store, ActorRef<QueueRequest> queues, GroupPlacement placement, AccountPartitionSettings settings,
             IntPredicate takesGrowth, Clock clock) {
 
         /** On disks without end. */
         public Needs(RowStore store, ActorRef<QueueRequest> queues, Supplier<SortedSet<Integer>> groups, AccountPartitionSettings settings) {
-            this(store, queues, groups, settings, DataGrowth.ALWAYS_TAKEN, Clock.system());
+            this(store, queues, new GroupPlacement(groups), settings, DataGrowth.ALWAYS_TAKEN, Clock.system());
         }
     }
 

@@ -7,6 +7,7 @@ import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.partition.directory.DirectoryRows;
+import io.lazuli.storage.partition.directory.GroupPlacement;
 import io.lazuli.storage.partition.directory.OperationLines;
 import io.lazuli.storage.partition.directory.queues.AccountPartition.EntryRead;
 import io.lazuli.storage.partition.directory.queues.AccountPartition.Idle;
@@ -29,7 +30,6 @@ import io.lazuli.storage.store.RowBatch;
 import io.lazuli.storage.store.RowOp;
 import io.lazuli.storage.store.RowRange;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -89,6 +89,7 @@ final class ServingAccount {
     private final Needs needs;
     private final Optional<ActorRef<ClusterSharding.ShardCommand>> shard;
     private final long epoch;
+    private final GroupPlacement.Cursor groups;
 
     private final Calls<AccountReply> calls;
     private final TransactionCount transactions;
@@ -103,6 +104,7 @@ final class ServingAccount {
         this.partition = partition;
         this.needs = needs;
         this.shard = shard;
+        this.groups = needs.placement().cursorFor(partition);
         this.epoch = opened.claim().epoch();
         this.durableAt = opened.claim().at();
         this.nextNumber = opened.nextNumber();
@@ -238,8 +240,7 @@ final class ServingAccount {
 
     /** The account's name and a number that it never gives again: unique in the cloud. */
     private PartitionId newPartition(long number) {
-        List<Integer> groups = new ArrayList<>(needs.groups().get());
-        return newPartition(number, groups.isEmpty() ? partition.group() : groups.get((int) (number % groups.size())));
+        return newPartition(number, groups.next(number));
     }
 
     private PartitionId newPartition(long number, int group) {
