@@ -94,7 +94,8 @@ record Facts(long nowMillis, Optional<Cloud> cloud, String silence, List<Node> n
             String build, Optional<JvmFacts> jvm, List<DiskProbe.Disk> disks, Map<String, List<FreeSpace>> room,
             List<Peer> peers, Map<String, String> settings, Optional<SizeFacts> size) {
 
-        static final Measures NONE = new Measures("", Optional.empty(), List.of(), Map.of(), List.of(), Map.of(), Optional.empty());
+        static final Measures NONE =
+                new Measures("", Optional.empty(), List.of(), Map.of(), List.of(), Map.of(), Optional.empty());
     }
 
     record FreeSpace(long ageMillis, long freeBytes) {}
