@@ -19,19 +19,34 @@ public final class NodeAgentProtocol {
     /**
      * The whole list of what this node shall run from now on: what is missing is started, what is not listed is stopped.
      * An assignment of an older controller epoch is ignored. {@code peers} is what roles see as their deployment's instances.
+     *
+     * @param catalog {@link WebCatalog#UNKNOWN} if the agent has reported that it has the catalog
+     * @param catalogId an agent that lacks this catalog answers, but does not obey
      */
     public record Assign(
             long controllerEpoch, List<InstanceSpec> instances, List<PeerInfo> peers, ActorRef<NodeReport> replyTo,
-            WebCatalog catalog) implements Command {
+            WebCatalog catalog, CatalogId catalogId) implements Command {
         public Assign {
             instances = List.copyOf(instances);
             peers = List.copyOf(peers);
             // A controller of an earlier version sends none.
             catalog = catalog == null ? WebCatalog.UNKNOWN : catalog;
+            catalogId = catalogId == null ? catalog.id() : catalogId;
+        }
+
+        public Assign(
+                long controllerEpoch, List<InstanceSpec> instances, List<PeerInfo> peers, ActorRef<NodeReport> replyTo,
+                WebCatalog catalog) {
+            this(controllerEpoch, instances, peers, replyTo, catalog, catalog.id());
         }
 
         public Assign(long controllerEpoch, List<InstanceSpec> instances, List<PeerInfo> peers, ActorRef<NodeReport> replyTo) {
             this(controllerEpoch, instances, peers, replyTo, WebCatalog.UNKNOWN);
+        }
+
+        /** Whether an agent that has the {@code known} catalog needs no other message to obey this one. */
+        public boolean isCompleteWith(CatalogId known) {
+            return catalogId.equals(catalog.id()) || !catalogId.isNewerThan(known);
         }
     }
 

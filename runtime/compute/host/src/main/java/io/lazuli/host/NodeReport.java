@@ -12,16 +12,26 @@ import java.util.List;
  * @param leaving whether the node is about to stop; it starts no instance any more
  * @param sandboxProblem why the node cannot run a sandbox; empty if it can, or has not needed one yet
  * @param capacity what the node offers to roles, whatever runs on it now
+ * @param catalogId of the catalog that the agent has
  */
 public record NodeReport(
         NodeId node, String faultDomain, long controllerEpoch, int maxInstances, List<InstanceStatus> instances,
-        boolean drained, boolean leaving, String sandboxProblem, NodeCapacity capacity) implements WireMessage {
+        boolean drained, boolean leaving, String sandboxProblem, NodeCapacity capacity, CatalogId catalogId)
+        implements WireMessage {
 
     public NodeReport {
         instances = List.copyOf(instances);
         // A node of an earlier version sends none.
         sandboxProblem = sandboxProblem == null ? "it runs a version of Lazuli without sandboxes" : sandboxProblem;
         capacity = capacity == null ? NodeCapacity.UNKNOWN : capacity;
+        catalogId = catalogId == null ? CatalogId.UNKNOWN : catalogId;
+    }
+
+    public NodeReport(
+            NodeId node, String faultDomain, long controllerEpoch, int maxInstances, List<InstanceStatus> instances,
+            boolean drained, boolean leaving, String sandboxProblem, NodeCapacity capacity) {
+        this(node, faultDomain, controllerEpoch, maxInstances, instances, drained, leaving, sandboxProblem, capacity,
+                CatalogId.UNKNOWN);
     }
 
     public NodeReport(

@@ -17,7 +17,7 @@ public record WebCatalog(
         long controllerEpoch, long version, List<WebRoleInfo> roles, Set<NodeId> drainedNodes, List<CallableRole> callableRoles,
         Set<String> keptPackages) {
 
-    /** Until a controller has been heard. */
+    /** Until a controller has been heard. It also stands in a message that leaves its catalog out. */
     public static final WebCatalog UNKNOWN = new WebCatalog(0, 0, List.of(), Set.of());
 
     public WebCatalog {
@@ -31,8 +31,12 @@ public record WebCatalog(
         this(controllerEpoch, version, roles, drainedNodes, List.of(), Set.of());
     }
 
+    public CatalogId id() {
+        return new CatalogId(controllerEpoch, version);
+    }
+
     public boolean isNewerThan(WebCatalog other) {
-        return controllerEpoch != other.controllerEpoch ? controllerEpoch > other.controllerEpoch : version > other.version;
+        return id().isNewerThan(other.id());
     }
 
     /** This one if it says the same, otherwise its next version. */

@@ -71,10 +71,11 @@ final class Agents {
             ActorRef<NodeAgentProtocol.Command> agent = agents.get(node);
             Assignment assignment = new Assignment(instances, fleet.peers(node), catalog);
             if (agent != null && !unheard.contains(node) && assignments.send(node, assignment)) {
+                WebCatalog carried = assignments.lacks(node, catalog.id()) ? catalog : WebCatalog.UNKNOWN;
                 context.ask(
                         NodeReport.class, agent, askTimeout,
                         replyTo -> new NodeAgentProtocol.Assign(
-                                epoch, assignment.instances(), assignment.peers(), replyTo, assignment.catalog()),
+                                epoch, assignment.instances(), assignment.peers(), replyTo, carried, assignment.catalog().id()),
                         (report, failure) -> new AssignmentAnswered(node, agent, Optional.ofNullable(report)));
             }
         });
@@ -84,7 +85,7 @@ final class Agents {
     boolean onAnswered(AssignmentAnswered answered) {
         boolean current = answered.agent().equals(agents.get(answered.node()));
         if (current && answered.report().isPresent()) {
-            assignments.answered(answered.node());
+            assignments.answered(answered.node(), answered.report().get().catalogId());
         } else if (current) {
             assignments.timedOut(answered.node());
         }
@@ -114,7 +115,7 @@ final class Agents {
         return !fleet.runsAnythingOf(deployment) && fleet.allNodes(assignments.nodesFreeOf(deployment));
     }
 
-    /** The next plan goes to all, whatever they have heard. */
+    /** The next plan goes to all, whatever they have heard. The catalog goes only to those that lack it. */
     void resync() {
         askForMissingReports();
         assignments.sendAllAgain();

@@ -1,5 +1,6 @@
 package io.lazuli.fabric.controller;
 
+import io.lazuli.host.CatalogId;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.NodeAgentProtocol.PeerInfo;
 import io.lazuli.host.WebCatalog;
@@ -22,6 +23,8 @@ final class Assignments {
     private final Map<NodeId, Assignment> sent = new HashMap<>();
     private final Map<NodeId, Assignment> confirmed = new HashMap<>();
     private final Set<NodeId> unanswered = new HashSet<>();
+    /** From each agent's last answer. An agent of an earlier version names none, so it always gets the catalog. */
+    private final Map<NodeId, CatalogId> catalogIds = new HashMap<>();
 
     /** Whether this must be sent now; if so, it counts as sent. */
     boolean send(NodeId node, Assignment assignment) {
@@ -33,8 +36,23 @@ final class Assignments {
         return true;
     }
 
-    void answered(NodeId node) {
-        if (unanswered.remove(node)) {
+    /** Whether an assignment for this node has to carry the catalog. */
+    boolean lacks(NodeId node, CatalogId catalog) {
+        return catalog.isNewerThan(catalogIds.getOrDefault(node, CatalogId.UNKNOWN));
+    }
+
+    /** @param known the catalog that the agent has now */
+    void answered(NodeId node, CatalogId known) {
+        if (!unanswered.remove(node)) {
+            return;
+        }
+        CatalogId needed = sent.get(node).catalog().id();
+        boolean leftOut = !lacks(node, needed);
+        catalogIds.put(node, known);
+        if (leftOut && lacks(node, needed)) {
+            // The agent has restarted, and has not obeyed.
+            forget(node);
+        } else {
             confirmed.put(node, sent.get(node));
         }
     }
@@ -56,6 +74,7 @@ final class Assignments {
         sent.keySet().retainAll(nodes);
         confirmed.keySet().retainAll(nodes);
         unanswered.retainAll(nodes);
+        catalogIds.keySet().retainAll(nodes);
     }
 
     /** The node has a new agent, which knows of nothing. */
@@ -63,6 +82,7 @@ final class Assignments {
         sent.remove(node);
         confirmed.remove(node);
         unanswered.remove(node);
+        catalogIds.remove(node);
     }
 
     /** Nodes whose agents have confirmed that they shall run nothing of the deployment, and were told nothing else since. */

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.fabric.controller.Assignments.Assignment;
+import io.lazuli.host.CatalogId;
 import io.lazuli.host.WebCatalog;
 import java.util.List;
 import java.util.Set;
@@ -23,7 +24,7 @@ class AssignmentsTest {
     @Test
     void theSameIsNotSentTwice() {
         assertTrue(assignments.send(node(1), WORDS));
-        assignments.answered(node(1));
+        assignments.answered(node(1), CatalogId.UNKNOWN);
         assertFalse(assignments.send(node(1), WORDS));
         assertTrue(assignments.send(node(1), NOTHING));
     }
@@ -32,7 +33,7 @@ class AssignmentsTest {
     void theNextWaitsForTheAnswer() {
         assignments.send(node(1), WORDS);
         assertFalse(assignments.send(node(1), NOTHING));
-        assignments.answered(node(1));
+        assignments.answered(node(1), CatalogId.UNKNOWN);
         assertTrue(assignments.send(node(1), NOTHING));
     }
 
@@ -47,7 +48,7 @@ class AssignmentsTest {
     void everythingCanBeSentAgain() {
         assignments.send(node(1), WORDS);
         assignments.send(node(2), WORDS);
-        assignments.answered(node(1));
+        assignments.answered(node(1), CatalogId.UNKNOWN);
         assignments.sendAllAgain();
         assertTrue(assignments.send(node(1), WORDS));
         assertFalse(assignments.send(node(2), WORDS));
@@ -57,11 +58,11 @@ class AssignmentsTest {
     void aNodeIsFreeOfADeploymentWhenItHasConfirmedAnAssignmentWithoutIt() {
         assertEquals(Set.of(), assignments.nodesFreeOf("words"));
         assignments.send(node(1), WORDS);
-        assignments.answered(node(1));
+        assignments.answered(node(1), CatalogId.UNKNOWN);
         assertEquals(Set.of(), assignments.nodesFreeOf("words"));
         assignments.send(node(1), NOTHING);
         assertEquals(Set.of(), assignments.nodesFreeOf("words"));
-        assignments.answered(node(1));
+        assignments.answered(node(1), CatalogId.UNKNOWN);
         assertEquals(Set.of(node(1)), assignments.nodesFreeOf("words"));
         assignments.send(node(1), WORDS);
         assertEquals(Set.of(), assignments.nodesFreeOf("words"));
@@ -70,12 +71,12 @@ class AssignmentsTest {
     @Test
     void anAssignmentThatTimedOutMayHaveArrived() {
         assignments.send(node(1), NOTHING);
-        assignments.answered(node(1));
+        assignments.answered(node(1), CatalogId.UNKNOWN);
         assignments.send(node(1), WORDS);
         assignments.timedOut(node(1));
         assertEquals(Set.of(), assignments.nodesFreeOf("words"));
         assignments.send(node(1), NOTHING);
-        assignments.answered(node(1));
+        assignments.answered(node(1), CatalogId.UNKNOWN);
         assertEquals(Set.of(node(1)), assignments.nodesFreeOf("words"));
     }
 

@@ -31,11 +31,14 @@ import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
 import io.lazuli.fabric.deployment.VersionSpec;
 import io.lazuli.fabric.scaler.IdleScaler;
+import io.lazuli.host.CatalogId;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.NodeAgentProtocol.Assign;
+import io.lazuli.host.NodeCapacity;
+import io.lazuli.host.NodeReport;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.ManualClock;
@@ -45,6 +48,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.FishingOutcomes;
@@ -86,6 +90,31 @@ class ControllerTest {
         members(agent(1), agent(2));
         deploy("words", 3);
         awaitInstances("words/counter/0 node-1 READY", "words/counter/1 node-2 READY", "words/counter/2 node-1 READY");
+    }
+
+    @Test
+    void aResyncCarriesTheCatalogOnlyToAnAgentThatLacksIt() {
+        TestProbe<NodeAgentProtocol.Command> agent = kit.createTestProbe();
+        agents.put(1, agent.ref());
+        members(member(1));
+        answerUntil(agent, Assign::catalogId, assign -> !assign.isCompleteWith(CatalogId.UNKNOWN));
+        // The agent has restarted.
+        answerUntil(agent, assign -> CatalogId.UNKNOWN, assign -> assign.isCompleteWith(CatalogId.UNKNOWN));
+    }
+
+    private static void answerUntil(
+            TestProbe<NodeAgentProtocol.Command> agent, Function<Assign, CatalogId> known, Predicate<Assign> wanted) {
+        agent.fishForMessage(PATIENCE, command -> {
+            if (command instanceof Assign assign) {
+                assign.replyTo().tell(new NodeReport(
+                        node(1), "domain-1", 0, 10, List.of(), false, false, "", NodeCapacity.UNKNOWN, known.apply(assign)));
+                return wanted.test(assign) ? FishingOutcomes.complete() : FishingOutcomes.continueAndIgnore();
+            }
+            if (command instanceof NodeAgentProtocol.Report report) {
+                report.subscriber().tell(Samples.report(1, 0));
+            }
+            return FishingOutcomes.continueAndIgnore();
+        });
     }
 
     @Test

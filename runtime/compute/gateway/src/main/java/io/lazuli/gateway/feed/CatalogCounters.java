@@ -2,6 +2,8 @@ package io.lazuli.gateway.feed;
 
 import io.lazuli.host.WebCatalog;
 import io.lazuli.host.publish.WebReport;
+import io.lazuli.kernel.wire.WireException;
+import io.lazuli.kernel.wire.WireLimits;
 import io.lazuli.service.Samples;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -26,8 +28,17 @@ public final class CatalogCounters {
 
     void count(WebReport report) {
         if (report.catalog().isNewerThan(WebCatalog.UNKNOWN)) {
-            bytes.addAndGet(SerializationExtension.get(system).findSerializerFor(report).toBinary(report.catalog()).length);
+            bytes.addAndGet(catalogBytes(report));
             catalogs.incrementAndGet();
+        }
+    }
+
+    private int catalogBytes(WebReport report) {
+        try {
+            return SerializationExtension.get(system).findSerializerFor(report).toBinary(report.catalog()).length;
+        } catch (WireException tooLarge) {
+            // In a cloud of one node no limit of messages applies to the catalog.
+            return WireLimits.MAX_MESSAGE_BYTES;
         }
     }
 }

@@ -32,6 +32,7 @@ import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.Receive;
+import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.actor.typed.receptionist.Receptionist;
 import org.apache.pekko.actor.typed.receptionist.ServiceKey;
 import org.apache.pekko.cluster.ClusterEvent;
@@ -49,6 +50,8 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
 
     /** Lost messages are repeated so often, and ports that are taken are tried again. */
     private static final Duration TICK = Duration.ofSeconds(1);
+    /** While a report is pending, the waits of {@link CatalogFetches} are checked so often. */
+    private static final Duration FETCH_CHECK_INTERVAL = Duration.ofMillis(50);
     /** For so many ticks a member waits for all compute nodes. Those of earlier versions never report. */
     private static final int MAX_WAITING_TICKS = 10;
     private static final String PORT_WARNING = "gateway-port";
@@ -71,6 +74,9 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
 
     private enum Tick implements Command { NOW }
 
+    private enum CheckFetch implements Command { NOW }
+
+    private final TimerScheduler<Command> timers;
     private final Gateway gateway;
     private final EdgeState state;
     private final NodeWarnings warnings;
@@ -80,6 +86,7 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
     private final Cluster cluster;
     private final ActorRef<WebReport> subscriber;
     private final WebReports reports = new WebReports();
+    private final CatalogFetches fetches;
     private final Set<WebInstance> awaitedIdle = new HashSet<>();
     private final BroadcastPace pace = new BroadcastPace();
     private long ticksAsMember;
@@ -90,25 +97,27 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
             Supplier<Optional<StoreVoters>> voters, CatalogCounters counters) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(Tick.NOW, TICK);
-            return new GatewayFeed(context, gateway, state, warnings, voters, counters);
+            return new GatewayFeed(context, timers, gateway, state, warnings, voters, counters);
         }));
     }
 
-    private GatewayFeed(ActorContext<Command> context, Gateway gateway, EdgeState state, NodeWarnings warnings,
-            Supplier<Optional<StoreVoters>> voters, CatalogCounters counters) {
+    private GatewayFeed(ActorContext<Command> context, TimerScheduler<Command> timers, Gateway gateway, EdgeState state,
+            NodeWarnings warnings, Supplier<Optional<StoreVoters>> voters, CatalogCounters counters) {
         super(context);
+        this.timers = timers;
         this.gateway = gateway;
         this.state = state;
         this.warnings = warnings;
         this.voters = voters;
         this.counters = counters;
+        this.fetches = new CatalogFetches(state.node(), reports);
         this.cluster = Cluster.get(context.getSystem());
         // No adapter: all adapters of an actor are one reference, and the receptionist fails if one registers and subscribes.
         ActorRef<Command> self = context.getSelf();
-        this.subscriber = context.spawnAnonymous(Behaviors.<WebReport>receiveMessage(report -> {
+        this.subscriber = context.spawn(Behaviors.<WebReport>receiveMessage(report -> {
             self.tell(new Reported(report));
             return Behaviors.same();
-        }));
+        }), WebPublisher.FETCHING_GATEWAY_NAME);
         ActorRef<Receptionist.Command> receptionist = context.getSystem().receptionist();
         receptionist.tell(Receptionist.register(SERVICE_KEY, context.getSelf()));
         receptionist.tell(Receptionist.register(WebPublisher.GATEWAYS_KEY, subscriber));
@@ -129,14 +138,8 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
                 reports.reachablePublishers().stream().filter(this::isUnheard).forEach(this::poll);
                 update();
             }
-            case Reported(WebReport report) -> {
-                counters.count(report);
-                if (reports.add(report)) {
-                    update();
-                    release(report);
-                    listenIfInformed();
-                }
-            }
+            case Reported(WebReport report) -> onReport(report);
+            case CheckFetch check -> fetchIfDue();
             case Idle idle -> {
                 awaitedIdle.remove(idle.instance());
                 idle.publisher().tell(new WebPublisher.Release(subscriber, idle.instance().key(), idle.instance().port()));
@@ -147,6 +150,25 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
                     read.deployment(), read.afterSequences().getOrDefault(state.node().value(), -1L), read.maxEntries())));
         }
         return this;
+    }
+
+    private void onReport(WebReport report) {
+        counters.count(report);
+        boolean bringsCatalog = report.catalog().isNewerThan(reports.catalog());
+        if (reports.add(report)) {
+            update();
+            // A new catalog also puts the pending reports of other publishers to use.
+            (bringsCatalog ? reports.all() : List.of(report)).forEach(this::release);
+            listenIfInformed();
+        }
+        fetchIfDue();
+    }
+
+    private void fetchIfDue() {
+        fetches.next(Clock.system().nanos()).ifPresent(publisher -> publisher.tell(new WebPublisher.FetchCatalog(subscriber)));
+        if (!reports.pending().isEmpty()) {
+            timers.startSingleTimer(CheckFetch.NOW, FETCH_CHECK_INTERVAL);
+        }
     }
 
     private void onTick() {

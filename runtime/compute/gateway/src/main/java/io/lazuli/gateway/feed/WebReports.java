@@ -1,5 +1,6 @@
 package io.lazuli.gateway.feed;
 
+import io.lazuli.host.CatalogId;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.WebCatalog;
 import io.lazuli.host.WebInstance;
@@ -12,14 +13,23 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 
-/** What a gateway has heard from the compute nodes, put together. One report for each publisher. */
+/**
+ * What a gateway has heard from the compute nodes, put together. One report of each publisher is in use. A report that names
+ * a newer catalog than the gateway has is pending: it has no effect until that catalog or a later one is here.
+ */
 final class WebReports {
 
+    static final int MAX_PENDING_PER_PUBLISHER = 8;
+
+    /** The last report for each catalog. If only the newest were kept, it could stay ahead of the fetched catalogs for ever. */
+    private final Map<ActorRef<WebPublisher.Command>, NavigableMap<CatalogId, WebReport>> pending = new HashMap<>();
     private final Map<ActorRef<WebPublisher.Command>, WebReport> reports = new HashMap<>();
     private Set<ActorRef<WebPublisher.Command>> listed = Set.of();
     private Set<ActorRef<WebPublisher.Command>> reachable = Set.of();
@@ -31,25 +41,61 @@ final class WebReports {
         listed = Set.copyOf(all);
         reachable = Set.copyOf(answering);
         reports.keySet().retainAll(listed);
+        pending.keySet().retainAll(listed);
     }
 
-    /** Tells whether the report was news. */
+    /** Tells whether the catalog or a report in use has changed. */
     boolean add(WebReport report) {
-        if (!listed.contains(report.publisher()) || report.sequence() <= sequenceOf(report.publisher())) {
+        if (!listed.contains(report.publisher())) {
             return false;
         }
-        reports.put(report.publisher(), report);
-        if (report.catalog().isNewerThan(catalog)) {
-            catalog = report.catalog();
-            stagedGenerations = catalog.roles().stream().filter(WebRoleInfo::staged)
-                    .map(role -> role.deployment() + "/" + role.role() + "/" + role.roleGenerations().getFirst())
-                    .collect(Collectors.toSet());
+        boolean bringsCatalog = report.catalog().isNewerThan(catalog);
+        if (bringsCatalog) {
+            learn(report.catalog());
         }
+        if (report.sequence() <= sequenceOf(report.publisher())) {
+            return bringsCatalog;
+        }
+        if (report.catalogId().isNewerThan(catalog.id())) {
+            defer(report);
+            return false;
+        }
+        reports.put(report.publisher(), report.withoutCatalog());
         return true;
     }
 
-    /** 0 if it has not been heard. */
+    private void learn(WebCatalog newer) {
+        catalog = newer;
+        stagedGenerations = catalog.roles().stream().filter(WebRoleInfo::staged)
+                .map(role -> role.deployment() + "/" + role.role() + "/" + role.roleGenerations().getFirst())
+                .collect(Collectors.toSet());
+        pending.forEach((publisher, byCatalog) -> {
+            Map<CatalogId, WebReport> usable = byCatalog.headMap(catalog.id(), true);
+            usable.values().forEach(report -> reports.put(publisher, report));
+            usable.clear();
+        });
+        pending.values().removeIf(Map::isEmpty);
+    }
+
+    private void defer(WebReport report) {
+        NavigableMap<CatalogId, WebReport> byCatalog = pending.computeIfAbsent(report.publisher(), publisher -> new TreeMap<>());
+        byCatalog.put(report.catalogId(), report);
+        if (byCatalog.size() > MAX_PENDING_PER_PUBLISHER) {
+            // The oldest are the next to be usable, and the newest is not sent again.
+            byCatalog.remove(byCatalog.lowerKey(report.catalogId()));
+        }
+    }
+
+    /** The newest report of each publisher that has a newer catalog than the gateway. */
+    List<WebReport> pending() {
+        return pending.values().stream().map(byCatalog -> byCatalog.lastEntry().getValue()).toList();
+    }
+
+    /** Of its newest report, which may be pending. 0 if it has not been heard. */
     long sequenceOf(ActorRef<WebPublisher.Command> publisher) {
+        if (pending.containsKey(publisher)) {
+            return pending.get(publisher).lastEntry().getValue().sequence();
+        }
         return reports.containsKey(publisher) ? reports.get(publisher).sequence() : 0;
     }
 
@@ -57,6 +103,7 @@ final class WebReports {
         return reachable;
     }
 
+    /** Those in use. */
     Collection<WebReport> all() {
         return reports.values();
     }

@@ -1,6 +1,7 @@
 package io.lazuli.host.agent;
 
 import io.lazuli.host.CallableRole;
+import io.lazuli.host.CatalogId;
 import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.EntityOptions;
 import io.lazuli.host.GatewayDemand;
@@ -64,6 +65,8 @@ public final class HostWireCatalog implements WireCatalog {
                 .message(1320, WebPublisher.Poll.class)
                 .message(1321, WebPublisher.Release.class)
                 .message(1322, NodeAgentProtocol.Suspend.class)
+                .message(1323, CatalogId.class)
+                .message(1324, WebPublisher.FetchCatalog.class)
                 .message(1330, QueueOptions.class)
                 .message(1331, EntityOptions.class)
                 .message(1332, CallableRole.class)

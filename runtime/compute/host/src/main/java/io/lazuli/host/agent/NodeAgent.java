@@ -258,7 +258,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     }
 
     private void onAssign(Assign assign) {
-        if (assign.controllerEpoch() >= controllerEpoch) {
+        if (assign.controllerEpoch() >= controllerEpoch && assign.isCompleteWith(catalog.id())) {
             controllerEpoch = assign.controllerEpoch();
             workload.assign(assign.instances());
             timers.cancel(Timeout.CONTROLLER);
@@ -388,6 +388,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         return new NodeReport(
                 node, faultDomain, controllerEpoch, settings.maxInstances(),
                 Stream.concat(instances.all().map(Running::shown), held).toList(),
-                catalog.drainedNodes().contains(node), workload.isLeaving(), sandboxProblem, nodeResources.capacity());
+                catalog.drainedNodes().contains(node), workload.isLeaving(), sandboxProblem, nodeResources.capacity(),
+                catalog.id());
     }
 }

@@ -30,6 +30,7 @@ import org.apache.pekko.actor.typed.receptionist.ServiceKey;
  * <pre>
  * gateway ── Poll, every few seconds ───▶ publisher
  *         ◀─ WebReport, at each change ──            an instance that is to stop is STOPPING in it
+ *         ── FetchCatalog ──────────────▶            if a report names a catalog that the gateway lacks
  *         ── Release, when it is idle ──▶            from all gateways: the instance stops
  * </pre>
  *
@@ -41,11 +42,19 @@ public final class WebPublisher extends AbstractBehavior<WebPublisher.Command> {
     public static final ServiceKey<Command> SERVICE_KEY = ServiceKey.create(Command.class, "web-publisher");
     /** Gateways register here. Death watch would not do: Pekko ignores it while the gateway's node is still joining. */
     public static final ServiceKey<WebReport> GATEWAYS_KEY = ServiceKey.create(WebReport.class, "web-reports");
+    /**
+     * A gateway whose registered actor has this name fetches catalogs. Those of earlier versions get one in every report.
+     * The name tells them apart before their first message, so a gateway that starts is not sent a catalog by every node.
+     */
+    public static final String FETCHING_GATEWAY_NAME = "fetches-catalogs";
 
     public sealed interface Command {}
 
     /** Asks for the current report unless it has the known sequence number: a report may have been lost. */
     public record Poll(ActorRef<WebReport> gateway, long knownSequence) implements Command, WireMessage {}
+
+    /** Asks for the current report with its catalog. Sent only to a publisher that has left one out, and so knows this. */
+    public record FetchCatalog(ActorRef<WebReport> gateway) implements Command, WireMessage {}
 
     /** The gateway has no request under way on the instance, and begins none. */
     public record Release(ActorRef<WebReport> gateway, InstanceKey key, int port) implements Command, WireMessage {}
@@ -94,7 +103,12 @@ public final class WebPublisher extends AbstractBehavior<WebPublisher.Command> {
         switch (command) {
             case Poll poll -> {
                 if (gateways.contains(poll.gateway()) && poll.knownSequence() != report.sequence()) {
-                    poll.gateway().tell(report);
+                    sendReport(poll.gateway());
+                }
+            }
+            case FetchCatalog(ActorRef<WebReport> gateway) -> {
+                if (gateways.contains(gateway)) {
+                    gateway.tell(report);
                 }
             }
             case Publish publish -> onPublish(publish);
@@ -123,7 +137,7 @@ public final class WebPublisher extends AbstractBehavior<WebPublisher.Command> {
             if (gateways.add(gateway)) {
                 // The report may still show these instances as Ready.
                 drains.values().forEach(draining -> draining.awaited().add(gateway));
-                gateway.tell(report);
+                sendReport(gateway);
             }
         }
     }
@@ -132,11 +146,15 @@ public final class WebPublisher extends AbstractBehavior<WebPublisher.Command> {
         if (!publish.catalog().equals(report.catalog()) || !publish.instances().equals(report.instances())) {
             report = new WebReport(
                     report.publisher(), report.node(), report.sequence() + 1, publish.catalog(), publish.instances());
-            gateways.forEach(gateway -> gateway.tell(report));
+            gateways.forEach(this::sendReport);
         }
         // Code that has ended by itself has no requests to finish.
         stopIf(draining -> publish.instances().stream().noneMatch(
                 instance -> instance.key().equals(draining.drain().key()) && instance.port() == draining.drain().port()));
+    }
+
+    private void sendReport(ActorRef<WebReport> gateway) {
+        gateway.tell(gateway.path().name().equals(FETCHING_GATEWAY_NAME) ? report.withoutCatalog() : report);
     }
 
     private void stopIf(Predicate<Draining> due) {

@@ -177,6 +177,19 @@ class WebAndHealthTest extends AgentFixture {
     }
 
     @Test
+    void noInstanceStartsBeforeItsNodeHasTheCatalog() {
+        WebCatalog catalog = new WebCatalog(1, 1, List.of(), Set.of());
+        Assign withoutCatalog = new Assign(1, List.of(web(KEY, "Picky", Isolation.NODE, CHECKED)), List.of(), reports.getRef(),
+                WebCatalog.UNKNOWN, catalog.id());
+        agent.tell(withoutCatalog);
+        assertEquals(List.of(), reports.receiveMessage(PATIENCE).instances());
+        agent.tell(new Assign(1, List.of(), List.of(), reports.getRef(), catalog));
+        assertEquals(catalog.id(), reports.receiveMessage(PATIENCE).catalogId());
+        agent.tell(withoutCatalog);
+        assertEquals(1, reports.receiveMessage(PATIENCE).instances().size());
+    }
+
+    @Test
     void aRoleHostServesASite() throws IOException {
         assign(1, web(KEY, StaticSite.class.getName(), Isolation.SERVICE,
                 RoleOptions.NONE.withWeb(new WebOptions(0, 0, "", false, false, "", false, ".", "Plain.class"))));

@@ -10,9 +10,11 @@ import io.lazuli.host.instance.RoleInstance;
 import io.lazuli.kernel.NodeId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.receptionist.Receptionist;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -23,6 +25,7 @@ class WebPublisherTest {
     private static final InstanceKey KEY = InstanceKey.parse("shop/web/0");
     private static final int PORT = 20_000;
     private static final Duration LONG = Duration.ofHours(1);
+    private static final WebCatalog CATALOG = new WebCatalog(1, 1, List.of(), Set.of());
 
     private final ActorTestKit kit = ActorTestKit.create();
     private final ActorRef<WebPublisher.Command> publisher = kit.spawn(WebPublisher.create(new NodeId("node-1")));
@@ -73,6 +76,33 @@ class WebPublisherTest {
         drain(LONG);
         publish(InstanceState.STOPPING, 0);
         instance.expectMessage(new RoleInstance.Stop());
+    }
+
+    @Test
+    void aGatewayThatFetchesGetsTheCatalogOnlyWhenItAsks() {
+        TestProbe<WebReport> heard = kit.createTestProbe();
+        // Nodes of other versions go by this name.
+        ActorRef<WebReport> gateway =
+                kit.spawn(Behaviors.monitor(WebReport.class, heard.ref(), Behaviors.ignore()), "fetches-catalogs");
+        publisher.tell(new WebPublisher.Publish(CATALOG, List.of(new WebInstance(KEY, "", 0, InstanceState.STARTING, ""))));
+        publisher.tell(new WebPublisher.FetchCatalog(gateway));
+        kit.system().receptionist().tell(Receptionist.register(WebPublisher.GATEWAYS_KEY, gateway));
+        heard.expectMessage(first.receiveMessage().withoutCatalog());
+
+        publisher.tell(new WebPublisher.Publish(CATALOG, List.of()));
+        WebReport whole = first.receiveMessage();
+        heard.expectMessage(whole.withoutCatalog());
+        publisher.tell(new WebPublisher.Poll(gateway, 0));
+        heard.expectMessage(whole.withoutCatalog());
+        publisher.tell(new WebPublisher.FetchCatalog(gateway));
+        heard.expectMessage(whole);
+    }
+
+    @Test
+    void aGatewayOfAnEarlierVersionGetsTheCatalogInEveryReport() {
+        publisher.tell(new WebPublisher.Publish(CATALOG, List.of()));
+        publisher.tell(new WebPublisher.Poll(first.ref(), 0));
+        first.receiveSeveralMessages(2).forEach(report -> assertEquals(CATALOG, report.catalog()));
     }
 
     private void drain(Duration timeout) {
