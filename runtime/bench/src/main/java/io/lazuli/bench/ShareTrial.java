@@ -121,7 +121,9 @@ final class ShareTrial {
         report("failed requests", result.failedRequests() + " of " + result.requests());
         report("failed requests in the warm-up", Integer.toString(failedInWarmUp));
         report("longest wait", format(result.longestWaitNanos() / SECOND_NANOS, 2) + " s");
-        reportShare("changes", after.growthSince(before, "lazuli_raft_committed_changes_total"));
+        PerNode changes = after.growthSince(before, "lazuli_raft_committed_changes_total");
+        report("changes for one request", format(changes.mean() * cloud.nodes() / result.requests(), 2));
+        reportShare("changes", changes);
         reportShare("Raft entries", after.growthSince(before, "lazuli_raft_commit_duration_seconds_count"));
         PerNode logBytes = after.logBytesSince(before);
         PerNode extentBytes = after.growthSince(before, "lazuli_chunks_disk_bytes");
