@@ -17,13 +17,14 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Commits one node's sums to the counters of group 0, none of them twice. Each batch writes its epoch and number into the node's
- * only row. After a failure a new claim settles the batch's fate, and the row tells it. One thread; blocks.
+ * Commits one node's sums to the counters of a group, none of them twice. Each batch writes its epoch and number into the
+ * writer's only row there. After a failure a new claim settles the batch's fate, and the row tells it. One thread; blocks.
  */
 final class CounterWriter {
 
-    /** The name of a node follows. */
+    /** The name of a node follows each of these. */
     static final String PREFIX = "usage-of-";
+    static final String DEMAND_PREFIX = "demand-of-";
 
     /** Counters that wait for the store. Amounts for further ones are dropped. */
     private static final int MAX_WAITING = 100_000;
@@ -32,7 +33,7 @@ final class CounterWriter {
     private static final byte[] LAST_BATCH = {'b'};
 
     private final RowStore store;
-    private final PartitionId partition;
+    private PartitionId partition;
     private final NavigableMap<byte[], Long> waiting = new TreeMap<>(Arrays::compareUnsigned);
     /** The batch that is under way or in doubt. */
     private final List<Increment> sent = new ArrayList<>();
@@ -42,8 +43,21 @@ final class CounterWriter {
     private Claim claim;
 
     CounterWriter(RowStore store, String node) {
+        this(store, PREFIX, node);
+    }
+
+    /** It begins in group 0. */
+    CounterWriter(RowStore store, String prefix, String node) {
         this.store = store;
-        this.partition = new PartitionId(0, PartitionKind.MAP, PREFIX + node);
+        this.partition = new PartitionId(0, PartitionKind.MAP, prefix + node);
+    }
+
+    /** Does nothing while a batch is in doubt, because only its own group can tell its fate. */
+    void moveTo(int group) {
+        if (sent.isEmpty() && group != partition.group()) {
+            partition = new PartitionId(group, PartitionKind.MAP, partition.name());
+            claim = null;
+        }
     }
 
     void add(Increment increment) {

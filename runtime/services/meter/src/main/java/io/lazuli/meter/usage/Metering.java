@@ -50,6 +50,8 @@ final class Metering {
     private final InstanceTimes instances;
     private final QuotaGate gate;
     private final CounterWriter writer;
+    private final CounterWriter demandWriter;
+    private final NodeId node;
     private final Collector collector;
     private volatile boolean stopped;
     private boolean urgent;
@@ -66,6 +68,8 @@ final class Metering {
         this.requests = new RequestCounts(level);
         this.gate = new QuotaGate(store, clock);
         this.writer = new CounterWriter(store, node.value());
+        this.demandWriter = new CounterWriter(store, CounterWriter.DEMAND_PREFIX, node.value());
+        this.node = node;
         this.flushedNanos = clock.nanos();
         this.quotasDueNanos = flushedNanos;
         this.collector = new Collector(store, sizes, clock, () -> !stopped && leadsStore.getAsBoolean());
@@ -74,6 +78,7 @@ final class Metering {
     List<Periodic> tasks() {
         return List.of(
                 new Periodic.OnEveryNode("usage-flush", TICK_INTERVAL, this::tick),
+                new Periodic.OnEveryNode("quota-demand", TICK_INTERVAL, this::exchangeDemand),
                 new Periodic.OnLeader(
                         "account-sizes", MEASURE_INTERVAL, Counters.FORMAT_LEVEL, collector::measure, collector::stopMeasuring),
                 new Periodic.OnLeader("stored-bytes", TICK_INTERVAL, Counters.FORMAT_LEVEL,
@@ -118,16 +123,27 @@ final class Metering {
         if (!UsageCounter.isCounting(level) || leaders.leaderOf(0).isEmpty()) {
             return;
         }
-        boolean hasRoom = leaders.takesGrowth(0);
-        List<Increment> demand = gate.demand();
-        if (hasRoom && !demand.isEmpty()) {
-            demand.forEach(writer::add);
-            urgent = true;
-        }
-        if ((urgent && hasRoom) || clock.nanos() - flushedNanos >= RARE_FLUSH_NANOS) {
+        // Readers add up all groups. If all nodes wrote to group 0, its leader would commit once a second for each of them.
+        int group = leaders.groups().stream().filter(leaders::takesGrowth)
+                .filter(one -> leaders.leaderOf(one).filter(leader -> leader.node().equals(node)).isPresent())
+                .findFirst().orElse(0);
+        if ((urgent && leaders.takesGrowth(group)) || clock.nanos() - flushedNanos >= RARE_FLUSH_NANOS) {
+            writer.moveTo(group);
             writer.flush();
             urgent = false;
             flushedNanos = clock.nanos();
+        }
+    }
+
+    /** A task of its own, so that quotas depend on group 0 alone. */
+    private void exchangeDemand() {
+        if (stopped || !UsageCounter.isCounting(level) || leaders.leaderOf(0).isEmpty()) {
+            return;
+        }
+        List<Increment> demand = gate.demand();
+        if (leaders.takesGrowth(0)) {
+            demand.forEach(demandWriter::add);
+            demandWriter.flush();
         }
         if (edge && (!demand.isEmpty() || clock.nanos() - quotasDueNanos >= 0)) {
             gate.refresh();

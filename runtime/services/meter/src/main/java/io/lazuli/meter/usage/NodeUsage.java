@@ -26,6 +26,7 @@ public final class NodeUsage implements Service {
                 RowKind.backedUp(PartitionKind.MAP, "counters", Lifetime.CLOUD, ItemKind.BILLING),
                 RowKind.backedUp(PartitionKind.MAP, Limits.PARTITION.name(), Lifetime.ACCOUNT, ItemKind.ACCOUNT),
                 RowKind.notBackedUp(PartitionKind.MAP, StoredLevel.PARTITION.name(), Lifetime.CLOUD, "sizes are measured again"),
+                RowKind.notBackedUp(PartitionKind.MAP, CounterWriter.DEMAND_PREFIX, Lifetime.CLOUD, "demand is measured again"),
                 RowKind.notBackedUp(PartitionKind.MAP, CounterWriter.PREFIX, Lifetime.CLOUD,
                         "it marks the last batch of a node"));
     }
