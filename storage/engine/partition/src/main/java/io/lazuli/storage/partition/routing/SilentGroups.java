@@ -14,8 +14,8 @@ final class SilentGroups {
     /** Reads and changes are counted apart. Together they leave a quarter of a front end's places to the other groups. */
     static final int MAX_WAITING = 768;
     static final long SILENCE_MILLIS = 1_000;
-    /** With fewer that wait, silence means nothing. */
-    private static final int MANY = MAX_WAITING / 2;
+    /** With fewer that wait, silence means nothing. Each silent group may take so many, also beyond the shared limit. */
+    private static final int MANY = MAX_WAITING / 8;
 
     private static final class Group {
         private int waiting;

@@ -38,13 +38,13 @@ class SilentGroupsTest {
     }
 
     @Test
-    void twoSilentGroupsShareTheLimit() {
+    void silentGroupsShareTheLimit() {
         for (int i = 0; i < SilentGroups.MAX_WAITING; i++) {
-            assertTrue(groups.begins(1 + i % 2, 0));
+            assertTrue(groups.begins(1 + i % 4, 0));
         }
         assertFalse(groups.begins(1, SILENCE));
         assertFalse(groups.begins(2, SILENCE));
-        assertTrue(groups.begins(3, SILENCE));
+        assertTrue(groups.begins(5, SILENCE));
     }
 
     private void fill() {

@@ -33,6 +33,12 @@ final class CloudPlanner {
         this.retirements = retirements;
     }
 
+    /** Whether the board has the plan of this term. Below {@link FormatLevel#SELF_HEALING} no node leaves. */
+    boolean knowsWhoLeaves(GroupTable table) {
+        return !level.hasReached(FormatLevel.SELF_HEALING)
+                || table.known().filter(known -> known.term() == board.plan().term()).isPresent();
+    }
+
     /** This node leads no group. */
     void rest() {
         movePace.reset();

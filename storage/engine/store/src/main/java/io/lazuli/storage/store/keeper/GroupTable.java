@@ -14,8 +14,8 @@ import java.util.stream.Collectors;
 
 /**
  * The store's groups besides group 0, as its rows ({@link GroupRow}) tell them. Known only while this node leads group 0,
- * where it is the one who writes them. The groups that it reads are made known to this node's board, from where they
- * spread. A new group is announced by its first leader, so nobody uses it or misses its leader before. For the keeper's thread.
+ * where it is the one who writes them. A complete group is made known to this node's board, from where it spreads. For
+ * the keeper's thread.
  *
  * <pre>
  * none --claim, read--> known --write failed, leadership lost--> none
@@ -77,7 +77,7 @@ final class GroupTable {
     void learn(Known read) {
         reading = false;
         known = Optional.of(read);
-        read.groups().values().stream().filter(GroupRow::open).map(GroupRow::group).forEach(board::learnGroup);
+        read.groups().values().forEach(this::announce);
     }
 
     void readingFailed() {
@@ -105,5 +105,12 @@ final class GroupTable {
 
     void written(GroupRow row) {
         known.ifPresent(table -> table.groups().put(row.group(), row));
+        announce(row);
+    }
+
+    private void announce(GroupRow row) {
+        if (row.open()) {
+            board.learnGroup(row.group());
+        }
     }
 }

@@ -367,14 +367,14 @@ public final class KeeperPlan {
 
     /**
      * A member without a replica of the group, by how well it fits; where they are alike, groups begin their search at
-     * different members.
+     * different members. One with a full disk is the last choice.
      */
     private static Optional<StorageMember> choose(View view, ReplicaSpread spread, int group) {
         List<StorageMember> members = view.members();
         int first = members.isEmpty() ? 0 : group % members.size();
         List<NodeId> order = Stream.concat(members.stream().skip(first), members.stream().limit(first)).map(StorageMember::node)
                 .toList();
-        return spread.newVoters(group, order).stream().findFirst()
+        return spread.newVoters(group, order).stream().min(Comparator.comparing(view.cloud().full()::contains))
                 .flatMap(node -> members.stream().filter(member -> member.node().equals(node)).findFirst());
     }
 }

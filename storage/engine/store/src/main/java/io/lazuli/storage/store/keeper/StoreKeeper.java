@@ -215,10 +215,14 @@ public final class StoreKeeper extends AbstractBehavior<StoreKeeper.Command> {
     }
 
     private void takeUnlessBusy(KeeperPlan.Step step) {
-        boolean isThrottled = step instanceof KeeperPlan.AddReplica && changing.size() >= MAX_CONCURRENT_ADDITIONS;
-        if (!isThrottled && busyGroups.add(step.group())) {
+        if (!mustWait(step) && busyGroups.add(step.group())) {
             take(step);
         }
+    }
+
+    private boolean mustWait(KeeperPlan.Step step) {
+        return (step instanceof KeeperPlan.AddReplica && changing.size() >= MAX_CONCURRENT_ADDITIONS)
+                || (step instanceof KeeperPlan.CreateGroup && !planner.knowsWhoLeaves(table));
     }
 
     private Behavior<Command> onStepDone(StepDone done) {

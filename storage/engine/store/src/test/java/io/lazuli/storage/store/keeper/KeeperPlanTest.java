@@ -259,6 +259,14 @@ class KeeperPlanTest {
         assertEquals(List.of(), KeeperPlan.replicaSteps(leaving(view, Set.of())));
     }
 
+    @Test
+    void aNewGroupPassesOverANodeWhoseDiskIsFull() {
+        View view = new View(
+                peer(1), members(1, 2, 3, 4), List.of(led(0, 1, 2, 3)), new TreeMap<>(), Optional.of(Map.of()), Set.of(), Map.of(), Set.of(), Map.of(), 2,
+                new KeeperPlan.Cloud(Map.of(), 4, Set.of(member(2).node()), Set.of(), CloudPlan.NONE, Map.of()));
+        assertEquals(List.of(new CreateGroup(1, List.of(peer(4), peer(3), peer(1)))), KeeperPlan.replicaSteps(view));
+    }
+
     /** @param voters of other nodes' groups, the leader first */
     private static View hearing(View view, Map<Integer, List<Integer>> voters) {
         Map<Integer, LeaderBoard.Replicas> replicas = new TreeMap<>();
