@@ -39,6 +39,8 @@ public enum AgreedSetting {
             "one node may refuse bytes of blobs that another takes");
 
     private static final int DIGEST_BYTES = 8;
+    /** A further key of {@link #valuesOf}: whether {@link #MAX_GROUPS} is {@code auto}. Older nodes do not report it. */
+    public static final String IS_AUTO_GROUPS = "lazuli.store.max-groups.is-auto";
     private static final String AUTO = "auto";
     /** Older nodes report this default, and older doctors compare the texts. So {@code auto} is reported as the same. */
     private static final String AUTO_GROUPS = "3";
@@ -68,6 +70,9 @@ public enum AgreedSetting {
             try {
                 if (edge || !setting.edgeOnly) {
                     values.put(setting.key, setting.valueOf(config, salt));
+                }
+                if (setting == MAX_GROUPS) {
+                    values.put(IS_AUTO_GROUPS, String.valueOf(setting.isAuto(config)));
                 }
             } catch (ConfigException unreadable) {
                 continue;
@@ -103,7 +108,7 @@ public enum AgreedSetting {
         return switch (kind) {
             case TEXT -> config.getAnyRef(key) instanceof Map
                     ? config.getValue(key).render(ConfigRenderOptions.concise()) : config.getString(key);
-            case GROUPS -> config.getString(key).equals(AUTO) ? AUTO_GROUPS : config.getString(key);
+            case GROUPS -> isAuto(config) ? AUTO_GROUPS : config.getString(key);
             case SET -> config.getStringList(key).stream().map(entry -> entry.replace(" ", "")).sorted().toList().toString();
             case BYTES -> config.getBytes(key) + " bytes";
             case DURATION -> config.getDuration(key).toMillis() + " ms";
@@ -115,6 +120,10 @@ public enum AgreedSetting {
                 yield digest(salt + accounts.stream().limit(1).toList() + accounts.stream().sorted().toList());
             }
         };
+    }
+
+    private boolean isAuto(Config config) {
+        return config.getString(key).strip().equalsIgnoreCase(AUTO);
     }
 
     private static String digest(String text) {

@@ -31,8 +31,10 @@ class AgreedSettingTest {
 
     @Test
     void automaticGroupsAreReportedAsOlderNodesReportTheirDefault() {
-        assertEquals(Map.of("lazuli.store.max-groups", "3"), values("s", "store.max-groups = auto"));
-        assertEquals(Map.of("lazuli.store.max-groups", "9"), values("s", "store.max-groups = 9"));
+        assertEquals(Map.of("lazuli.store.max-groups", "3", AgreedSetting.IS_AUTO_GROUPS, "true"),
+                values("s", "store.max-groups = Auto"));
+        assertEquals(Map.of("lazuli.store.max-groups", "9", AgreedSetting.IS_AUTO_GROUPS, "false"),
+                values("s", "store.max-groups = 9"));
     }
 
     private static Map<String, String> values(String salt, String settings) {

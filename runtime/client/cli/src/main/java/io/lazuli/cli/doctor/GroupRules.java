@@ -6,6 +6,7 @@ import io.lazuli.cli.diagnosis.Check;
 import io.lazuli.cli.diagnosis.Diagnosis;
 import io.lazuli.cli.diagnosis.Words;
 import io.lazuli.kernel.config.AgreedSetting;
+import java.util.Collections;
 import java.util.List;
 
 /** Advises more Raft groups where some storage nodes have none to lead. */
@@ -20,6 +21,19 @@ final class GroupRules {
     static void judge(Facts facts, Diagnosis diagnosis) {
         facts.cloud().filter(Facts.Cloud::ready).ifPresent(cloud -> advise(
                 cloud.groups().size(), facts.nodes().stream().filter(node -> canLead(node.member(), cloud)).toList(), diagnosis));
+        List<String> automatic = storageNodes(facts, AgreedSetting.IS_AUTO_GROUPS, "true");
+        List<String> limited = storageNodes(facts, AgreedSetting.IS_AUTO_GROUPS, "false");
+        // Any other number beside auto is a warning of AgreementRules.
+        if (!automatic.isEmpty() && !Collections.disjoint(limited, storageNodes(facts, KEY, "3"))) {
+            diagnosis.add(NOTE, Check.GROUPS, "", KEY + " is auto on " + String.join(", ", automatic) + ", but 3 on other nodes",
+                    "where auto means " + MAX_GROUPS + ", such a node adds groups for good when it leads group 0",
+                    "set the same value on all storage nodes, and restart those that change");
+        }
+    }
+
+    private static List<String> storageNodes(Facts facts, String key, String value) {
+        return facts.nodes().stream().filter(node -> node.member().stores() && value.equals(node.measures().settings().get(key)))
+                .map(Facts.Node::id).toList();
     }
 
     private static void advise(int groups, List<Facts.Node> nodes, Diagnosis diagnosis) {
