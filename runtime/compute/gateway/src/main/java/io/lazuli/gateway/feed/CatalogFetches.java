@@ -41,7 +41,9 @@ final class CatalogFetches {
             return Optional.empty();
         }
         pendingSinceNanos = OptionalLong.of(pendingSinceNanos.orElse(nowNanos));
-        if (awaited.isNewerThan(reports.catalog().id()) && nowNanos - askedAtNanos < TIMEOUT_NANOS) {
+        boolean mayAnswer = !asked.isEmpty() && (reports.reachablePublishers().contains(asked.getLast())
+                || pending.stream().map(WebReport::publisher).noneMatch(reports.reachablePublishers()::contains));
+        if (mayAnswer && awaited.isNewerThan(reports.catalog().id()) && nowNanos - askedAtNanos < TIMEOUT_NANOS) {
             return Optional.empty();
         }
         WebReport source = pending.stream().min(preference()).orElseThrow();

@@ -153,7 +153,6 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
     }
 
     private void onReport(WebReport report) {
-        counters.count(report);
         boolean bringsCatalog = report.catalog().isNewerThan(reports.catalog());
         if (reports.add(report)) {
             update();
@@ -162,6 +161,7 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
             listenIfInformed();
         }
         fetchIfDue();
+        counters.count(report);
     }
 
     private void fetchIfDue() {
