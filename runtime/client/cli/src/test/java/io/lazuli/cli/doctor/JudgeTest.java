@@ -11,6 +11,7 @@ import io.lazuli.api.storage.PlacementApi.Placement;
 import io.lazuli.cli.diagnosis.Check;
 import io.lazuli.cli.diagnosis.Diagnosis;
 import io.lazuli.cli.diagnosis.Finding;
+import io.lazuli.kernel.config.AgreedSetting;
 import io.lazuli.kernel.config.JvmFacts;
 import io.lazuli.kernel.config.SizeFacts;
 import io.lazuli.kernel.config.Sizing;
@@ -403,6 +404,13 @@ class JudgeTest {
         a.host = "localhost";
         b.host = "127.0.0.2";
         c.host = "[::1]";
+    }
+
+    @Test
+    void aNodeLeftAtAutoBesideALimitOfThreeIsNoted() {
+        Stream.of(a, b, c).forEach(patient -> patient.settings =
+                Map.of("lazuli.store.max-groups", "3", AgreedSetting.IS_AUTO_GROUPS, String.valueOf(patient == c)));
+        assertOnly("note groups ", "is auto on c, but 3 on other nodes");
     }
 
     private static void allowGroups(String value, Patient... patients) {

@@ -221,6 +221,8 @@ class MeteringTest {
         CounterWriter writer = new CounterWriter(failing, "node");
         writer.add(HourlyRows.increment(CLOCK.epochMillis(), egress, 1));
         assertThrows(StoreUnavailableException.class, writer::flush);
+        // The batch in doubt keeps the writer in group 0.
+        writer.moveTo(1);
         writer.add(HourlyRows.increment(CLOCK.epochMillis(), egress, 10));
         writer.flush();
         assertEquals("{blob=11}", used(Meter.EGRESS));

@@ -14,7 +14,7 @@ import java.util.function.Supplier;
  * Chooses the Raft groups of new queues, tables or containers. A node has one for each of these kinds. All directories run on the
  * leader of group 0, so that node's instance sees the creations of all accounts. Thread-safe; nothing is stored.
  *
- * <p>A directory's first choice after its start comes from a round that uses each group once. So accounts with a single table fill
+ * <p>A directory's first choice after its start comes from a round that uses each group once. So accounts with one table fill
  * the groups evenly. Its further choices are round-robin from there, which spreads each account too.
  */
 public final class GroupPlacement {

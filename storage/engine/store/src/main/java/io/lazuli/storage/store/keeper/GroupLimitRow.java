@@ -14,7 +14,7 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * What {@code max-groups = auto} means in this cloud. The founding node writes this row of group 0 once. A cloud without it
- * keeps {@link StoreSettings#LEGACY_MAX_GROUPS}, so that no upgrade adds groups. Older nodes never read the partition, so it needs
+ * keeps {@link StoreSettings#LEGACY_MAX_GROUPS}, so that no upgrade adds groups. Older nodes never read the row, so it needs
  * no format level. Value: {@code version(1)=1 limit(1)}.
  */
 final class GroupLimitRow {
