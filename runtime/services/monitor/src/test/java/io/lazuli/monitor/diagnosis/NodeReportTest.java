@@ -42,7 +42,8 @@ class NodeReportTest {
             assertEquals("", facts.at("/peers/0/failure").asText("missing"));
             assertFalse(facts.at("/peers/1/failure").asText().isEmpty());
             assertEquals(1, facts.path("room").path(data.toString()).size());
-            assertEquals(AgreedSetting.values().length, facts.path("settings").size(), facts.toString());
+            assertEquals(AgreedSetting.values().length + 1, facts.path("settings").size(), facts.toString());
+        assertEquals("true", facts.path("settings").path(AgreedSetting.IS_AUTO_GROUPS).asText());
             assertFalse(facts.toString().contains(TOKEN));
         }
     }
