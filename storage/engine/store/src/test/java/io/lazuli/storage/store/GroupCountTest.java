@@ -16,11 +16,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** How many groups a cloud gets, with real Raft. */
-@Execution(ExecutionMode.CONCURRENT)
+@Isolated("beside other clouds, a small machine cannot keep the leaders of so many groups")
 @Tag(Area.STORE)
 class GroupCountTest {
 
