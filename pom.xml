@@ -46,6 +46,7 @@
     <module>runtime/services/admin</module>
     <module>runtime/services/workflow-link</module>
     <module>runtime/services/certs</module>
+    <module>runtime/services/fleet</module>
     <module>runtime/services/vault</module>
     <module>runtime/services/identity</module>
     <module>runtime/services/database</module>
@@ -132,6 +133,7 @@
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-database</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-audit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-certs</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-fleet</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-security</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-model</artifactId><version>${project.version}</version></dependency>

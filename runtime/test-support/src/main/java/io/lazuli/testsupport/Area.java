@@ -24,6 +24,8 @@ public final class Area {
     public static final String SDKS = "sdks";
     public static final String SITE = "site";
     public static final String SPREAD = "spread";
+    public static final String MACHINES = "machines";
+    public static final String UPGRADES = "upgrades";
     public static final String STORAGE = "storage";
     public static final String STORE = "store";
     public static final String TLS = "tls";

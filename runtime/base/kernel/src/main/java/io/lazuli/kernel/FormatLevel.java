@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class FormatLevel {
 
     /** What this version of Lazuli can take part in. */
-    public static final FormatRange UNDERSTOOD = new FormatRange(2, 22);
+    public static final FormatRange UNDERSTOOD = new FormatRange(2, 23);
     /** Of data beside which no level is kept. */
     public static final int FIRST = 2;
     /**
@@ -105,6 +105,9 @@ public final class FormatLevel {
 
     /** From here on chunks are placed by slots and not by Raft groups, and storage nodes may have further disks. */
     public static final int SLOTS = 22;
+
+    /** From here on a cloud may keep its CA and its settings, invite machines, and restart or upgrade its own nodes. */
+    public static final int FLEET = 23;
 
     private final AtomicInteger current = new AtomicInteger(UNDERSTOOD.lowest());
 
