@@ -102,9 +102,15 @@ public record Issuer(Identity identity) {
      * @throws IllegalArgumentException if a host is malformed or not permitted
      */
     public Identity issueToNode(NodeId node, List<String> hosts, Instant end) {
+        KeyPair keys = PrivateKeys.generate();
+        return new Identity(certifyNode(node, hosts, keys.getPublic(), end), keys.getPrivate());
+    }
+
+    /** The same for a key that the node has made itself. Returns the chain. */
+    public List<X509Certificate> certifyNode(NodeId node, List<String> hosts, PublicKey key, Instant end) {
         // The tools on a node's own machine call it by this name.
         List<String> names = Stream.concat(hosts.stream(), Stream.of("localhost")).toList();
-        return issue("CN=" + Certificates.NODE + ",OU=" + node.value(), names, ALWAYS, end, serverAndClient());
+        return certify("CN=" + Certificates.NODE + ",OU=" + node.value(), names, key, ALWAYS, end, serverAndClient());
     }
 
     /** The same for one name of a server. Nodes do not take this certificate for that of a node. */
@@ -112,8 +118,9 @@ public record Issuer(Identity identity) {
         // Java sends no name without a dot, so its client of localhost is known only by the address.
         boolean loopback = AddressRange.address(host).filter(InetAddress::isLoopbackAddress).isPresent();
         List<String> names = loopback && permits("localhost") ? List.of(host, "localhost") : List.of(host);
-        return issue("CN=Lazuli server", names, now.minus(SERVER_BACKDATING), now.plus(SERVER_LIFE),
-                new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth));
+        KeyPair keys = PrivateKeys.generate();
+        return new Identity(certify("CN=Lazuli server", names, keys.getPublic(), now.minus(SERVER_BACKDATING),
+                now.plus(SERVER_LIFE), new ExtendedKeyUsage(KeyPurposeId.id_kp_serverAuth)), keys.getPrivate());
     }
 
     /** The domains and address ranges of its constraints. Empty if it has none. */
@@ -133,7 +140,8 @@ public record Issuer(Identity identity) {
                 : host.equals(subtree) || host.endsWith("." + subtree));
     }
 
-    private Identity issue(String subject, List<String> hosts, Instant begin, Instant end, ExtendedKeyUsage usage) {
+    private List<X509Certificate> certify(
+            String subject, List<String> hosts, PublicKey key, Instant begin, Instant end, ExtendedKeyUsage usage) {
         GeneralName[] names = hosts.stream().map(Certificates::normalized).distinct().map(host -> {
             if (!permits(host)) {
                 throw new IllegalArgumentException("the CA is constrained to " + String.join(", ", permitted()) + ", not "
@@ -142,14 +150,13 @@ public record Issuer(Identity identity) {
             return new GeneralName(AddressRange.address(host).isPresent() ? GeneralName.iPAddress : GeneralName.dNSName, host);
         }).toArray(GeneralName[]::new);
         X509Certificate own = identity.certificate();
-        KeyPair keys = PrivateKeys.generate();
         X509Certificate issued = new Signer(own.getSubjectX500Principal(), new KeyPair(own.getPublicKey(), identity.key())).sign(
-                new X500Principal(subject), keys.getPublic(), begin, Collections.min(List.of(end, own.getNotAfter().toInstant())),
+                new X500Principal(subject), key, begin, Collections.min(List.of(end, own.getNotAfter().toInstant())),
                 certificate -> certificate.addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
                         .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
                         .addExtension(Extension.extendedKeyUsage, false, usage)
                         .addExtension(Extension.subjectAlternativeName, false, new GeneralNames(names)));
-        return new Identity(Stream.concat(Stream.of(issued), identity.chain().stream()).toList(), keys.getPrivate());
+        return Stream.concat(Stream.of(issued), identity.chain().stream()).toList();
     }
 
     private static ExtendedKeyUsage serverAndClient() {

@@ -5,6 +5,7 @@ import io.lazuli.kernel.files.DiskProbe;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -62,6 +63,11 @@ public final class Pem {
         } catch (IOException e) {
             throw new IOException(file + " cannot be used: " + e.getMessage(), e);
         }
+    }
+
+    /** The certificates of a text, at least one. */
+    public static List<X509Certificate> parse(String text) throws IOException {
+        return certificates(text.getBytes(StandardCharsets.UTF_8));
     }
 
     public static String of(Collection<X509Certificate> certificates) {

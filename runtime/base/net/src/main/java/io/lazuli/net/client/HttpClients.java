@@ -9,6 +9,7 @@ import io.vertx.core.net.TrustOptions;
 import java.net.http.HttpClient;
 import java.util.List;
 import java.util.Optional;
+import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLParameters;
 
 /** Makes every HTTP client of Lazuli. All speak HTTP/1.1, follow no redirects, and check the names of servers. */
@@ -23,6 +24,14 @@ public final class HttpClients {
         // A client wants a context also for plain HTTP, and the default one reads every root certificate at once.
         return plain || trust.addsRoots()
                 ? builder.sslContext(KeyStores.context(Optional.empty(), trust)).sslParameters(new SSLParameters()) : builder;
+    }
+
+    /** The same for the nodes of one CA alone. Its URLs must have addresses, not names. */
+    public static HttpClient.Builder pinned(String pin) {
+        SSLParameters parameters = new SSLParameters();
+        parameters.setServerNames(List.of(new SNIHostName(PinnedTrust.NODE_SERVER_NAME)));
+        return HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1)
+                .sslContext(KeyStores.context(Optional.empty(), new PinnedTrust(pin))).sslParameters(parameters);
     }
 
     /** A class of its own, because the command line and role hosts run without Vert.x. */

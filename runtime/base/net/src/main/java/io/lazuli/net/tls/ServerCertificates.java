@@ -4,6 +4,7 @@ import io.lazuli.kernel.Clock;
 import io.lazuli.net.certificate.Certificates;
 import io.lazuli.net.certificate.Identity;
 import io.lazuli.net.certificate.Issuer;
+import io.lazuli.net.client.PinnedTrust;
 import io.lazuli.net.client.Trust;
 import io.netty.handler.ssl.ApplicationProtocolConfig;
 import io.netty.handler.ssl.OpenSsl;
@@ -133,6 +134,9 @@ public final class ServerCertificates {
     private Optional<Identity> choose(String host) {
         Instant now = Instant.ofEpochMilli(clock.epochMillis());
         CertificateChoice known = choice;
+        if (host.equals(PinnedTrust.NODE_SERVER_NAME)) {
+            return known.node();
+        }
         return known.given(host, now).or(() -> issue(host, now)).or(() -> known.fallback(host));
     }
 
