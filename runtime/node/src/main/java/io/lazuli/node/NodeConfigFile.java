@@ -8,6 +8,7 @@ import io.lazuli.host.RoleEnvironment;
 import io.lazuli.kernel.config.ConfigFile;
 import io.lazuli.kernel.config.ConfigWarnings;
 import io.lazuli.kernel.config.Quantity;
+import io.lazuli.kernel.files.CloudFiles;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.service.NodeStartException;
 import java.io.IOException;
@@ -16,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 
 /** Reads a node's configuration file over the defaults of all modules. */
 final class NodeConfigFile {
@@ -44,14 +46,31 @@ final class NodeConfigFile {
                 .withFallback(ConfigFactory.defaultReferenceUnresolved());
     }
 
-    static Config read(Path file, Config machineDefaults) {
+    static CloudFiles cloudFiles(Path file) {
+        try {
+            return CloudFiles.of(file, own(file).withFallback(defaults(file, ConfigFactory.empty())), Path.of(""));
+        } catch (ConfigException e) {
+            throw new NodeStartException("cannot read " + file + ": " + e.getMessage());
+        }
+    }
+
+    private static Config own(Path file) {
         if (!Files.isRegularFile(file)) {
             throw new NodeStartException("there is no configuration file " + file);
         }
+        return ConfigFactory.systemProperties().withFallback(ConfigFile.parse(file));
+    }
+
+    /** Without what the cloud keeps for the node. */
+    static Config read(Path file, Config machineDefaults) {
+        return read(file, machineDefaults, UnaryOperator.identity());
+    }
+
+    /** @param completion adds what the cloud keeps to the node's own configuration */
+    static Config read(Path file, Config machineDefaults, UnaryOperator<Config> completion) {
         try {
-            Config config = Quantity.allPlain(RoleEnvironment.resolve(ConfigFactory.systemProperties()
-                    .withFallback(ConfigFile.parse(file))
-                    .withFallback(defaults(file, machineDefaults))),
+            Config config = Quantity.allPlain(
+                    RoleEnvironment.resolve(completion.apply(own(file)).withFallback(defaults(file, machineDefaults))),
                     () -> defaults(file, ConfigFactory.empty()).withFallback(ConfigFactory.systemProperties()).resolve());
             String data = config.getString(DATA_DIRECTORY);
             if (data.isBlank() && Files.readString(file, StandardCharsets.ISO_8859_1).replace('\0', ' ').isBlank()) {

@@ -1,7 +1,6 @@
 package io.lazuli.node;
 
 import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
 import io.lazuli.certs.KeptRevocations;
 import io.lazuli.cluster.CrowdedMachine;
 import io.lazuli.cluster.directory.NodeDirectory;
@@ -41,7 +40,7 @@ public final class NodeRunner {
     private final NodeSurroundings surroundings;
     private final Joining.Order given;
     private final List<JoinTarget> join;
-    private final Config config;
+    private final StartConfiguration configuration;
     private final NodeSettings settings;
     private final TlsSettings tlsSettings;
     private final List<String> warnings = new ArrayList<>();
@@ -65,8 +64,9 @@ public final class NodeRunner {
         this.surroundings = surroundings;
         this.given = given;
         this.join = join;
-        this.config = NodeConfigFile.read(configFile, ConfigFactory.empty());
-        NodeConfigFile.warnings(configFile, config).forEach(this::warn);
+        this.configuration = StartConfiguration.read(configFile);
+        configuration.warnings().forEach(this::warn);
+        Config config = configuration.config();
         this.settings = NodeSettings.of(config);
         this.tlsSettings = TlsSettings.of(config);
         if (!settings.development() && tlsSettings.betweenNodes().isEmpty()) {
@@ -87,7 +87,7 @@ public final class NodeRunner {
     }
 
     Config config() {
-        return config;
+        return configuration.config();
     }
 
     Path dataDirectory() {
@@ -101,13 +101,25 @@ public final class NodeRunner {
      */
     public void run() throws InterruptedException {
         try {
-            run(new CloudTls(tlsSettings, settings.host(), Clock.system()));
+            run(configuration);
+        } catch (RuntimeException e) {
+            if (hasLived()) {
+                throw e;
+            }
+            StartConfiguration former = configuration.after(e).orElseThrow(() -> e);
+            log().warn("the node cannot start with the cloud's newest settings; it tries those of its last start", e);
+            run(former);
         } finally {
             ended.countDown();
         }
     }
 
-    private void run(CloudTls tls) throws InterruptedException {
+    private synchronized boolean hasLived() {
+        return life.isPresent();
+    }
+
+    private void run(StartConfiguration attempt) throws InterruptedException {
+        CloudTls tls = new CloudTls(TlsSettings.of(attempt.config()), settings.host(), Clock.system());
         // A new node that has no name takes that of its certificate.
         Optional<NodeId> id = settings.configuredId()
                 .or(() -> tls.nodeName().filter(any -> Files.notExists(dataDirectory().resolve("node.id"))).map(NodeId::new));
@@ -125,10 +137,9 @@ public final class NodeRunner {
             noteDisk(directory);
             if (isCrowded(settings, directory)) {
                 log().info("many nodes share this machine; this one uses longer time-outs");
-                live(NodeConfigFile.read(configFile, ConfigFactory.parseResources(CrowdedMachine.DEFAULTS)), tls, directory,
-                        joining);
+                live(attempt, attempt.onCrowdedMachine(), tls, directory, joining);
             } else {
-                live(config, tls, directory, joining);
+                live(attempt, attempt.config(), tls, directory, joining);
             }
         }
     }
@@ -163,13 +174,15 @@ public final class NodeRunner {
         ending.ifPresent(way -> way.accept(started));
     }
 
-    private void live(Config chosen, CloudTls tls, NodeDirectory directory, Joining first) throws InterruptedException {
+    private void live(StartConfiguration attempt, Config chosen, CloudTls tls, NodeDirectory directory, Joining first)
+            throws InterruptedException {
         NodeSettings chosenSettings = NodeSettings.of(chosen);
         Joining joining = first;
         try {
             while (!isEnding()) {
-                Node node = new NodeStart(chosen, chosenSettings, surroundings, tls, directory, joining, join).run();
+                Node node = new NodeStart(chosen, chosenSettings, surroundings, tls, directory, joining, join).run(attempt);
                 watch(node);
+                noteSettings(attempt);
                 directory.removeOrderToForm();
                 noteDisk(directory);
                 node.awaitTermination(surroundings.onStuck());
@@ -185,6 +198,14 @@ public final class NodeRunner {
         } catch (NodeStartException e) {
             log().error("{}", e.getMessage());
             throw e;
+        }
+    }
+
+    private static void noteSettings(StartConfiguration attempt) {
+        try {
+            attempt.files().noteStarted(attempt.started());
+        } catch (IOException e) {
+            log().warn("the settings of this start cannot be kept, so a later start may fall back to older ones", e);
         }
     }
 

@@ -20,6 +20,7 @@ import io.lazuli.net.listen.ClientPorts;
 import io.lazuli.net.listen.Listeners;
 import io.lazuli.net.tls.CloudTls;
 import io.lazuli.security.ConfiguredAccounts;
+import io.lazuli.service.NodeConfiguration;
 import io.lazuli.service.NodeCore;
 import io.lazuli.service.NodeGuardian;
 import io.lazuli.service.NodePlace;
@@ -90,16 +91,16 @@ final class NodeStart {
     }
 
     /** @throws NodeStartException if a port is in use or the node's data cannot be opened */
-    Node run() {
+    Node run(NodeConfiguration origin) {
         try {
-            return start();
+            return start(origin);
         } catch (RuntimeException e) {
             closeStarted();
             throw life.flatMap(Node::refusal).<RuntimeException>map(NodeStartException::new).orElse(e);
         }
     }
 
-    private Node start() {
+    private Node start(NodeConfiguration origin) {
         LOG.info("node {} of cloud {} starts in {}", directory.id(), settings.cloudName(), directory.root());
         FormatLevel level = NodeFormats.learn(directory.root());
         Optional<DiskOwnership> ownership = settings.isStorage() ? Optional.of(diskOwnership()) : Optional.empty();
@@ -125,6 +126,7 @@ final class NodeStart {
         replicas.ifPresent(own -> services.provide(Replicas.class, own));
         chunks.ifPresent(own -> services.provide(ChunkNode.class, own));
         services.provide(Arrival.class, arrival);
+        services.provide(NodeConfiguration.class, origin);
         services.provide(CloudClock.class, clock);
         services.provide(ConfiguredAccounts.class, accounts);
         services.provide(PeerRoutes.class, surroundings.routes());

@@ -24,6 +24,7 @@ import io.lazuli.entity.NodeEntities;
 import io.lazuli.fabric.service.NodeFabric;
 import io.lazuli.fabric.service.NodeRoles;
 import io.lazuli.fabric.service.project.NodeProjects;
+import io.lazuli.fleet.settings.NodeSharedSettings;
 import io.lazuli.gateway.service.NodeGateway;
 import io.lazuli.gateway.service.NodeRelay;
 import io.lazuli.identity.service.NodeIdentity;
@@ -61,6 +62,7 @@ public final class Services {
                 new NodeCertificates(),
                 new NodeCluster(),
                 new NodeKeyring(),
+                new NodeSharedSettings(),
                 new NodeStorage(),
                 new NodeLostBlobs(),
                 new NodeMonitoring(),

@@ -11,6 +11,7 @@ import io.lazuli.cli.context.Contexts;
 import io.lazuli.cli.distribution.BuildVersion;
 import io.lazuli.cli.job.RunCommand;
 import io.lazuli.cli.local.CloudDirectory;
+import io.lazuli.cli.local.InstalledNode;
 import io.lazuli.cli.shell.CompletionCommand;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
@@ -193,6 +194,12 @@ public final class Main implements Runnable, GlobalOptions {
     }
 
     @Override
+    public Optional<InstalledNode> installed() {
+        return context().isPresent() || !endpoints.isEmpty() ? Optional.empty()
+                : InstalledNode.find(data(), data != null || variable("LAZULI_DATA").isPresent(), environment);
+    }
+
+    @Override
     public List<String> givenEndpoints() {
         boolean https = ca != null || variable("LAZULI_CA").isPresent();
         return endpoints.stream().map(endpoint -> AdminUrl.parse(endpoint, https)).toList();
@@ -234,7 +241,8 @@ public final class Main implements Runnable, GlobalOptions {
 
     @Override
     public Trust trust() {
-        Optional<Path> local = Optional.of(new CloudDirectory(data()).certificates().authoritiesFile()).filter(Files::exists);
+        Optional<Path> local = Optional.of(new CloudDirectory(data()).certificates().authoritiesFile()).filter(Files::exists)
+                .or(() -> installed().filter(InstalledNode::isOwn).flatMap(InstalledNode::ca));
         return Trust.PUBLIC_ROOTS.and(givenCa()).and(context().isPresent() ? context().get().context().ca() : local);
     }
 
@@ -277,7 +285,8 @@ public final class Main implements Runnable, GlobalOptions {
     @Override
     public int execute(String... command) {
         List<String> line = new ArrayList<>(List.of(command));
-        line.add(context().map(choice -> "--context=" + choice.name()).orElse("--data=" + data()));
+        line.add(context().map(choice -> "--context=" + choice.name())
+                .orElse(data == null && installed().isPresent() ? "--context=" + Contexts.LOCAL : "--data=" + data()));
         endpoints.forEach(endpoint -> line.add("--endpoint=" + endpoint));
         givenCa().ifPresent(file -> line.add("--ca=" + file));
         givenToken().ifPresent(given -> line.add("--token=" + given));

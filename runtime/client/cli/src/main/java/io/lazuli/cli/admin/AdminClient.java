@@ -100,7 +100,7 @@ public final class AdminClient {
     /**
      * @param endpoints base URLs, e.g. {@code http://127.0.0.1:10080}
      * @param token what {@code lazuli.admin.token} of the nodes says, if it is set
-     * @param whoseCloud for messages, e.g. a directory
+     * @param whoseCloud for messages: a directory, endpoints, or the configuration file of an installed node
      */
     public AdminClient(List<String> endpoints, Optional<String> token, String whoseCloud) {
         this(endpoints, token, Trust.PUBLIC_ROOTS, whoseCloud);
@@ -404,7 +404,8 @@ public final class AdminClient {
             throw unavailable;
         }
         throw new CliException("no node of the cloud at " + whoseCloud + " answers (" + String.join(", ", failures)
-                + "); 'lazuli up' starts the nodes of this machine; for others, check --endpoint");
+                + (whoseCloud.endsWith(".conf") ? "); 'lazuli doctor' examines the node of this machine"
+                        : "); 'lazuli up' starts the nodes of this machine; for others, check --endpoint"));
     }
 
     /** Adds the project to the query, unless that names one, or a deployment, which is in one. */

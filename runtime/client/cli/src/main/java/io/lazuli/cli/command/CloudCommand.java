@@ -9,9 +9,11 @@ import io.lazuli.cli.context.ContextChoice;
 import io.lazuli.cli.context.LoginFile;
 import io.lazuli.cli.context.SavedLogin;
 import io.lazuli.cli.local.CloudDirectory;
+import io.lazuli.cli.local.InstalledNode;
 import io.lazuli.cli.local.LocalNode;
 import io.lazuli.cli.terminal.Console;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import picocli.CommandLine.Command;
@@ -81,8 +83,12 @@ public abstract class CloudCommand implements Callable<Integer> {
         if (!given.isEmpty()) {
             return new AdminClient(given, options().token(), options().trust(), String.join(", ", given));
         }
+        Optional<InstalledNode> installed = options().installed();
+        if (installed.isPresent()) {
+            return installed.get().admin(options().givenToken().or(installed.get()::token));
+        }
         CloudDirectory directory = directory();
-        List<LocalNode> nodes = directory.nodes();
+        List<LocalNode> nodes = directory.nodesAsStarted();
         CloudDirectory.requireOwnPorts(nodes);
         AdminClient admin = CloudDirectory.admin(CloudDirectory.fitForToken(nodes), directory.root().toString());
         return options().givenToken().map(admin::withToken).orElse(admin);

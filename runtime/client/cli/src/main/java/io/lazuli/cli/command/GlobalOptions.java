@@ -2,6 +2,7 @@ package io.lazuli.cli.command;
 
 import io.lazuli.cli.context.ContextChoice;
 import io.lazuli.cli.context.ContextFile;
+import io.lazuli.cli.local.InstalledNode;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.net.client.Trust;
 import java.nio.file.Path;
@@ -22,6 +23,9 @@ public interface GlobalOptions {
     List<String> endpoints();
 
     List<String> givenEndpoints();
+
+    /** The node whose cloud is meant if no endpoint or context is named, and {@link #data()} has no cloud of {@code up}. */
+    Optional<InstalledNode> installed();
 
     /** What goes with {@link #endpoints()}; a local cloud's token is in its own configuration. */
     Optional<String> token();

@@ -4,7 +4,9 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigResolveOptions;
+import com.typesafe.config.ConfigValueFactory;
 import io.lazuli.cli.doctor.Facts.Obstacle;
+import io.lazuli.cli.local.InstalledNode;
 import io.lazuli.cli.local.PortPlan;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.config.ConfigFile;
@@ -13,8 +15,10 @@ import io.lazuli.kernel.config.Quantity;
 import io.lazuli.kernel.config.Redactor;
 import io.lazuli.kernel.config.Secrets;
 import io.lazuli.kernel.config.TextEncoding;
+import io.lazuli.kernel.files.CloudFiles;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.DiskProbe;
+import io.lazuli.kernel.files.SettingsFile;
 import io.lazuli.net.tls.TlsMode;
 import io.lazuli.net.tls.TlsSettings;
 import java.io.IOException;
@@ -44,15 +48,11 @@ record ConfFile(Path path, Optional<Config> config, List<Obstacle> obstacles, St
     private static final int MAX_UNSET_VARIABLES = 100;
     private static final String IN_WHOLE_DEFAULTS = "lazuli.cloud.name";
     private static final Pattern SUBSTITUTION = Pattern.compile("\\$\\{([A-Za-z_][A-Za-z0-9_]*)}");
-    private static final Pattern VARIABLE = Pattern.compile("(?m)^([A-Za-z_][A-Za-z0-9_]*)=[\"']?(.*?)[\"']?\\s*$");
     private static final Pattern PROPERTY = Pattern.compile("(?m)(?:^|\\s)-D(lazuli\\.[\\w.-]*\\w)=\"?([^\\s\"]*)");
     private static final Pattern WORD = Pattern.compile("[^\\s\"'=:,{}\\[\\]+]{8,}");
 
     static ConfFile read(Path path, Config defaults, Map<String, String> shell) {
-        Map<String, String> variables = new HashMap<>();
-        // The Debian package keeps the secrets of its service in this file.
-        VARIABLE.matcher(textOf(path.resolveSibling("environment"))).results()
-                .forEach(variable -> variables.put(variable.group(1), variable.group(2)));
+        Map<String, String> variables = InstalledNode.variablesIn(textOf(path.resolveSibling("environment")));
         variables.putAll(shell);
         String options = textOf(path.resolveSibling("jvm.options")).replaceAll("(?m)^\\s*#.*$", "") + "\n"
                 + variables.getOrDefault("LAZULI_NODE_OPTS", "");
@@ -70,8 +70,8 @@ record ConfFile(Path path, Optional<Config> config, List<Obstacle> obstacles, St
                 Config file = ConfigFile.parse(path);
                 Config reference = ConfigFactory.parseMap(Map.of(DataDirectory.HERE, DataDirectory.homeOf(path).toString()))
                         .withFallback(defaults);
-                Config config = resolve(
-                        ConfigFactory.parseMap(properties).withFallback(file).withFallback(reference), variables, obstacles);
+                Config own = withCloudFiles(path, ConfigFactory.parseMap(properties).withFallback(file), variables, obstacles);
+                Config config = resolve(own.withFallback(reference), variables, obstacles);
                 config = Quantity.allPlain(config, reference::resolve);
                 requireTypes(config);
                 if (defaults.hasPath(IN_WHOLE_DEFAULTS)) {
@@ -91,6 +91,13 @@ record ConfFile(Path path, Optional<Config> config, List<Obstacle> obstacles, St
         Redactor redactor = new Redactor(ConfigFactory.empty(), variables, secrets);
         obstacles.add(new Obstacle(Obstacle.Kind.CONFIGURATION, redactor.scrub(problem)));
         return new ConfFile(path, Optional.empty(), obstacles, options, redactor);
+    }
+
+    private static Config withCloudFiles(Path path, Config own, Map<String, String> variables, List<Obstacle> obstacles) {
+        CloudFiles files = CloudFiles.of(path, own.withFallback(ConfigValueFactory.fromMap(variables)));
+        SettingsFile settings = files.next();
+        files.problem().ifPresent(problem -> obstacles.add(new Obstacle(Obstacle.Kind.MENDABLE_FILE, problem)));
+        return files.around(own, settings);
     }
 
     /** Those of the distribution's modules. Without a distribution, the few that are needed to find a node's data and ports. */

@@ -1,6 +1,10 @@
 package io.lazuli.cli.doctor;
 
+import io.lazuli.api.monitor.DiagnosisApi;
+import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.local.InstalledNode;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.net.client.Trust;
 import java.nio.file.Path;
@@ -28,8 +32,10 @@ abstract class ExaminingCommand extends CloudCommand {
         boolean local = !confFiles.isEmpty() && options().context().filter(context -> !context.named()).isPresent();
         List<String> endpoints = local ? List.of() : options().endpoints();
         List<Path> files = confFiles.stream().map(file -> file.toAbsolutePath().normalize()).distinct().toList();
+        Optional<InstalledNode> installed = options().installed().filter(any -> confFiles.isEmpty())
+                .filter(node -> certificates.isEmpty() || node.isOwn()).map(InstalledNode::readable);
         if (files.isEmpty() && (endpoints.isEmpty() || options().givenData().isPresent())) {
-            files = NodeSites.confFilesIn(options().data());
+            files = NodeSites.confFilesIn(installed.map(InstalledNode::directory).orElse(options().data()));
         }
         if (files.isEmpty() && endpoints.isEmpty() && certificates.isEmpty()) {
             throw new CliException("there is no cloud in " + directory().root()
@@ -44,12 +50,39 @@ abstract class ExaminingCommand extends CloudCommand {
         sites.stream().filter(NodeSite::running).forEach(site -> site.adminEndpoint()
                 .ifPresent(endpoint -> tokens.putIfAbsent(endpoint,
                         ofLocalNodes.or(site::adminToken).or(options()::givenToken))));
-        Trust trust = options().trust();
+        installed.filter(any -> sites.getFirst().conf().isComplete()).flatMap(node -> answering(node, ofLocalNodes))
+                .ifPresent(admin -> {
+                    tokens.clear();
+                    tokens.put(admin.endpoints().getFirst(), admin.tokenText());
+                });
+        Trust trust = sites.stream().allMatch(site -> site.conf().config().isPresent()) || installed.isEmpty()
+                ? options().trust() : Trust.PUBLIC_ROOTS;
         for (NodeSite site : sites) {
             trust = trust.and(site.ca());
         }
         return new Examination(Contacts.ask(tokens, trust), trust, sites,
                 Stream.concat(endpoints.stream().filter(CertificateProbe::isHttps), certificates.stream()).distinct().toList(),
                 options().services().stream().flatMap(service -> service.checks().stream()).toList());
+    }
+
+    /** The first management API of the node's cloud that answers. Its own may be down, or it may have none. */
+    private Optional<AdminClient> answering(InstalledNode node, Optional<String> givenToken) {
+        try {
+            AdminClient all = node.admin(givenToken.or(node::token));
+            return all.endpoints().stream().map(url -> new AdminClient(List.of(url), all.tokenText(), all.trust(), url))
+                    .filter(ExaminingCommand::answers).findFirst();
+        } catch (CliException e) {
+            console().note("lazuli: warning: " + e.getMessage());
+            return Optional.empty();
+        }
+    }
+
+    private static boolean answers(AdminClient admin) {
+        try {
+            admin.call(DiagnosisApi.MEMBERS);
+            return true;
+        } catch (AdminException | CliException silent) {
+            return false;
+        }
     }
 }

@@ -31,7 +31,7 @@ final class ChangeKeyCommand extends CloudCommand {
         if (before.id() == null) {
             throw new CliException("the cloud has no master key; 'lazuli key create' makes one");
         }
-        boolean local = options().endpoints().isEmpty();
+        boolean local = options().endpoints().isEmpty() && options().installed().isEmpty();
         String id = local ? new LocalKeys(directory()).add(before.id()) : added(before);
         print(KeySwitch.to(id, lost, admin, console()), json, after -> "The master key is " + after.id() + " now. "
                 + (local ? "Replace your copy with " + new LocalKeys(directory()).file() + "."

@@ -34,7 +34,7 @@ final class CreateKeyCommand extends CloudCommand {
             report(inFile(), file, "Give every node this file, and keep a copy in a safe place.");
             return 0;
         }
-        if (!options().endpoints().isEmpty()) {
+        if (!options().endpoints().isEmpty() || options().installed().isPresent()) {
             throw new CliException("a key is never sent to a cloud; make it with 'lazuli key create FILE', "
                     + "and copy that file to every node");
         }

@@ -46,6 +46,12 @@ public final class CloudDirectory {
         return nodeDirectories().stream().map(directory -> new LocalNode(directory, NodeConf.read(directory))).toList();
     }
 
+    /** The same without those of the cloud's settings that wait for a restart. */
+    public List<LocalNode> nodesAsStarted() {
+        return nodeDirectories().stream().map(directory ->
+                new LocalNode(directory, NodeConf.read(directory, files -> files.started().orElseGet(files::next)))).toList();
+    }
+
     /** Where there is a {@code node.conf}, be it readable or not; in the order of the nodes' numbers. */
     List<Path> nodeDirectories() {
         if (!Files.isDirectory(root)) {

@@ -9,8 +9,10 @@ import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.config.ConfigFile;
 import io.lazuli.kernel.config.ConsolePort;
 import io.lazuli.kernel.config.MovedAddresses;
+import io.lazuli.kernel.files.CloudFiles;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.kernel.files.SettingsFile;
 import io.lazuli.kernel.ports.Port;
 import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.tls.PortAddresses;
@@ -25,6 +27,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -151,6 +154,11 @@ public record NodeConf(
 
     /** @throws CliException if the file cannot be read or says something impossible */
     static NodeConf read(Path directory) {
+        return read(directory, CloudFiles::next);
+    }
+
+    /** @param choice of the cloud's settings: those of the next start, or of the last */
+    static NodeConf read(Path directory, Function<CloudFiles, SettingsFile> choice) {
         Path file = directory.resolve(FILE);
         try {
             Map<String, Object> defaults = new LinkedHashMap<>();
@@ -167,7 +175,9 @@ public record NodeConf(
             if (isBlank(file)) {
                 throw new CliException(file + " is empty, probably after a power cut; 'lazuli up' restores it if it can");
             }
-            Config config = ConfigFile.parse(file).withFallback(ConfigFactory.parseMap(defaults)).resolve();
+            Config own = ConfigFile.parse(file);
+            CloudFiles files = CloudFiles.of(file, own);
+            Config config = files.around(own, choice.apply(files)).withFallback(ConfigFactory.parseMap(defaults)).resolve();
             Map<String, Integer> ports = new LinkedHashMap<>();
             PortPlan.ports(1, 0).keySet().forEach(name -> ports.put(name, config.getInt("lazuli.ports." + name)));
             int shared = config.hasPath(SHARED_GATEWAY) ? config.getInt(SHARED_GATEWAY) : usualSharedPort(directory, ports);

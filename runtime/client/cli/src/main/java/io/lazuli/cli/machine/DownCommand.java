@@ -24,7 +24,10 @@ public final class DownCommand extends CloudCommand {
     public Integer call() {
         CloudDirectory cloud = directoryOnly();
         if (cloud.nodes().isEmpty()) {
-            throw new CliException("there is no cloud in " + cloud.root() + "; name its directory with --data");
+            throw new CliException("there is no cloud in " + cloud.root() + options().installed()
+                    .map(node -> " that 'lazuli up' has made; stop the node in " + node.directory()
+                            + " as it was started, such as with 'systemctl stop lazuli'")
+                    .orElse("; name its directory with --data"));
         }
         CloudStopper.Result result = new CloudStopper(cloud, console()::progress).stop(timeoutSeconds * 1000L);
         console().clearProgress();

@@ -9,6 +9,7 @@ import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.cli.local.CloudStarter;
 import io.lazuli.cli.local.CloudStopper;
 import io.lazuli.cli.local.ConnectionString;
+import io.lazuli.cli.local.InstalledNode;
 import io.lazuli.cli.local.Interruption;
 import io.lazuli.cli.local.LocalNode;
 import io.lazuli.cli.local.LocalSecurity;
@@ -77,6 +78,10 @@ public final class UpCommand extends CloudCommand {
     @Override
     public Integer call() {
         CloudDirectory cloud = directoryOnly();
+        options().installed().filter(InstalledNode::isOwn).ifPresent(node -> {
+            throw new CliException("this machine has a node in " + node.directory() + ", which 'lazuli up' does not start;"
+                    + " for a second cloud, name another directory with --data");
+        });
         if (keepsPublicKey && !secure) {
             throw new CliException(SecureCommand.KEEP_KEY + " needs --secure");
         }

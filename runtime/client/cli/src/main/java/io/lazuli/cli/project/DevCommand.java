@@ -6,6 +6,7 @@ import io.lazuli.cli.deployment.KeyOptions;
 import io.lazuli.cli.deployment.ProjectName;
 import io.lazuli.cli.instance.InstanceLogPrinter;
 import io.lazuli.cli.instance.LogFollower;
+import io.lazuli.cli.local.InstalledNode;
 import io.lazuli.cli.local.LocalNode;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.packing.Packer;
@@ -117,7 +118,7 @@ public final class DevCommand extends CloudCommand {
     }
 
     private boolean needsStart() {
-        return options().endpoints().isEmpty()
+        return options().endpoints().isEmpty() && options().installed().filter(InstalledNode::isOwn).isEmpty()
                 && directory().nodes().stream().map(LocalNode::process).allMatch(Optional::isEmpty);
     }
 

@@ -3,6 +3,7 @@ package io.lazuli.cli.project;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.local.InstalledNode;
 import io.lazuli.cli.local.LocalNode;
 import io.lazuli.cli.local.NodeConf;
 import io.lazuli.cli.terminal.CliException;
@@ -42,7 +43,7 @@ public final class NewCommand extends CloudCommand {
     /** That of the cloud which {@code lazuli dev} would use. A project is written without one, too. */
     private URI gateway() {
         try {
-            Optional<URI> found = options().endpoints().isEmpty()
+            Optional<URI> found = options().endpoints().isEmpty() && options().installed().filter(InstalledNode::isOwn).isEmpty()
                     ? directory().nodes().stream().map(LocalNode::conf).findFirst().map(NewCommand::gatewayOf)
                     : adminOfCloud().impatient(MAX_WAIT).call(StatusApi.STATUS).nodes().stream()
                             .flatMap(node -> Stream.ofNullable(node.endpoints().get(GATEWAY))).findFirst().map(URI::create);

@@ -70,7 +70,7 @@ public final class StatusCommand extends CloudCommand {
             return showChunks();
         }
         List<LocalNode> local = options().endpoints().isEmpty() ? directory().nodes() : List.of();
-        if (local.isEmpty() && options().endpoints().isEmpty()) {
+        if (local.isEmpty() && options().endpoints().isEmpty() && options().installed().isEmpty()) {
             throw new CliException("there is no cloud in " + directory().root() + "; start one with 'lazuli up'");
         }
         Reply<StatusApi.Status> status = LocalStatus.complete(askCloud(!local.isEmpty()), local);
