@@ -6,6 +6,7 @@ import io.lazuli.cluster.CrowdedMachine;
 import io.lazuli.cluster.directory.NodeDirectory;
 import io.lazuli.cluster.joining.JoinTarget;
 import io.lazuli.cluster.joining.Joining;
+import io.lazuli.fleet.authority.AllowedKeysFile;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.NodeId;
@@ -129,6 +130,7 @@ public final class NodeRunner {
                         + "; 'lazuli certs add " + directory.id() + "' makes its own");
             });
             tls.nodes().ifPresent(nodes -> nodes.revoke(KeptRevocations.read(directory.root())));
+            tls.nodes().ifPresent(nodes -> nodes.allowOnly(AllowedKeysFile.read(directory.root())));
             warnings.forEach(warning -> log().warn("{}", warning));
             directory.requireCloud(settings.cloudName());
             directory.forgetMembersIfMoved(settings.voterName());

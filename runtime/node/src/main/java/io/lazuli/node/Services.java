@@ -25,6 +25,7 @@ import io.lazuli.fabric.service.NodeFabric;
 import io.lazuli.fabric.service.NodeRoles;
 import io.lazuli.fabric.service.project.NodeProjects;
 import io.lazuli.fleet.settings.NodeSharedSettings;
+import io.lazuli.fleet.authority.NodeAuthority;
 import io.lazuli.gateway.service.NodeGateway;
 import io.lazuli.gateway.service.NodeRelay;
 import io.lazuli.identity.service.NodeIdentity;
@@ -90,6 +91,7 @@ public final class Services {
                 new NodeAudit(),
                 new NodeBilling(),
                 new NodeDiagnosis(),
+                new NodeAuthority(),
                 new NodeEvents(),
                 new NodeCharts(),
                 new NodeRoles(),

@@ -44,6 +44,9 @@ public interface Call {
      */
     default void actsOn(Resource resource, String project) {}
 
+    /** Whether the request has come over TLS or from this machine, so that it and its answer may hold the cloud's own keys. */
+    boolean isConfidential();
+
     /** The host by which this client reaches the other ports of the node. */
     String host();
 

@@ -87,6 +87,21 @@ public final class Hooks {
         CompletionStage<Void> announce(List<String> nodes, Duration within);
     }
 
+    /** Makes all nodes refuse the certificates with these serial numbers for good. */
+    public interface RevokeCertificates {
+        CompletionStage<?> revoke(List<String> serials);
+    }
+
+    /** Makes the key with this id the master key. It fails until all members have it in their files. */
+    public interface ChangeMasterKey {
+        CompletionStage<?> to(String id);
+    }
+
+    /** Replaces a service's keys that a stolen node has. It follows the change of the master key, blocks, and may be repeated. */
+    public interface ReplaceKeys {
+        void run();
+    }
+
     /** Lists the nodes of the cloud as this one knows them, without waiting for the store. */
     public interface CloudNodes {
         CompletionStage<List<StatusApi.Node>> list();

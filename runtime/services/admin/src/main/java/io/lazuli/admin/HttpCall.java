@@ -10,11 +10,13 @@ import io.lazuli.api.Call;
 import io.lazuli.api.Caller;
 import io.lazuli.api.RawRequest;
 import io.lazuli.api.Resource;
+import io.lazuli.kernel.AddressRange;
 import io.lazuli.security.ConnectionString;
 import io.lazuli.security.StorageService;
 import io.lazuli.service.audit.AuditEntry;
 import io.vertx.ext.web.RoutingContext;
 import java.io.InputStream;
+import java.net.InetAddress;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -71,6 +73,12 @@ record HttpCall(RoutingContext context, AdminRequestContext requestContext, long
     @Override
     public byte[] body() {
         return context.body().isEmpty() ? new byte[0] : context.body().buffer().getBytes();
+    }
+
+    @Override
+    public boolean isConfidential() {
+        return context.request().isSSL() || AddressRange.address(context.request().remoteAddress().hostAddress())
+                .filter(InetAddress::isLoopbackAddress).isPresent();
     }
 
     /** The host by which the client has reached this node leads to its front ends too. A proxy's host does not. */

@@ -41,6 +41,7 @@ public final class NodeCertificates implements Service {
         TlsSettings settings = tls.settings();
         Revocations revocations = new Revocations(node.documents(), tls.nodes(), node.place().directory());
         node.routes(revocations::addTo);
+        node.provide(Hooks.RevokeCertificates.class, revocations::revoke);
         node.provide(Hooks.DiagnosisTopic.class, new Hooks.DiagnosisTopic(CertificateApi.TLS_TOPIC, () -> report(tls)));
         if (settings.isBetweenNodes()) {
             node.repeat(new Periodic.OnEveryNode("revocations", Revocations.INTERVAL, revocations::follow));

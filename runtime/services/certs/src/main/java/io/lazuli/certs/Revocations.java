@@ -56,7 +56,7 @@ public final class Revocations {
         }
     }
 
-    private CompletionStage<CertificateApi.Serials> revoke(List<String> given) {
+    CompletionStage<CertificateApi.Serials> revoke(List<String> given) {
         List<String> serials;
         try {
             serials = given.stream().map(RevokedSerials::normalized).toList();

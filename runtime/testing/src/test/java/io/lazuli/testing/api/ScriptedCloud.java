@@ -140,6 +140,7 @@ final class ScriptedCloud implements AutoCloseable {
         new Revocations(meter, Optional.empty(), uploads).addTo(routes);
         transfers.addTo(routes);
         ScriptedAudit.routes().addTo(routes);
+        ScriptedAuthority.routes(script).addTo(routes);
         ScriptedWorkflows workflows = new ScriptedWorkflows(script);
         new WorkflowRoutes(workflows.hubs(), workflows.workflows(), workflows.bulk()).addTo(routes);
         api = AdminApi.start(vertx, settings, "127.0.0.1", 0, routes, metrics, console, ScriptedAccess.authority(routes, clock))

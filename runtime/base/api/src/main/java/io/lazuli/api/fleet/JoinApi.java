@@ -59,7 +59,7 @@ public final class JoinApi {
      *
      * @param ports those between nodes at which it listens, by their names
      * @param endpoints its addresses for clients, as the status has them
-     * @param postgresMajor of its PostgreSQL; 0 if it has none, or does not tell
+     * @param postgresMajor the highest of the cloud's databases; 0 if there is none, or if this is no storage node
      */
     public record JoinPeer(String node, String host, String version, Map<String, Integer> ports, Map<String, String> endpoints,
             int postgresMajor) {}

@@ -27,6 +27,14 @@ public final class DurableFiles {
         moveInto(fresh, file);
     }
 
+    /** The same for a file that only its owner can read, from its first byte on. */
+    public static void replaceSecret(Path file, String content) throws IOException {
+        Path fresh = file.resolveSibling(file.getFileName() + ".new");
+        Files.deleteIfExists(fresh);
+        Files.createFile(fresh, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+        moveInto(Files.writeString(fresh, content), file);
+    }
+
     /** Gives a finished file its name, replacing what had it. Both are in one directory. */
     public static void moveInto(Path fresh, Path file) throws IOException {
         sync(fresh);

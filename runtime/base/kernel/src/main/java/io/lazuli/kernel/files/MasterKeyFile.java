@@ -77,8 +77,7 @@ public final class MasterKeyFile {
         Path fresh = Files.createTempFile(real.getParent(), real.getFileName() + ".", ".new",
                 PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
         try {
-            Files.writeString(fresh, keys.stream().skip(Math.max(0, keys.size() - MAX_KEYS)).map(MasterKey::line)
-                    .collect(Collectors.joining("\n", HEAD, "\n")));
+            Files.writeString(fresh, text(keys));
             if (exists && !Files.getOwner(real).equals(Files.getOwner(fresh))) {
                 Files.setOwner(fresh, Files.getOwner(real));
             }
@@ -86,6 +85,12 @@ public final class MasterKeyFile {
         } finally {
             Files.deleteIfExists(fresh);
         }
+    }
+
+    /** The content of a file with these keys. */
+    public static String text(List<MasterKey> keys) {
+        return keys.stream().skip(Math.max(0, keys.size() - MAX_KEYS)).map(MasterKey::line)
+                .collect(Collectors.joining("\n", HEAD, "\n"));
     }
 
     /** Each key of these files once. The newest is that of the longest file. */

@@ -5,7 +5,6 @@ import io.lazuli.kernel.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.List;
@@ -41,7 +40,6 @@ public record CaDirectory(Path root) {
     public static final int NODE_LIFE_DAYS = 10 * 365;
 
     private static final String NEXT_ISSUER = "next-issuer.pem";
-    private static final String OWNER_ONLY = "rw-------";
 
     public boolean exists() {
         return Files.exists(root.resolve(ISSUER));
@@ -171,11 +169,7 @@ public record CaDirectory(Path root) {
         DurableFiles.replace(directory.resolve(REVOKED), RevokedSerials.text(revoked()));
     }
 
-    /** Only the owner can read the key, from its first byte on. */
     private static void writeSecret(Path file, Identity identity) throws IOException {
-        Path fresh = file.resolveSibling(file.getFileName() + ".new");
-        Files.deleteIfExists(fresh);
-        Files.createFile(fresh, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(OWNER_ONLY)));
-        DurableFiles.moveInto(Files.writeString(fresh, identity.pem()), file);
+        DurableFiles.replaceSecret(file, identity.pem());
     }
 }

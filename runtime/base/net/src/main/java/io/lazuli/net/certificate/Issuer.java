@@ -125,7 +125,12 @@ public record Issuer(Identity identity) {
 
     /** The domains and address ranges of its constraints. Empty if it has none. */
     public List<String> permitted() {
-        byte[] extension = identity.certificate().getExtensionValue(Extension.nameConstraints.getId());
+        return permittedBy(identity.certificate());
+    }
+
+    /** The same of any CA's certificate. */
+    public static List<String> permittedBy(X509Certificate authority) {
+        byte[] extension = authority.getExtensionValue(Extension.nameConstraints.getId());
         GeneralSubtree[] subtrees = extension == null ? null
                 : NameConstraints.getInstance(ASN1OctetString.getInstance(extension).getOctets()).getPermittedSubtrees();
         return subtrees == null ? List.of() : Stream.of(subtrees).map(subtree -> text(subtree.getBase())).toList();

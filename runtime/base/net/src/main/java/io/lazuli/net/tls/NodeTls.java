@@ -1,6 +1,7 @@
 package io.lazuli.net.tls;
 
 import io.lazuli.net.certificate.Certificates;
+import io.lazuli.net.certificate.KeyProof;
 import io.lazuli.net.certificate.KeyStores;
 import java.io.IOException;
 import java.net.Socket;
@@ -75,6 +76,7 @@ public final class NodeTls {
     private final Executor handshakes = HandshakeThreads.named("node-handshake-");
     private final Set<Peer> peers = ConcurrentHashMap.newKeySet();
     private volatile Generation current;
+    private volatile Set<String> allowedKeys = Set.of();
 
     public NodeTls(NodeCredentials credentials, NetLimits limits) {
         this.limits = limits;
@@ -118,6 +120,26 @@ public final class NodeTls {
         }
     }
 
+    /**
+     * Refuses every peer with another key, and ends its connections. This keeps out whoever has the key of a trusted CA.
+     *
+     * @param publicKeys as {@link KeyProof#text} gives them; none for no such limit
+     */
+    public synchronized void allowOnly(Set<String> publicKeys) {
+        allowedKeys = Set.copyOf(publicKeys);
+        for (Peer peer : peers) {
+            if (!isAllowed(peer.certificate) && peers.remove(peer)) {
+                LOG.warn("a connection ends, because no node has the key of {}", Certificates.serial(peer.certificate));
+                peer.abort.run();
+            }
+        }
+    }
+
+    private boolean isAllowed(X509Certificate certificate) {
+        Set<String> allowed = allowedKeys;
+        return allowed.isEmpty() || allowed.contains(KeyProof.text(certificate.getPublicKey()));
+    }
+
     public SSLEngine serverEngine() {
         SSLEngine engine = current.context().createSSLEngine();
         engine.setUseClientMode(false);
@@ -159,6 +181,9 @@ public final class NodeTls {
         // Before the check: either that sees a revocation, or the revocation sees this peer.
         peers.add(peer);
         try {
+            if (!isAllowed(chain[0])) {
+                throw new CertificateException("no node has the key of this certificate, and the CA is being replaced");
+            }
             current.trust().check(chain, host);
             return peer;
         } catch (CertificateException e) {

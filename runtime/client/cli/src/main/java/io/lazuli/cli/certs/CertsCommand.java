@@ -35,7 +35,8 @@ import picocli.CommandLine.Parameters;
 /** {@code lazuli certs}. */
 @Command(name = "certs", description = "Makes, renews and revokes the certificates of a cloud's own CA.", subcommands = {
     CertsCommand.Init.class, CertsCommand.Add.class, RenewCommand.class, CertsCommand.Revoke.class, CertsCommand.ListAll.class,
-    TrustCommand.class})
+    TrustCommand.class, StoredCaCommands.CaStatus.class, StoredCaCommands.HandOverCa.class, StoredCaCommands.ExportCa.class,
+        StoredCaCommands.RotateCa.class})
 public final class CertsCommand extends CloudCommand {
 
     @Override

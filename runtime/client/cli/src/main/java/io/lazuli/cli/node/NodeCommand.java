@@ -1,6 +1,9 @@
 package io.lazuli.cli.node;
 
+import io.lazuli.cli.certs.RevokeNodeCommand;
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.invite.InvitationsCommand;
+import io.lazuli.cli.invite.InviteCommand;
 import io.lazuli.cli.kubernetes.RolloutCommand;
 import io.lazuli.cli.terminal.CliException;
 import picocli.CommandLine.Command;
@@ -11,6 +14,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 
 /** By itself only for the list of commands: the launcher runs a node itself, in its own process, with a node's JVM options. */
 @Command(name = "node", subcommands = {
+        InviteCommand.class, InvitationsCommand.class, RevokeNodeCommand.class,
     DrainNodeCommand.class, ResumeNodeCommand.class, RemoveNodeCommand.class, ReplaceNodeCommand.class,
     RolloutCommand.class}, description = {
     "Runs one node in this terminal, for clouds of several machines.",

@@ -43,6 +43,7 @@ import io.lazuli.security.identity.Delegations;
 import io.lazuli.security.identity.DevicePasswords;
 import io.lazuli.security.identity.ManagedIdentities;
 import io.lazuli.service.Descriptor;
+import io.lazuli.service.Hooks;
 import io.lazuli.service.Salvage;
 import io.lazuli.service.Samples;
 import io.lazuli.service.Service;
@@ -102,6 +103,7 @@ public final class NodeIdentity implements Service {
         node.provide(Delegations.class, new DelegationSecrets(keys, projects));
         node.provide(IdentityGrants.class, grants);
         node.provide(ProjectData.class, grants);
+        node.provide(Hooks.ReplaceKeys.class, () -> keys.roll(true));
         node.provide(Issuer.class, new Issuer(address, node.place().cloudName(), settings.cookieSuffix(node.place().cloudName()),
                 cipher, tokens, sites, credentials, providers, trail));
         node.backup(ItemKind.IDENTITY, new DirectoryTransfer(lease, keyring, node.rows(), projects, workloads));

@@ -4,6 +4,7 @@ import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.MasterKeyFile;
 import io.lazuli.service.Descriptor;
+import io.lazuli.service.Hooks;
 import io.lazuli.service.RowKind;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
@@ -47,6 +48,7 @@ public final class NodeKeyring implements Service {
                 id, file, node.documents(), node.formatLevel(), members, node.blocking(), node.clock(), new SecureRandom()));
         KeyWatch watch = new KeyWatch(keyring, id, members, node.warnings());
         node.provide(Keyring.class, keyring);
+        node.provide(Hooks.ChangeMasterKey.class, to -> watch.change(to, false));
         node.repeat(new Periodic.OnEveryNode("master-key", KeyWatch.INTERVAL, watch::run));
         node.health(watch);
         node.routes(new MasterKeyRoutes(watch)::addTo);
