@@ -39,6 +39,12 @@ class PackagesIT {
     }
 
     @Test
+    @Needs({Prerequisite.NAMESPACES, Prerequisite.OVERLAYS, Prerequisite.DEBOOTSTRAP})
+    void initAndJoinTakeOverAFreshDebianPackageAndLeaveGivesItBack() throws Exception {
+        check("takeover", "*.deb");
+    }
+
+    @Test
     @Needs({Prerequisite.NAMESPACES, Prerequisite.DNSMASQ, Prerequisite.CURL})
     void podsFindEachOtherAtNewAddresses() throws Exception {
         check("pods", "*.tar.gz");

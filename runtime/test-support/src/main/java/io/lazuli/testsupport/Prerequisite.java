@@ -32,6 +32,8 @@ public enum Prerequisite {
             "unshare --net --pid --mount-proc --fork ip link"),
     NODE_JS("Install the packages nodejs and npm.", "command -v node && command -v npm"),
     OPENSSL("Install the package openssl.", "command -v openssl"),
+    OVERLAYS("Run as root on a Linux with the overlay file system.",
+            "unshare --mount mount -t overlay -o lowerdir=/etc:/usr overlay /tmp"),
     OWN_NETWORK("Run in a network where nobody else is: sudo unshare --net sh -c 'ip link set lo up; mvn -o ...'",
             "unshare --net ip link && ! ip -oneline address | grep -v '^[0-9]*: lo '"),
     PEBBLE("Install the package pebble.", "command -v pebble"),
@@ -42,6 +44,7 @@ public enum Prerequisite {
     PYTHON("Install the package python3.", "command -v python3"),
     RCLONE("Install the package rclone.", "command -v rclone"),
     SS("Install the package iproute2.", "command -v ss"),
+    SYSTEMD_ANALYZE("Install the package systemd.", "command -v systemd-analyze"),
     USER_NAMESPACES("Allow user namespaces on Linux.", "unshare --user --map-root-user --mount true"),
     XZ("Install the package xz-utils.", "command -v xz");
 

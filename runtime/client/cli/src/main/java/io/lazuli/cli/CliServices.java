@@ -18,6 +18,9 @@ import io.lazuli.cli.doctor.DoctorCommands;
 import io.lazuli.cli.entity.EntityCommands;
 import io.lazuli.cli.events.EventsCommand;
 import io.lazuli.cli.identity.IdentityCli;
+import io.lazuli.cli.install.InitCommand;
+import io.lazuli.cli.install.JoinCommand;
+import io.lazuli.cli.install.LeaveCommand;
 import io.lazuli.cli.instance.LogsCommand;
 import io.lazuli.cli.job.JobCommands;
 import io.lazuli.cli.key.KeyCommands;
@@ -44,6 +47,7 @@ public final class CliServices {
 
     public static final List<CliService> ALL = List.of(
             commands(MachineCommands.ALL, "up", "down", "secure"),
+            commands(List.of(InitCommand.class, JoinCommand.class, LeaveCommand.class), "init", "join", "leave"),
             commands(List.of(StatusCommand.class)),
             commands(DeploymentCommands.ALL),
             commands(JobCommands.ALL),

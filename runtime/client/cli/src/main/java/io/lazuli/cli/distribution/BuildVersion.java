@@ -13,10 +13,16 @@ import picocli.CommandLine.IVersionProvider;
 public final class BuildVersion implements IVersionProvider {
 
     private static final String UNKNOWN = "unknown";
+    private static final String VERSION_LABEL = "version: ";
 
     @Override
     public String[] getVersion() throws IOException {
         return of(Path.of(System.getProperty("lazuli.home", "."))).toArray(String[]::new);
+    }
+
+    /** That of this program, such as {@code 0.1.0}. */
+    public static String number() throws IOException {
+        return new BuildVersion().getVersion()[1].substring(VERSION_LABEL.length());
     }
 
     /** The first line has only the first two numbers of the version. */
@@ -31,7 +37,7 @@ public final class BuildVersion implements IVersionProvider {
         String version = build.getProperty("version", UNKNOWN);
         return List.of(
                 "lazuli " + version.replaceFirst("^(\\d+\\.\\d+).*", "$1"),
-                "version: " + version,
+                VERSION_LABEL + version,
                 "commit: " + build.getProperty("commit", UNKNOWN),
                 "format levels: " + FormatLevel.UNDERSTOOD.lowest() + " to " + FormatLevel.UNDERSTOOD.highest());
     }

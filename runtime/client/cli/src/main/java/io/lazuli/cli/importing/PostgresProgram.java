@@ -56,7 +56,7 @@ public record PostgresProgram(Path file, int version) {
         return "install it, on Debian with 'sudo apt-get install postgresql-client" + suffix + "', or add it to the PATH";
     }
 
-    private static Stream<PostgresProgram> all(String name, Map<String, String> environment) {
+    public static Stream<PostgresProgram> all(String name, Map<String, String> environment) {
         Stream<File> searched = Pattern.compile(File.pathSeparator).splitAsStream(environment.getOrDefault("PATH", "/usr/bin"))
                 .map(File::new).filter(File::isAbsolute);
         Stream<File> usual = HOMES.stream().flatMap(home -> Stream.ofNullable(new File(home).listFiles())).flatMap(Arrays::stream)

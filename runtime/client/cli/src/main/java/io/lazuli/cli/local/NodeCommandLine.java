@@ -43,7 +43,7 @@ public final class NodeCommandLine {
     }
 
     /** The JDK gives up on command lines of more than a page. */
-    static List<String> arguments(ProcessHandle process) {
+    public static List<String> arguments(ProcessHandle process) {
         try {
             return List.of(Files.readString(Path.of("/proc", Long.toString(process.pid()), "cmdline")).split("\0"));
         } catch (IOException unknown) {

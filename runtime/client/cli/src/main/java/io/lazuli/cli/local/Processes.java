@@ -32,7 +32,7 @@ public final class Processes {
     }
 
     /** Waits until all have ended; returns those that still run when the time is over. */
-    static List<ProcessHandle> awaitEnd(Collection<ProcessHandle> processes, long timeoutMillis) {
+    public static List<ProcessHandle> awaitEnd(Collection<ProcessHandle> processes, long timeoutMillis) {
         long deadline = System.nanoTime() + timeoutMillis * 1_000_000;
         while (true) {
             List<ProcessHandle> running = processes.stream().filter(Processes::isRunning).toList();

@@ -9,6 +9,7 @@ import io.lazuli.cli.database.DatabaseClient;
 import io.lazuli.cli.job.JobClient;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.NumberOptions;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -41,23 +42,28 @@ public final class DrainNodeCommand extends CloudCommand {
             console().print("Other nodes take over the instances of " + name + "; 'lazuli ps' shows how far they are.");
             return 0;
         }
-        long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
-        for (List<String> left = instances(admin); !left.isEmpty(); left = instances(admin)) {
-            if (System.nanoTime() - deadlineNanos > 0) {
-                throw new CliException(name + " still runs " + String.join(", ", left) + " after " + timeoutSeconds
-                        + " s: other nodes have no room, or the successors are not Ready ('lazuli ps'); the drain goes on");
-            }
-            console().progress("moving " + String.join(", ", left));
-            Processes.pause();
-        }
-        new DatabaseClient(admin, console()).awaitNoPrimaryOn(name, deadlineNanos);
-        new JobClient(admin, console()).awaitRunsOn(name, deadlineNanos);
+        await(admin, name, console(), timeoutSeconds);
         console().clearProgress();
         console().print(name + " is drained. 'lazuli node resume " + name + "' lets it take instances again.");
         return 0;
     }
 
-    private List<String> instances(AdminClient admin) {
+    /** Follows a drain that the cloud has accepted. */
+    public static void await(AdminClient admin, String name, Console console, int timeoutSeconds) {
+        long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
+        for (List<String> left = instances(admin, name); !left.isEmpty(); left = instances(admin, name)) {
+            if (System.nanoTime() - deadlineNanos > 0) {
+                throw new CliException(name + " still runs " + String.join(", ", left) + " after " + timeoutSeconds
+                        + " s: other nodes have no room, or the successors are not Ready ('lazuli ps'); the drain goes on");
+            }
+            console.progress("moving " + String.join(", ", left));
+            Processes.pause();
+        }
+        new DatabaseClient(admin, console).awaitNoPrimaryOn(name, deadlineNanos);
+        new JobClient(admin, console).awaitRunsOn(name, deadlineNanos);
+    }
+
+    private static List<String> instances(AdminClient admin, String name) {
         return admin.call(DeploymentApi.INSTANCES, ListInstances.of(null)).instances().stream()
                 .filter(instance -> name.equals(instance.node()))
                 .map(instance -> instance.deployment() + "/" + instance.shortName()

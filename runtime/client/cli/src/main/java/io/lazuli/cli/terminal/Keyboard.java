@@ -32,6 +32,12 @@ public final class Keyboard {
         return answer != null && Set.of("y", "yes").contains(answer.strip().toLowerCase(Locale.ROOT));
     }
 
+    /** One line. Empty at the end of the input. */
+    public String read(String prompt) {
+        String answer = terminal.readLine("%s", Console.plain(prompt));
+        return answer == null ? "" : answer.strip();
+    }
+
     /** One line that is not shown. Empty at the end of the input. */
     public String readHidden(String prompt) {
         char[] typed = terminal.readPassword("%s", prompt);

@@ -1,0 +1,184 @@
+package io.lazuli.cli.install;
+
+import static io.lazuli.cli.admin.Patience.patiently;
+
+import io.lazuli.api.ApiJson;
+import io.lazuli.api.cluster.NodeApi;
+import io.lazuli.api.fabric.DeploymentApi;
+import io.lazuli.api.fleet.AuthorityApi;
+import io.lazuli.api.monitor.StatusApi;
+import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.command.Destroys;
+import io.lazuli.cli.local.InstalledNode;
+import io.lazuli.cli.node.DrainNodeCommand;
+import io.lazuli.cli.node.NodeRemoval;
+import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.Keyboard;
+import io.lazuli.cli.terminal.NumberOptions;
+import io.lazuli.kernel.files.DataDirectory;
+import io.lazuli.kernel.files.MembersFile;
+import io.lazuli.kernel.ports.PortTable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/**
+ * Undoes {@code join} or {@code init}. A removed node that starts again takes a share again. So a repeated command does all steps
+ * anew until the node's certificate is revoked, and nothing is deleted before that.
+ */
+@Destroys
+@Command(name = "leave", description = {
+    "Takes this machine out of its cloud: moves its work and data to the other nodes, stops its node, and deletes it.",
+    "It refuses if data would be lost. After a failure it can be repeated."})
+public final class LeaveCommand extends InstallCommand {
+
+    /** It is the default of {@code node drain}. */
+    private static final int DRAIN_TIMEOUT_SECONDS = 300;
+
+    @Option(names = "--fewer-copies", description = "Leave although fewer than three storage nodes stay.")
+    private boolean fewerCopies;
+
+    @Option(names = "--force", description = "Delete the node without asking its cloud. Data that only it has are lost.")
+    private boolean force;
+
+    @Option(names = "--timeout", paramLabel = "SECONDS", defaultValue = "86400", converter = NumberOptions.Seconds.class,
+            description = "How long to wait for the data to move (default: ${DEFAULT-VALUE}).")
+    private int timeoutSeconds;
+
+    @Override
+    void run(NodeLayout layout) throws IOException {
+        Optional<SetupState> state = Optional.empty();
+        if (SetupDirectory.exists(layout.setup())) {
+            try (SetupDirectory setup = new SetupDirectory(layout)) {
+                state = setup.state();
+                if (state.isPresent()) {
+                    undo(layout, setup, state.get());
+                }
+                setup.dissolve();
+            }
+        } else if (Files.exists(layout.data().resolve("node.id")) || Files.exists(layout.dataNote())) {
+            throw new CliException("the node of " + layout.conf() + " was set up by hand; take it out with 'lazuli node remove'");
+        } else if (options().givenData().isEmpty() && Files.exists(NodeLayout.SYSTEM.home())
+                && !Files.isWritable(NodeLayout.SYSTEM.home())) {
+            throw new CliException("only root can remove the node in " + NodeLayout.SYSTEM.home() + "; run 'sudo lazuli leave'");
+        }
+        Optional<NodeSpec> node = state.map(SetupState::node);
+        report(ApiJson.object().put("left", node.isPresent()).put("node", node.map(NodeSpec::name).orElse(null)),
+                node.map(left -> left.name() + " has left. Its data, keys and settings are deleted; the program stays."
+                        + (left.has(NodeSpec.EDGE) ? "\nTake " + left.host() + " out of the cloud's DNS names." : ""))
+                        .orElse("There is no node in " + layout.home() + "."));
+    }
+
+    private void undo(NodeLayout layout, SetupDirectory setup, SetupState state) throws IOException {
+        if (state.phase() != SetupState.Phase.DELETED) {
+            if (setup.isActive()) {
+                if (!state.hasLeft()) {
+                    depart(layout, setup, state);
+                }
+                NodeService.of(layout).stop();
+            }
+            setup.save(state.in(SetupState.Phase.LEFT));
+            setup.deleteNode();
+            setup.save(state.in(SetupState.Phase.DELETED));
+        }
+        if (layout.system()) {
+            new SystemInstallation(distribution()).uninstall();
+        }
+    }
+
+    private void depart(NodeLayout layout, SetupDirectory setup, SetupState state) throws IOException {
+        String name = state.node().name();
+        if (force) {
+            if (Keyboard.find().filter(person -> !person.confirms("Delete " + name + " with all its data?")).isPresent()) {
+                throw new CliException("nothing was changed");
+            }
+            warn("if the cloud has other nodes, run 'lazuli node remove " + name + "' on one of them");
+            return;
+        }
+        if (hasNeverServed(layout, state)) {
+            NodeService.of(layout).stop();
+            if (hasNeverServed(layout, state)) {
+                forgetIfReachable(layout, state);
+                return;
+            }
+        }
+        AdminClient any = adminAt(Stream.concat(new InstalledNode(layout.home(), options().environment()).endpoints().stream(),
+                state.endpoints().stream()).distinct().toList(), layout);
+        LeaveRules rules = new LeaveRules(name, nodes(any));
+        rules.refusal(false).or(() -> rules.refusal(!rules.drains() && runsInstances(any, name))).ifPresent(refusal -> {
+            throw new CliException(refusal);
+        });
+        setup.save(state.knowing(rules.otherEndpoints()));
+        AdminClient others = adminAt(rules.otherEndpoints(), layout);
+        handOver(others, rules, state.node());
+        progress("stopping " + name);
+        NodeService.of(layout).stop();
+        patiently(() -> others.call(AuthorityApi.FORGET, new AuthorityApi.OfEnrolledNode(name)));
+        rules.dependents().forEach(other ->
+                warn("if node.conf of " + other + " names " + state.node().host() + " for its roles, name another edge node"));
+    }
+
+    /** The removal is asked for first, so that its refusal leaves the node as it was. */
+    private void handOver(AdminClient others, LeaveRules rules, NodeSpec node) {
+        // The cloud may know a stopped node only by its address.
+        String holder = rules.own().isPresent() ? node.name() : node.host() + ":" + node.number(PortTable.RAFT);
+        boolean stores = rules.own().map(StatusApi.Node::roles).orElse(node.duties()).contains(NodeSpec.STORAGE);
+        if (stores) {
+            remove(others, holder);
+        }
+        if (rules.drains()) {
+            patiently(() -> others.call(NodeApi.DRAIN, new NodeApi.OfNode(node.name())));
+            DrainNodeCommand.await(others, node.name(), console(), Math.min(timeoutSeconds, DRAIN_TIMEOUT_SECONDS));
+        }
+        if (stores) {
+            new NodeRemoval(holder, console(), timeoutSeconds).await(others);
+        }
+    }
+
+    private void remove(AdminClient others, String holder) {
+        try {
+            patiently(() -> others.call(NodeApi.REMOVE, new NodeApi.RemoveNode(holder, fewerCopies)));
+        } catch (AdminException e) {
+            if (!e.code().equals("NodeNotFound")) {
+                throw e;
+            }
+        }
+    }
+
+    private static List<StatusApi.Node> nodes(AdminClient admin) {
+        try {
+            return admin.call(StatusApi.STATUS).nodes();
+        } catch (AdminException | CliException e) {
+            throw new CliException("only the cloud can tell whether data would be lost, and it cannot be asked: "
+                    + e.getMessage().replaceFirst("; 'lazuli up'.*", "")
+                    + ". If the cloud is gone or has revoked this node, --force deletes the node with its data");
+        }
+    }
+
+    private static boolean runsInstances(AdminClient admin, String name) {
+        return admin.call(DeploymentApi.INSTANCES, DeploymentApi.ListInstances.of(null)).instances().stream()
+                .anyMatch(instance -> name.equals(instance.node()));
+    }
+
+    /** The node of a command that has failed holds nothing until it has a replica, or has met another node. */
+    private static boolean hasNeverServed(NodeLayout layout, SetupState state) throws IOException {
+        return state.phase() == SetupState.Phase.STAGED && !SetupDirectory.exists(layout.dataNote())
+                && !DataDirectory.hasReplicas(layout.data()) && MembersFile.read(layout.data()).addresses().size() <= 1;
+    }
+
+    /** The certificate's key is deleted anyway, so a cloud that cannot be reached does not keep the machine. */
+    private void forgetIfReachable(NodeLayout layout, SetupState state) throws IOException {
+        try {
+            if (!state.founder()) {
+                adminAt(state.endpoints(), layout).call(AuthorityApi.FORGET, new AuthorityApi.OfEnrolledNode(state.node().name()));
+            }
+        } catch (AdminException | CliException e) {
+            warn("the certificate of " + state.node().name() + " is not revoked: " + e.getMessage());
+        }
+    }
+}
