@@ -103,6 +103,7 @@ final class DetachedService implements NodeService {
     /** The node of a container on this machine has the same path, and other files. */
     private boolean seesSameFiles(ProcessHandle process) {
         Path root = Path.of("/proc", Long.toString(process.pid()), "root");
-        return !Files.isDirectory(root) || NodeCommandLine.isSameConfFile(Path.of(root + layout.conf().toString()), layout.conf());
+        return !Files.isDirectory(root)
+                || NodeCommandLine.isSameConfFile(Path.of(root + layout.conf().toString()), layout.conf());
     }
 }

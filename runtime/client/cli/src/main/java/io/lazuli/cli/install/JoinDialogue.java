@@ -9,6 +9,7 @@ import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.certificate.JoinToken;
 import java.io.IOException;
+import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -103,6 +104,10 @@ final class JoinDialogue {
             socket.connect(new InetSocketAddress(peer.host(), number), CONNECT_TIMEOUT_MILLIS);
             return List.of();
         } catch (IOException e) {
+            // This port opens only with the node's first database server. A refusal shows that packets arrive.
+            if (e instanceof ConnectException && port.equals(PortTable.DATABASE_TUNNEL.name())) {
+                return List.of();
+            }
             return List.of("this machine cannot reach " + peer.node() + " at " + peer.host() + ":" + number + " (" + port + "): "
                     + (e instanceof UnknownHostException ? "the name is unknown" : reason(e)));
         }

@@ -21,6 +21,7 @@ import io.lazuli.kernel.files.MembersFile;
 import io.lazuli.kernel.ports.PortTable;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -69,7 +70,8 @@ public final class LeaveCommand extends InstallCommand {
         }
         Optional<NodeSpec> node = state.map(SetupState::node);
         report(ApiJson.object().put("left", node.isPresent()).put("node", node.map(NodeSpec::name).orElse(null)),
-                node.map(left -> left.name() + " has left. Its data, keys and settings are deleted; the program stays."
+                node.map(left -> left.name() + " has left. Its keys, its settings and the data in " + layout.data()
+                        + " are deleted; the program stays."
                         + (left.has(NodeSpec.EDGE) ? "\nTake " + left.host() + " out of the cloud's DNS names." : ""))
                         .orElse("There is no node in " + layout.home() + "."));
     }
@@ -107,8 +109,7 @@ public final class LeaveCommand extends InstallCommand {
                 return;
             }
         }
-        AdminClient any = adminAt(Stream.concat(new InstalledNode(layout.home(), options().environment()).endpoints().stream(),
-                state.endpoints().stream()).distinct().toList(), layout);
+        AdminClient any = adminAt(knownEndpoints(layout, state), layout);
         LeaveRules rules = new LeaveRules(name, nodes(any));
         rules.refusal(false).or(() -> rules.refusal(!rules.drains() && runsInstances(any, name))).ifPresent(refusal -> {
             throw new CliException(refusal);
@@ -121,6 +122,13 @@ public final class LeaveCommand extends InstallCommand {
         patiently(() -> others.call(AuthorityApi.FORGET, new AuthorityApi.OfEnrolledNode(name)));
         rules.dependents().forEach(other ->
                 warn("if node.conf of " + other + " names " + state.node().host() + " for its roles, name another edge node"));
+    }
+
+    /** The node's own comes last: if it is no member, it takes all others for down. */
+    private List<String> knownEndpoints(NodeLayout layout, SetupState state) {
+        List<String> present = new InstalledNode(layout.home(), options().environment()).endpoints();
+        return Stream.concat(present.stream(), state.endpoints().stream()).distinct()
+                .sorted(Comparator.comparing(state.node().adminUrl().orElse("")::equals)).toList();
     }
 
     /** The removal is asked for first, so that its refusal leaves the node as it was. */
@@ -175,7 +183,8 @@ public final class LeaveCommand extends InstallCommand {
     private void forgetIfReachable(NodeLayout layout, SetupState state) throws IOException {
         try {
             if (!state.founder()) {
-                adminAt(state.endpoints(), layout).call(AuthorityApi.FORGET, new AuthorityApi.OfEnrolledNode(state.node().name()));
+                adminAt(state.endpoints(), layout)
+                        .call(AuthorityApi.FORGET, new AuthorityApi.OfEnrolledNode(state.node().name()));
             }
         } catch (AdminException | CliException e) {
             warn("the certificate of " + state.node().name() + " is not revoked: " + e.getMessage());

@@ -109,11 +109,12 @@ abstract class NewNodeCommand extends InstallCommand {
         deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(given.timeoutSeconds());
         AdminClient admin = adminAt(state.node().adminUrl().map(List::of).orElse(state.endpoints()), layout);
         return await(layout, () -> {
-            if (admin.call(StatusApi.STATUS).nodes().stream().noneMatch(one -> one.id().equals(name) && one.state().equals("up"))) {
+            if (admin.call(StatusApi.STATUS).nodes().stream()
+                    .noneMatch(one -> one.id().equals(name) && one.state().equals("up"))) {
                 throw new CliException(name + " is no member of the cloud");
             }
-            state.node().adminUrl().map(own -> admin.readiness()).filter(readiness -> !readiness.serves()).ifPresent(readiness -> {
-                throw new CliException(readiness.reasons());
+            state.node().adminUrl().map(own -> admin.readiness()).filter(told -> !told.serves()).ifPresent(told -> {
+                throw new CliException(told.reasons());
             });
             return admin;
         });
@@ -121,8 +122,8 @@ abstract class NewNodeCommand extends InstallCommand {
 
     /** Repeats requests while the node that was started cannot answer them yet. */
     final <R> R await(NodeLayout layout, Supplier<R> requests) throws IOException {
-        String remedy = "\nIts log is " + layout.data().resolve("log/node.log") + ". Repeat this command to go on, or undo it with '"
-                + layout.command("leave") + "'.";
+        String remedy = "\nIts log is " + layout.data().resolve("log/node.log")
+                + ". Repeat this command to go on, or undo it with '" + layout.command("leave") + "'.";
         while (true) {
             try {
                 return requests.get();

@@ -156,7 +156,8 @@ record SystemInstallation(Path distribution) {
     private static void copy(Path from, Path to) throws IOException {
         DurableFiles.createPrivateDirectory(to);
         try (Stream<Path> files = Files.walk(from, FileVisitOption.FOLLOW_LINKS)) {
-            for (Path file : files.skip(1).filter(one -> Files.exists(one) && !one.startsWith(from.resolve("archives"))).toList()) {
+            Path archives = from.resolve("archives");
+            for (Path file : files.skip(1).filter(one -> Files.exists(one) && !one.startsWith(archives)).toList()) {
                 Path copy = Files.copy(file, to.resolve(from.relativize(file)));
                 Files.setLastModifiedTime(copy, Files.getLastModifiedTime(file));
                 Files.setPosixFilePermissions(copy,
