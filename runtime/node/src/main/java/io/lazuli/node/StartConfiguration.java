@@ -5,11 +5,14 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.cluster.CrowdedMachine;
 import io.lazuli.kernel.SettingsException;
+import io.lazuli.kernel.SettingsReader;
 import io.lazuli.kernel.config.Redactor;
 import io.lazuli.kernel.config.SharedSetting;
+import io.lazuli.kernel.files.AdminToken;
 import io.lazuli.kernel.files.CloudFiles;
 import io.lazuli.kernel.files.SettingsFile;
 import io.lazuli.net.tls.TlsSettings;
+import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.service.NodeConfiguration;
 import io.lazuli.service.NodeStartException;
 import java.nio.file.Path;
@@ -31,6 +34,7 @@ final class StartConfiguration implements NodeConfiguration {
     private final SettingsFile started;
     private final Optional<Refusal> refusal;
     private final Config config;
+    private final AdminToken adminToken;
 
     private StartConfiguration(Path file, CloudFiles files, SettingsFile started, Optional<Refusal> refusal) {
         this.file = file;
@@ -38,6 +42,7 @@ final class StartConfiguration implements NodeConfiguration {
         this.started = started;
         this.refusal = refusal;
         this.config = with(started);
+        this.adminToken = files.adminToken(Optional.of(new SettingsReader(config).stringOrEmpty(AdminToken.SETTING)));
     }
 
     static StartConfiguration read(Path file) {
@@ -87,6 +92,11 @@ final class StartConfiguration implements NodeConfiguration {
     }
 
     @Override
+    public AdminToken adminToken() {
+        return adminToken;
+    }
+
+    @Override
     public SettingsFile started() {
         return started;
     }
@@ -110,5 +120,8 @@ final class StartConfiguration implements NodeConfiguration {
     @Override
     public void check(Config candidate) {
         NodeSettings.of(candidate);
+        TlsSettings.of(candidate);
+        ConfiguredAccounts.of(candidate);
+        Services.all().forEach(service -> service.check(candidate));
     }
 }

@@ -32,6 +32,7 @@ import io.lazuli.cli.node.RebalanceCommand;
 import io.lazuli.cli.project.ProjectCommands;
 import io.lazuli.cli.queue.QueueCommand;
 import io.lazuli.cli.secret.SecretCommands;
+import io.lazuli.cli.settings.SettingsCli;
 import io.lazuli.cli.shell.ShellCommands;
 import io.lazuli.cli.status.StatusCommand;
 import io.lazuli.cli.sync.SyncCommand;
@@ -69,6 +70,7 @@ public final class CliServices {
             new WebDavCli(),
             commands(SecretCommands.ALL),
             commands(KeyCommands.ALL, "key"),
+            new SettingsCli(),
             commands(AuditCommands.ALL),
             commands(BillingCommands.ALL, "prices"),
             commands(BackupCommands.ALL, "backup", "recover"),

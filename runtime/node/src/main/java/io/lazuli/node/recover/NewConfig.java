@@ -9,23 +9,29 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValueFactory;
 import io.lazuli.cli.local.NodeConf;
 import io.lazuli.cli.local.PortPlan;
+import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.config.ConfigFile;
 import io.lazuli.kernel.config.MovedAddresses;
+import io.lazuli.kernel.files.AdminToken;
+import io.lazuli.kernel.files.CloudFiles;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.kernel.files.MasterKeyFile;
+import io.lazuli.kernel.files.SettingsFile;
 import io.lazuli.kernel.ports.PortTable;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The configuration of the recovered node. {@code node.conf} has what is the node's own. {@code cloud.conf} has the rest of an
@@ -45,17 +51,19 @@ record NewConfig(Optional<Path> oldFile, String cloudName, Config cloud, Map<Str
     static final String CLOUD_NAME = "lazuli.cloud.name";
 
     private static final List<String> OF_ONE_NODE =
-            List.of("lazuli.node", "lazuli.ports", "lazuli.join", CLOUD_NAME, MovedAddresses.KEY, "lazuli.master-key");
+            List.of("lazuli.node", "lazuli.ports", "lazuli.join", CLOUD_NAME, MovedAddresses.KEY, "lazuli.master-key",
+                    SettingsFile.SETTING);
     private static final String SUFFIX = "-recovered-";
     /** So that the new name has at most 63. */
     private static final int MAX_OLD_NAME_CHARS = 40;
 
-    static NewConfig of(Optional<Path> oldFile, Optional<Integer> portOffset, boolean second) throws IOException {
+    static NewConfig of(Optional<Path> oldFile, List<Path> oldData, Optional<Integer> portOffset, boolean second)
+            throws IOException {
         if (oldFile.isPresent() && !Files.isRegularFile(oldFile.get())) {
             throw new RecoveryException("there is no configuration file " + oldFile.get());
         }
         try {
-            Config old = oldFile.map(ConfigFile::parse).orElse(ConfigFactory.empty());
+            Config old = withCloudFiles(oldFile, oldData);
             Config known = old.withFallback(ConfigFactory.defaultReferenceUnresolved())
                     .resolve(ConfigResolveOptions.defaults().setAllowUnresolved(true));
             String name = newName(known);
@@ -77,10 +85,24 @@ record NewConfig(Optional<Path> oldFile, String cloudName, Config cloud, Map<Str
                     : ports(oldFile.get(), known);
             return new NewConfig(oldFile, name, cloud.withValue(CLOUD_NAME, ConfigValueFactory.fromAnyRef(name)), ports, second,
                     lostTls);
-        } catch (ConfigException e) {
+        } catch (ConfigException | SettingsException e) {
             throw new RecoveryException(
                     "cannot use the old configuration: " + e.getMessage() + "; --old-config FILE names another");
         }
+    }
+
+    /** The old disks may be mounted elsewhere than the old file says, so their settings count too. The newest win. */
+    private static Config withCloudFiles(Optional<Path> oldFile, List<Path> oldData) {
+        Config own = oldFile.map(ConfigFile::parse).orElse(ConfigFactory.empty());
+        Optional<CloudFiles> files = oldFile.map(file -> CloudFiles.of(file, own));
+        SettingsFile settings = Stream.concat(files.map(CloudFiles::next).stream(),
+                        oldData.stream().flatMap(data -> SettingsFile.readIfSound(data.resolve(SettingsFile.NAME)).stream()))
+                .max(Comparator.comparingLong(SettingsFile::revision)).orElse(SettingsFile.EMPTY);
+        AdminToken token =
+                new AdminToken(files.flatMap(CloudFiles::tokenFile), oldData.stream().findFirst(), Optional.empty());
+        // If the token's file is lost, the new cloud gets a new token.
+        token.refresh();
+        return token.over(own).withFallback(settings.toConfig());
     }
 
     /** Where the old configuration expects its master key. It is empty if that depends on a variable which is not set. */

@@ -153,7 +153,9 @@ final class OldNodes implements AutoCloseable {
     }
 
     Optional<Path> configFile() {
-        return directories.stream().map(directory -> directory.resolve(NewConfig.NODE_FILE))
+        // Without root, 'lazuli init' and 'lazuli join' keep the data in a directory beside the file.
+        return Stream.concat(directories.stream(), directories.stream().filter(one -> one.endsWith("data")).map(Path::getParent))
+                .map(directory -> directory.resolve(NewConfig.NODE_FILE))
                 .filter(file -> file.toFile().length() > 0).findFirst();
     }
 

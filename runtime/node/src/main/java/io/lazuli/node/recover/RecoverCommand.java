@@ -88,7 +88,7 @@ public final class RecoverCommand implements Callable<Integer> {
         }
         try (OldNodes nodes = OldNodes.open(from.stream().filter(path -> !disks.contains(path)).toList())) {
             OldDisks oldDisks = new OldDisks(disks, nodes.directories());
-            NewConfig config = NewConfig.of(oldConfig.or(nodes::configFile), portOffset, diverged);
+            NewConfig config = NewConfig.of(oldConfig.or(nodes::configFile), nodes.directories(), portOffset, diverged);
             OldKeys keys = OldKeys.find(masterKey, Stream.concat(config.oldKeyFile().stream(),
                     nodes.directories().stream().map(directory -> directory.resolve(MasterKeyFile.NAME))).toList());
             List<Path> sources = Stream.concat(nodes.directories().stream(), oldDisks.directories().stream()).toList();

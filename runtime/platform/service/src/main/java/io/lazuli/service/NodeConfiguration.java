@@ -1,6 +1,7 @@
 package io.lazuli.service;
 
 import com.typesafe.config.Config;
+import io.lazuli.kernel.files.AdminToken;
 import io.lazuli.kernel.files.CloudFiles;
 import io.lazuli.kernel.files.SettingsFile;
 import java.util.Optional;
@@ -9,6 +10,9 @@ import java.util.Optional;
 public interface NodeConfiguration {
 
     CloudFiles files();
+
+    /** The same for all lives of the node. */
+    AdminToken adminToken();
 
     /** The cloud's settings as this node runs with them. */
     SettingsFile started();

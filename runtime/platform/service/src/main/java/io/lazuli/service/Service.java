@@ -1,5 +1,7 @@
 package io.lazuli.service;
 
+import com.typesafe.config.Config;
+
 /**
  * One part of a cloud, as a node runs it. A service says here all that the node and the other services need to know of it. The
  * node makes a new instance for each of its lives, and for a recovery.
@@ -16,6 +18,13 @@ public interface Service {
      * @throws NodeStartException if the node must not start; all that was started is then ended
      */
     void start(ServiceContext node);
+
+    /**
+     * Reads the service's {@link io.lazuli.kernel.config.SharedSetting}s as a start would, before the cloud keeps new values.
+     *
+     * @throws io.lazuli.kernel.SettingsException if one is wrong
+     */
+    default void check(Config config) {}
 
     /** Mends the service's rows after {@code lazuli recover} has put together what was left, and reports what is lost. */
     default void recover(Salvage salvage) {}

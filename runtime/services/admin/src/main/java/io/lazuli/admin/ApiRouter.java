@@ -94,7 +94,7 @@ final class ApiRouter implements Handler<HttpServerRequest> {
     ApiRouter(
             Vertx vertx, AdminSettings settings, ConsoleSetup console, RouteTable services, Parts parts, Authority authority) {
         this.settings = settings;
-        this.access = new AdminAccess(settings.token(), settings.port(), console, authority);
+        this.access = new AdminAccess(settings::token, settings.port(), console, authority);
         this.recorder = new Recorder(authority, settings);
         this.gate = new Gate(access, authority, recorder);
         this.answers = new Answers(services, recorder);

@@ -47,6 +47,12 @@ public final class MetricsEndpoint implements Handler<HttpServerRequest> {
      * @param scrape gives the text format of Prometheus; it does not block, and completes within a few seconds
      */
     public MetricsEndpoint(List<String> tokens, AdminPort security, Clock clock, Supplier<CompletionStage<String>> scrape) {
+        this(() -> tokens, security, clock, scrape);
+    }
+
+    /** The same for tokens that may be replaced. */
+    public MetricsEndpoint(
+            Supplier<List<String>> tokens, AdminPort security, Clock clock, Supplier<CompletionStage<String>> scrape) {
         this.access = new ScrapeAccess(tokens, security, clock);
         this.security = security;
         this.scrape = scrape;

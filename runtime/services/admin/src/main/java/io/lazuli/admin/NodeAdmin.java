@@ -13,6 +13,7 @@ import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.SettingsReader;
 import io.lazuli.kernel.config.ConsolePort;
+import io.lazuli.kernel.files.AdminToken;
 import io.lazuli.kernel.ports.Port;
 import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.listen.ClientPorts;
@@ -57,6 +58,12 @@ public final class NodeAdmin implements Service {
     }
 
     @Override
+    public void check(Config config) {
+        AdminSettings.of(config);
+        ConsoleSetup.publicUrls(config);
+    }
+
+    @Override
     public void start(ServiceContext node) {
         Authority authority = new Authority(node.require(AccessStore.class), node.require(Projects.class),
                 node.require(AuditTrail.class),
@@ -88,7 +95,7 @@ public final class NodeAdmin implements Service {
         ConsoleSetup console = new ConsoleSetup(place.cloudName(), place.host(), storagePorts, ConsoleSetup.publicUrls(config),
                 node.require(AccountKeys.class), node.clock(), loopbackPorts);
         int port = ADMIN.number(config);
-        AdminSettings settings = AdminSettings.of(config, security.of(ADMIN.name()));
+        AdminSettings settings = AdminSettings.of(config, security.of(ADMIN.name()), node.require(AdminToken.class));
         AdminApi admin = Steps.await(AdminApi.start(node.require(Vertx.class), settings, place.bindHost(), port,
                 routes, node.require(MetricsEndpoint.class), console, authority), BIND_TIMEOUT_MILLIS,
                 "the management API at port " + port);

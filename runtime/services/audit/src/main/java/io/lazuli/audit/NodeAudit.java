@@ -1,5 +1,6 @@
 package io.lazuli.audit;
 
+import com.typesafe.config.Config;
 import io.lazuli.api.ApiJson;
 import io.lazuli.api.audit.AuditApi.Kind;
 import io.lazuli.api.backup.ItemKind;
@@ -36,10 +37,15 @@ public final class NodeAudit implements Service {
     }
 
     @Override
+    public void check(Config config) {
+        retentionMillis(new SettingsReader(config));
+    }
+
+    @Override
     public void start(ServiceContext node) {
         SettingsReader settings = new SettingsReader(node.config());
         Retention retention = new Retention(node.rows(), node.clock(),
-                settings.millisIn("lazuli.audit.retention", MIN_RETENTION.toMillis(), MAX_RETENTION.toMillis()),
+                retentionMillis(settings),
                 settings.intIn("lazuli.audit.max-refusals", 1, MAX_REFUSALS));
         Supplier<Projects> projects = () -> node.require(Projects.class);
         String id = node.place().id().value();
@@ -65,5 +71,9 @@ public final class NodeAudit implements Service {
         samples.counter("lazuli.audit.dropped", "Requests that the audit log lacks, because too many entries waited",
                 counts.dropped());
         samples.gauge("lazuli.audit.waiting", "Entries of the audit log that wait for the store", counts.waiting());
+    }
+
+    private static long retentionMillis(SettingsReader settings) {
+        return settings.millisIn("lazuli.audit.retention", MIN_RETENTION.toMillis(), MAX_RETENTION.toMillis());
     }
 }

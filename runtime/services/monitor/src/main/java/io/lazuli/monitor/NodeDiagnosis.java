@@ -5,6 +5,7 @@ import io.lazuli.cluster.ClusterView;
 import io.lazuli.cluster.PeerPorts;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.NodeUses;
+import io.lazuli.kernel.files.AdminToken;
 import io.lazuli.monitor.diagnosis.DiagnosisOperations;
 import io.lazuli.monitor.diagnosis.DiagnosisRoutes;
 import io.lazuli.monitor.diagnosis.Informant;
@@ -39,6 +40,7 @@ public final class NodeDiagnosis implements Service {
         Monitoring monitoring = node.require(Monitoring.class);
         NodeReport report = new NodeReport(node.config(), node.place().directory(), node.machineClock(),
                 node.require(PeerPorts.class), monitoring::scrape, monitoring::load);
+        report.follow(node.require(AdminToken.class));
         node.afterAllStarted(() -> node.all(Hooks.DiagnosisTopic.class).forEach(report::add));
         Informants informants = new Informants(node.system(), id, node.spawn(Informant.create(id, report), "informant"));
         node.provide(DiagnosisOperations.class, informants);

@@ -85,7 +85,8 @@ final class ScriptedCloud implements AutoCloseable {
         AdminPort plain = AdminPort.plain(
                 ConfigFactory.load(ConfigFactory.parseString("lazuli.admin.console-origins = [\"http://127.0.0.1\"]")));
         AdminSettings settings = new AdminSettings(
-                true, Optional.of(TOKEN), uploads, 10_000, 80_000, 4, 64, 600_000, 600_000, 600_000, 0, 4, 600_000, plain);
+                true, () -> Optional.of(TOKEN),
+                uploads, 10_000, 80_000, 4, 64, 600_000, 600_000, 600_000, 0, 4, 600_000, plain);
         MetricsEndpoint metrics =
                 new MetricsEndpoint(List.of(TOKEN), plain, clock, () -> CompletableFuture.completedStage("up 1\n"));
         ScriptedFabric fabric = new ScriptedFabric(script);
@@ -131,6 +132,7 @@ final class ScriptedCloud implements AutoCloseable {
         new AccountRoutes(accounts, storage.blobSettings()).addTo(routes);
         ScriptedLostBlobs.routes().addTo(routes);
         ScriptedMasterKey.routes(script).addTo(routes);
+        ScriptedSettings.routes(script).addTo(routes);
         ScriptedProjects.routes(script).addTo(routes);
         new LinkRoutes(accounts, () -> null, clock).addTo(routes);
         new PartitionRoutes(storage.partitions(), storage.chunks(), placement::next).addTo(routes);

@@ -23,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -253,12 +254,23 @@ public record NodeConf(
         text.append("}\n");
         try {
             DurableFiles.createPrivateDirectory(directory);
+            inheritSettings(directory);
             if (inheritCloudFile(directory)) {
                 text.append("include required(\"").append(CLOUD_FILE).append("\")\n");
             }
             DurableFiles.replace(directory.resolve(FILE), text.toString());
         } catch (IOException e) {
             throw new CliException("cannot write " + directory.resolve(FILE) + ": " + e);
+        }
+    }
+
+    /** Without a copy the new node would need a restart as soon as it has joined. */
+    private static void inheritSettings(Path directory) throws IOException {
+        Optional<SettingsFile> newest = new CloudDirectory(directory.toAbsolutePath().getParent()).nodeDirectories().stream()
+                .flatMap(node -> SettingsFile.readIfSound(node.resolve(SettingsFile.NAME)).stream())
+                .max(Comparator.comparingLong(SettingsFile::revision));
+        if (newest.isPresent()) {
+            newest.get().write(directory.resolve(SettingsFile.NAME));
         }
     }
 

@@ -3,7 +3,9 @@ package io.lazuli.cli.sync;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.context.Contexts;
 import io.lazuli.cli.context.StorageLogin;
+import io.lazuli.cli.local.InstalledNode;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.sync.RemoteException;
@@ -65,6 +67,9 @@ abstract class FolderCommand extends CloudCommand {
     final List<String> cloudOptions() {
         if (options().context().isPresent()) {
             return List.of("--context=" + options().context().get().name());
+        }
+        if (options().installed().filter(node -> node.directory().equals(InstalledNode.SYSTEM_DIRECTORY)).isPresent()) {
+            return List.of("--context=" + Contexts.LOCAL);
         }
         return options().givenEndpoints().isEmpty() ? List.of("--data=" + options().data().toAbsolutePath().normalize())
                 : options().givenEndpoints().stream().map(url -> "--endpoint=" + url).toList();

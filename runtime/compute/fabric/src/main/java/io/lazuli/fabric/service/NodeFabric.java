@@ -1,5 +1,6 @@
 package io.lazuli.fabric.service;
 
+import com.typesafe.config.Config;
 import io.lazuli.api.ApiJson;
 import io.lazuli.api.access.IsolationApi;
 import io.lazuli.api.backup.ItemKind;
@@ -22,6 +23,7 @@ import io.lazuli.fabric.routes.PackageRoutes;
 import io.lazuli.fabric.routes.RebalanceRoutes;
 import io.lazuli.fabric.routes.UpdateRoutes;
 import io.lazuli.fabric.service.blobs.CloudBlobFeeds;
+import io.lazuli.fabric.service.blobs.FeedSettings;
 import io.lazuli.fabric.state.RoleState;
 import io.lazuli.host.CallableRole;
 import io.lazuli.host.CloudDomain;
@@ -76,6 +78,13 @@ public final class NodeFabric implements Service {
                                 PartitionKind.JOURNAL, "fabric|controller", Lifetime.CLOUD, "a restore deploys each name again"),
                         CloudBlobFeeds.ROWS)
                 .backingUp(ItemKind.DEPLOYMENT);
+    }
+
+    @Override
+    public void check(Config config) {
+        FabricSettings.of(config);
+        RebalanceSettings.of(config);
+        FeedSettings.of(config);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.lazuli.gateway.service;
 
+import com.typesafe.config.Config;
 import io.lazuli.gateway.Gateway;
 import io.lazuli.gateway.GatewayLocation;
 import io.lazuli.gateway.GatewaySettings;
@@ -55,6 +56,11 @@ public final class NodeGateway implements Service {
     public Descriptor describe() {
         return Descriptor.named("gateway").onlyOn(MemberFacts.EDGE).at(Descriptor.Stage.FRONT).listeningOn(PORT)
                 .metering("gateway", Meter.TRANSACTIONS, Meter.INGRESS, Meter.EGRESS);
+    }
+
+    @Override
+    public void check(Config config) {
+        GatewaySettings.of(config);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.lazuli.cluster.voters;
 
+import com.typesafe.config.Config;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.service.Descriptor;
@@ -9,7 +10,9 @@ import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.StopStage;
 import io.lazuli.storage.model.PartitionKind;
+import io.lazuli.storage.store.StoreSettings;
 import io.lazuli.storage.store.local.StoreNode;
+import io.lazuli.storage.store.raft.transport.RaftSettings;
 import java.util.stream.Stream;
 
 /** The store as a service of a storage node. The node has opened its {@link Replicas} and its chunks before. */
@@ -24,6 +27,12 @@ public final class NodeReplicas implements Service {
                 .storing(Stream.of("groups", "group-limit", "formats", "retirements", "digests", "holds", "slots")
                         .map(name -> RowKind.notBackedUp(PartitionKind.MAP, name, Lifetime.CLOUD, OWN_STATE))
                         .toArray(RowKind[]::new));
+    }
+
+    @Override
+    public void check(Config config) {
+        StoreSettings.of(config);
+        RaftSettings.of(config);
     }
 
     @Override

@@ -22,7 +22,9 @@ import java.net.UnknownHostException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -36,6 +38,7 @@ public final class AdminAccess {
 
     private static final Logger LOG = LoggerFactory.getLogger(AdminAccess.class);
 
+    private final Supplier<Optional<String>> adminToken;
     private final BearerTokens tokens;
     private final AdminPort port;
     private final Sessions sessions;
@@ -45,10 +48,11 @@ public final class AdminAccess {
     private final Authority authority;
     private final Clock clock;
 
-    public AdminAccess(Optional<String> token, AdminPort port, ConsoleSetup console, Authority authority) {
-        this.tokens = new BearerTokens(token.stream().toList(), port, console.clock());
+    public AdminAccess(Supplier<Optional<String>> token, AdminPort port, ConsoleSetup console, Authority authority) {
+        this.adminToken = token;
+        this.tokens = new BearerTokens(() -> token.get().stream().toList(), port, console.clock());
         this.port = port;
-        this.sessions = new Sessions(token.orElse(""), console.cloudName(), console.clock());
+        this.sessions = new Sessions(() -> token.get().orElse(""), console.cloudName(), console.clock());
         this.issuerCookies = new IssuerCookies(console.cloudName());
         this.secrets = new SessionSecrets(console.clock());
         this.logins = new Logins(authority.identities());
@@ -231,6 +235,12 @@ public final class AdminAccess {
         if (tokens.exist() && request.headers().contains(HttpHeaders.ORIGIN)) {
             ConsoleOrigin.require(request);
         }
+    }
+
+    /** Tells later whether the admin token is still the present one. */
+    BooleanSupplier adminTokenLasts() {
+        Optional<String> present = adminToken.get();
+        return () -> adminToken.get().equals(present);
     }
 
     boolean hasAdminToken() {

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.function.Supplier;
 
 /**
  * Checks the token of a request, and slows down an address that guesses. Past the limit of {@link SignInAttempts} each of its
@@ -32,21 +33,23 @@ final class BearerTokens {
     /** A hash is enough: a token that merely has the hash of a wrong one is refused untried, which helps no guesser. */
     private record Wrong(String client, int tokenHash) {}
 
-    private final List<byte[]> tokens;
+    private final Supplier<List<String>> tokens;
     private final AdminPort port;
     private final Clock clock;
     private final SignInAttempts attempts = new SignInAttempts();
     private final Map<String, Integer> delayedByClient = new HashMap<>();
     private final SequencedSet<Wrong> wrong = new LinkedHashSet<>();
+    /** What was wrong for these tokens may be right for the next. */
+    private List<String> wrongFor = List.of();
 
-    BearerTokens(List<String> tokens, AdminPort port, Clock clock) {
-        this.tokens = tokens.stream().map(token -> token.getBytes(StandardCharsets.UTF_8)).toList();
+    BearerTokens(Supplier<List<String>> tokens, AdminPort port, Clock clock) {
+        this.tokens = tokens;
         this.port = port;
         this.clock = clock;
     }
 
     boolean exist() {
-        return !tokens.isEmpty();
+        return !tokens.get().isEmpty();
     }
 
     /**
@@ -89,6 +92,11 @@ final class BearerTokens {
 
     /** A wrong token counts as a guess at once, unless it may be a named one or the issuer's. */
     synchronized boolean isCarriedBy(HttpServerRequest request) {
+        List<String> present = tokens.get();
+        if (!present.equals(wrongFor)) {
+            wrong.clear();
+            wrongFor = present;
+        }
         Optional<String> given = presentedBy(request).filter(token -> exist());
         if (given.isEmpty() || !wrong.isEmpty() && wrong.contains(attempt(request, given.get()))) {
             return false;
@@ -119,6 +127,6 @@ final class BearerTokens {
 
     boolean contains(String given) {
         byte[] bytes = given.strip().getBytes(StandardCharsets.UTF_8);
-        return tokens.stream().anyMatch(token -> MessageDigest.isEqual(bytes, token));
+        return tokens.get().stream().anyMatch(token -> MessageDigest.isEqual(bytes, token.getBytes(StandardCharsets.UTF_8)));
     }
 }

@@ -11,7 +11,7 @@ public sealed interface Credential {
     /** How {@code whoami} names it. */
     String word();
 
-    /** The owner of the cloud, whom nothing revokes while the node runs. */
+    /** The owner of the cloud, whom only a new admin token revokes. */
     enum Owner implements Credential {
         TOKEN,
         LOOPBACK;

@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.slf4j.Logger;
@@ -87,7 +88,7 @@ public final class Gate {
                         .compose(caller -> decide(context, demand, caller)
                                 .recover(failure -> decideAgain(context, demand, credential, failure)))
                         .map(allowed -> {
-                            if (!(credential instanceof Credential.Owner) && !context.response().closed()) {
+                            if (credential != Credential.Owner.LOOPBACK && !context.response().closed()) {
                                 new Watch(context, credential, allowed, cut).begin();
                             }
                             return null;
@@ -232,6 +233,7 @@ public final class Gate {
         private final Handler<Throwable> cut;
         /** The deployment or account, if a grant in its project has admitted the request. */
         private final Optional<AdminRequestContext.Subject> owned;
+        private final BooleanSupplier adminTokenLasts = access.adminTokenLasts();
         private long timer;
         private boolean over;
 
@@ -265,12 +267,18 @@ public final class Gate {
                 }
                 if (now.failed()) {
                     end(now.cause());
+                } else if (restsOnAdminToken() && !adminTokenLasts.getAsBoolean()) {
+                    end(new ApiException(401, "Unauthorized", "the admin token was replaced"));
                 } else if (!allowed.test(now.result())) {
                     end(new ApiException(403, "Forbidden", "the grant that has admitted this request was taken away"));
                 } else {
                     schedule();
                 }
             });
+        }
+
+        private boolean restsOnAdminToken() {
+            return !(credential instanceof Credential.NamedToken || credential instanceof Credential.OfIssuer);
         }
 
         /** Otherwise a body that is held back would act on whoever has the name next. */

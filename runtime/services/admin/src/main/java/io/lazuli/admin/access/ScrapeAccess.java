@@ -5,13 +5,14 @@ import io.lazuli.admin.tokens.TokenText;
 import io.lazuli.kernel.Clock;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.List;
+import java.util.function.Supplier;
 
 /** Who may read all metrics: whoever has one of the configured tokens, or without any a program of this machine. Any thread. */
 public final class ScrapeAccess {
 
     private final BearerTokens tokens;
 
-    public ScrapeAccess(List<String> tokens, AdminPort port, Clock clock) {
+    public ScrapeAccess(Supplier<List<String>> tokens, AdminPort port, Clock clock) {
         this.tokens = new BearerTokens(tokens, port, clock);
     }
 

@@ -17,6 +17,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /** Signing in to the console and out of it. These routes are open to clients without a token. For one event loop. */
@@ -31,7 +32,8 @@ public final class SessionRoutes {
     private final SignOuts signOuts;
     private final Recorder recorder;
     private final Clock clock;
-    private final ShortLivedCodes<Credential> links;
+    /** Each counts while the admin token lasts that has made it. */
+    private final ShortLivedCodes<BooleanSupplier> links;
     private final SignInAttempts attempts = new SignInAttempts();
     private final TenantLimiter signingOut =
             new TenantLimiter(MAX_SIGN_OUTS, count -> "this node is already ending " + count + " sessions");
@@ -73,7 +75,8 @@ public final class SessionRoutes {
             throw new ApiException(429, "TooManySignIns",
                     "too many sign-ins have failed; try again in " + SignInAttempts.INTERVAL_SECONDS + " seconds");
         }
-        return Future.succeededFuture().map(now -> links.take(token).orElseGet(() -> access.credentialOf(token)))
+        return Future.succeededFuture().map(now -> links.take(token).filter(BooleanSupplier::getAsBoolean)
+                        .<Credential>map(valid -> Credential.Owner.TOKEN).orElseGet(() -> access.credentialOf(token)))
                 .compose(credential -> access.callerOf(credential, AdminRequestContext.of(context))
                         .map(caller -> begin(context, credential, caller)))
                 .onFailure(failure -> {
@@ -106,7 +109,7 @@ public final class SessionRoutes {
         }
         return access.callerOf(Credential.Owner.TOKEN, AdminRequestContext.of(context)).map(owner -> {
             record(context);
-            return new ServerApi.Address(url + "/#link=" + links.add(Credential.Owner.TOKEN));
+            return new ServerApi.Address(url + "/#link=" + links.add(access.adminTokenLasts()));
         });
     }
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -38,9 +39,9 @@ public final class Sessions {
     /** @param tokenName null for the admin token */
     record Cookie(long endMillis, String tokenName, String signature) {}
 
-    private record Derived(SigningKey key, String adminCookie, String namedCookie) {}
+    private record Derived(String token, SigningKey key, String adminCookie, String namedCookie) {}
 
-    private final String token;
+    private final Supplier<String> token;
     private final String cloudName;
     private final Clock clock;
     private final SequencedSet<Credential.Session> begunHere = new LinkedHashSet<>();
@@ -48,7 +49,7 @@ public final class Sessions {
     private long lastEndMillis;
 
     /** For one event loop. */
-    Sessions(String token, String cloudName, Clock clock) {
+    Sessions(Supplier<String> token, String cloudName, Clock clock) {
         this.token = token;
         this.cloudName = cloudName;
         this.clock = clock;
@@ -135,8 +136,9 @@ public final class Sessions {
 
     /** Made at its first use, so that a node's start does not wait for it. */
     private Derived derived() {
-        if (derived == null) {
-            derived = new Derived(keyOf(token), cookieName(keyOf(token)), cookieName(keyOf("")));
+        String present = token.get();
+        if (derived == null || !derived.token().equals(present)) {
+            derived = new Derived(present, keyOf(present), cookieName(keyOf(present)), cookieName(keyOf("")));
         }
         return derived;
     }

@@ -1,5 +1,6 @@
 package io.lazuli.certs.acme;
 
+import com.typesafe.config.Config;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.net.tls.CloudTls;
 import io.lazuli.service.Descriptor;
@@ -20,6 +21,11 @@ public final class NodeAcme implements Service {
     public Descriptor describe() {
         return Descriptor.named("acme").onlyOn(MemberFacts.EDGE).at(Descriptor.Stage.FRONT)
                 .storing(RowKind.documents(AcmeDocuments.PREFIX, new RowKind.Transient("a restored cloud orders them again")));
+    }
+
+    @Override
+    public void check(Config config) {
+        AcmeSettings.of(config);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.lazuli.database.archive;
 
+import com.typesafe.config.Config;
 import io.lazuli.database.model.Archives;
 import io.lazuli.database.model.LocalLogs;
 import io.lazuli.database.model.SeededDatabases;
@@ -24,6 +25,11 @@ public final class NodeDatabaseArchives implements Service {
     @Override
     public Descriptor describe() {
         return Descriptor.named("database-archives");
+    }
+
+    @Override
+    public void check(Config config) {
+        ArchiveSettings.read(config);
     }
 
     @Override

@@ -46,6 +46,11 @@ public final class NodeDatabases implements Service {
     }
 
     @Override
+    public void check(Config config) {
+        limits(config);
+    }
+
+    @Override
     public void start(ServiceContext node) {
         StoredCatalog catalog = new StoredCatalog(node.documents(),
                 () -> node.formatLevel().hasReached(FormatLevel.DATABASES), () -> node.require(Supervisors.class));

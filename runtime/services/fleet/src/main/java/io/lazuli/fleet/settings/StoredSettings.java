@@ -6,7 +6,6 @@ import io.lazuli.kernel.files.SettingsFile;
 import io.lazuli.service.documents.Documents;
 import io.lazuli.service.keys.Keyring;
 import io.lazuli.service.keys.KeyringException;
-import java.net.HttpURLConnection;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
@@ -19,6 +18,10 @@ record StoredSettings(Documents documents, Keyring keyring) {
 
     /** @param settings empty if there are none, or if they were lost with a master key */
     private record Stored(String text, long revision, boolean sealed, Optional<SettingsFile> settings) {}
+
+    Optional<SettingsFile> present() {
+        return read().settings();
+    }
 
     /** Empty if the store has none, and this node's copy cannot stand in, because it is missing or has missed a change. */
     Optional<SettingsFile> readOrSeed(Optional<SettingsFile> copy) {
@@ -43,7 +46,7 @@ record StoredSettings(Documents documents, Keyring keyring) {
                 return next;
             }
         }
-        throw new ApiException(HttpURLConnection.HTTP_UNAVAILABLE, "ServerBusy", "too many changes at once; try again");
+        throw ApiException.busy("too many changes of the settings at once");
     }
 
     private boolean replace(Stored before, SettingsFile next) {

@@ -1,5 +1,6 @@
 package io.lazuli.identity.service;
 
+import com.typesafe.config.Config;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.identity.credential.Credentials;
 import io.lazuli.identity.credential.Passwords;
@@ -70,6 +71,11 @@ public final class NodeIdentity implements Service {
     @Override
     public Descriptor describe() {
         return Descriptor.named("identity").storing(DirectoryRows.KIND, Tickets.KIND).backingUp(ItemKind.IDENTITY);
+    }
+
+    @Override
+    public void check(Config config) {
+        IdentitySettings.of(config, config.getString("lazuli.node.host"));
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.config.AgreedSetting;
 import io.lazuli.kernel.config.JvmFacts;
 import io.lazuli.kernel.config.Redactor;
+import io.lazuli.kernel.files.AdminToken;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.DiskProbe;
 import io.lazuli.kernel.files.LogFiles;
@@ -26,6 +27,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** What a node tells of itself. It judges nothing, and no secret leaves it. Every method blocks; any thread may call it. */
 public final class NodeReport {
@@ -42,6 +44,7 @@ public final class NodeReport {
     private final Snapshots snapshots;
     private CompletableFuture<List<DiskProbe.Disk>> diskProbe = CompletableFuture.completedFuture(List.of());
     private Optional<String> build = Optional.empty();
+    private volatile UnaryOperator<Config> withPresentToken = UnaryOperator.identity();
 
     /** Loaded with the first question, not with the node. */
     private static final class Json {
@@ -60,6 +63,11 @@ public final class NodeReport {
         this.load = load;
         this.logs = new LogFiles(data, config.hasPath(DataDirectory.HERE) ? Path.of(config.getString(DataDirectory.HERE)) : data);
         this.snapshots = new Snapshots(machineClock);
+    }
+
+    /** From now on it compares and hides this token in the place of the configured one. */
+    public void follow(AdminToken token) {
+        withPresentToken = token::over;
     }
 
     /** Answers one topic more, of another service. */
@@ -102,7 +110,7 @@ public final class NodeReport {
         Map<String, Object> facts = new HashMap<>(Map.of(
                 "build", build(), "jvm", jvm, "disks", DiskProbe.await(disks, data), "room",
                 freeSpace.samples(machineClock.nanos()),
-                "peers", peers, "settings", AgreedSetting.valuesOf(config, edge, salt)));
+                "peers", peers, "settings", AgreedSetting.valuesOf(withPresentToken.apply(config), edge, salt)));
         SizeProbe.read(config, data).ifPresent(size -> facts.put("size", size));
         return facts;
     }
@@ -132,6 +140,7 @@ public final class NodeReport {
     }
 
     private Redactor redactor() {
-        return new Redactor(config, System.getenv(), List.of());
+        return new Redactor(withPresentToken.apply(config), System.getenv(),
+                config.hasPath(AdminToken.SETTING) ? List.of(config.getString(AdminToken.SETTING)) : List.of());
     }
 }

@@ -11,6 +11,7 @@ import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.kernel.SettingsException;
+import io.lazuli.kernel.files.AdminToken;
 import io.lazuli.monitor.load.LoadCounters;
 import io.lazuli.monitor.load.RoleTally;
 import io.lazuli.net.listen.PortSecurity;
@@ -34,6 +35,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.slf4j.Logger;
@@ -61,18 +63,21 @@ public final class Monitoring implements AutoCloseable {
     private final StorageRequests storage;
     private final GatewayRequests gateway;
     private final Scraper scraper;
+    private final Supplier<List<String>> tokens;
     private final MetricsEndpoint endpoint;
 
     /** Throws a {@link SettingsException} if a setting is wrong. */
     public Monitoring(Config config, String cloudName, NodeId node, Clock clock) {
-        this(config, cloudName, node, PortSecurity.plain(config), clock);
+        this(config, cloudName, node, PortSecurity.plain(config), clock, () -> config.getString(AdminToken.SETTING));
     }
 
-    /** The same for metrics that may have TLS. */
-    public Monitoring(Config config, String cloudName, NodeId node, PortSecurity security, Clock clock) {
+    /** The same for metrics that may have TLS, and an admin token that may be replaced. That is empty if there is none. */
+    public Monitoring(
+            Config config, String cloudName, NodeId node, PortSecurity security, Clock clock, Supplier<String> adminToken) {
         this.scheme = security.mode().scheme();
         this.clock = clock;
         settings = MonitoringSettings.of(config);
+        tokens = () -> settings.tokensWith(adminToken.get());
         tracing = settings.otlp().map(otlp -> OtlpTracing.start(otlp, cloudName, node)).orElse(Tracing.OFF);
         storage = new StorageRequests(
                 registry, settings.maxNames(), new RequestLogger("storage", settings, clock), tracing, load.storage);
@@ -87,7 +92,7 @@ public final class Monitoring implements AutoCloseable {
         });
         scraper.add("node", samples -> samples.gauge(
                 "lazuli.node.info", "Names the node", 1, "cloud", cloudName, "node", node.value()));
-        endpoint = new MetricsEndpoint(settings.tokens(), AdminPort.of(config, security), clock, scraper::scrape);
+        endpoint = new MetricsEndpoint(tokens, AdminPort.of(config, security), clock, scraper::scrape);
     }
 
     public RequestListener storageRequests() {
@@ -156,7 +161,7 @@ public final class Monitoring implements AutoCloseable {
             return CompletableFuture.completedStage(null);
         }
         InetAddress address = new InetSocketAddress(bindHost, 0).getAddress();
-        boolean guarded = !settings.tokens().isEmpty() || (address != null && address.isLoopbackAddress());
+        boolean guarded = !tokens.get().isEmpty() || (address != null && address.isLoopbackAddress());
         if (configured && !guarded) {
             throw new SettingsException("lazuli.metrics.token",
                     "must be set, since lazuli.ports.metrics is bound to '" + bindHost + "', which other machines can reach");

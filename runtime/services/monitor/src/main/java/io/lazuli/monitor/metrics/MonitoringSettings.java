@@ -13,10 +13,10 @@ import java.util.stream.Stream;
  * Each key is documented in this module's {@code reference.conf}.
  *
  * @param port 0 if none is configured
- * @param tokens each of which allows a scrape
+ * @param token allows a scrape; empty if there is none
  */
 record MonitoringSettings(
-        int port, List<String> tokens, int maxNames, long slowMillis, boolean logsAllRequests, Optional<Otlp> otlp) {
+        int port, String token, int maxNames, long slowMillis, boolean logsAllRequests, Optional<Otlp> otlp) {
 
     static final int MAX_PORT = 65_535;
 
@@ -33,11 +33,16 @@ record MonitoringSettings(
         }
         return new MonitoringSettings(
                 port(reader),
-                Stream.of(token, reader.stringOrEmpty("admin.token")).filter(text -> text.length() >= MIN_TOKEN_CHARS).toList(),
+                token,
                 reader.intIn("metrics.max-names", 1, 2_000), reader.millisIn("log.slow-request", 1, 86_400_000),
                 reader.bool("log.all-requests"),
                 Optional.of(reader.stringOrEmpty("tracing.endpoint").strip()).filter(text -> !text.isEmpty())
                         .map(text -> new Otlp(url(reader, text), reader.stringsByName("tracing.headers"), ratio(reader))));
+    }
+
+    /** Each of them allows a scrape. */
+    List<String> tokensWith(String adminToken) {
+        return Stream.of(token, adminToken).filter(text -> text.length() >= MIN_TOKEN_CHARS).toList();
     }
 
     /** Vert.x would not refuse a port that it listens on already, but share it between the two servers. */

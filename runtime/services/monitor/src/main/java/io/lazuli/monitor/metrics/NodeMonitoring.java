@@ -1,9 +1,11 @@
 package io.lazuli.monitor.metrics;
 
+import com.typesafe.config.Config;
 import io.lazuli.admin.MetricsEndpoint;
 import io.lazuli.fabric.service.LocalAgent;
 import io.lazuli.gateway.RequestObserver;
 import io.lazuli.kernel.MemberFacts;
+import io.lazuli.kernel.files.AdminToken;
 import io.lazuli.net.listen.ClientPorts;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
@@ -28,10 +30,17 @@ public final class NodeMonitoring implements Service {
     }
 
     @Override
+    public void check(Config config) {
+        MonitoringSettings.of(config);
+    }
+
+    @Override
     public void start(ServiceContext node) {
         NodePlace place = node.place();
+        AdminToken adminToken = node.require(AdminToken.class);
         Monitoring monitoring = node.own(new Monitoring(
-                node.config(), place.cloudName(), place.id(), node.require(ClientPorts.class).of("metrics"), node.clock()));
+                node.config(), place.cloudName(), place.id(), node.require(ClientPorts.class).of("metrics"), node.clock(),
+                () -> adminToken.get().orElse("")));
         monitoring.watchCluster(node.system(), node.warnings());
         if (place.hasRole(MemberFacts.STORAGE)) {
             monitoring.watchStorage(node.system(), node.require(StoreNode.class), node.require(ChunkNode.class), node.rows());

@@ -1,5 +1,6 @@
 package io.lazuli.storage.service;
 
+import com.typesafe.config.Config;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.ports.Port;
@@ -17,6 +18,7 @@ import io.lazuli.storage.partition.Partitions;
 import io.lazuli.storage.protocol.analytics.AnalyticsLogs;
 import io.lazuli.storage.protocol.analytics.LogContainers;
 import io.lazuli.storage.protocol.blob.BlobFrontEnd;
+import io.lazuli.storage.protocol.blob.CopySourceSettings;
 import io.lazuli.storage.protocol.blob.RemoteSources;
 import io.lazuli.storage.protocol.http.HttpEdge;
 import io.lazuli.storage.protocol.http.HttpEdgeSettings;
@@ -38,6 +40,12 @@ public final class NodeFrontEnds implements Service {
     public Descriptor describe() {
         return Descriptor.named("front-ends").onlyOn(MemberFacts.EDGE).at(Descriptor.Stage.FRONT)
                 .listeningOn(PortTable.BLOB, PortTable.QUEUE, PortTable.TABLE);
+    }
+
+    @Override
+    public void check(Config config) {
+        HttpEdgeSettings.of(config);
+        CopySourceSettings.of(config);
     }
 
     @Override

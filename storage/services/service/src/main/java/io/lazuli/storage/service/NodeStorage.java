@@ -1,5 +1,6 @@
 package io.lazuli.storage.service;
 
+import com.typesafe.config.Config;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.kernel.DevelopmentMode;
 import io.lazuli.kernel.FormatLevel;
@@ -74,6 +75,11 @@ public final class NodeStorage implements Service {
 
     private static RowKind ofAccount(PartitionKind partitions, ItemKind item) {
         return RowKind.backedUp(partitions, "", Lifetime.ACCOUNT, item);
+    }
+
+    @Override
+    public void check(Config config) {
+        PartitionSettings.of(config);
     }
 
     @Override

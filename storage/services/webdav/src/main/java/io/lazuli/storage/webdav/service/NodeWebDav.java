@@ -1,5 +1,6 @@
 package io.lazuli.storage.webdav.service;
 
+import com.typesafe.config.Config;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.ports.Port;
 import io.lazuli.kernel.ports.PortTable;
@@ -33,6 +34,11 @@ public final class NodeWebDav implements Service {
     @Override
     public Descriptor describe() {
         return Descriptor.named("webdav").onlyOn(MemberFacts.EDGE).at(Descriptor.Stage.FRONT).listeningOn(PORT);
+    }
+
+    @Override
+    public void check(Config config) {
+        PortRules.of(config, config.getString("lazuli.node.host"));
     }
 
     @Override
