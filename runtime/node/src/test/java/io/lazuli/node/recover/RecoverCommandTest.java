@@ -11,6 +11,7 @@ import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.kernel.files.AdminTokenFile;
 import io.lazuli.kernel.files.DiskDirectory;
 import io.lazuli.kernel.files.DiskInventory;
 import io.lazuli.kernel.files.DiskMarker;
@@ -120,6 +121,25 @@ class RecoverCommandTest {
         assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(node.resolve("cloud.conf"))));
         assertFalse(Files.exists(target.resolve(CloudDirectory.UNFINISHED_RECOVERY)));
         assertRefused("is not empty", "--from", old, "--to", target, "--confirm");
+    }
+
+    @Test
+    void theCloudsSettingsAndTokenAreCarriedOverWithoutTls() throws IOException {
+        Files.writeString(old.resolve("node.conf"),
+                "lazuli { tls.directory = cloud, cloud.settings-file = cloud/settings.json, admin.token = former }");
+        Path cloud = Files.createDirectory(old.resolve("cloud"));
+        Files.writeString(cloud.resolve(AdminTokenFile.NAME), AdminTokenFile.text("the-present-admin-token"));
+        assertRefused("settings.json is missing", "--from", old);
+        Files.writeString(cloud.resolve("settings.json"), """
+                {"revision": 0, "settings": {"lazuli.cloud.domain": "example.org", "lazuli.tls.clients": "required",
+                 "lazuli.accounts": [{"name": "acme", "key1": "key"}]}}""");
+        recover(0, "--from", old, "--to", target, "--confirm");
+
+        Config config = ConfigFactory.parseFile(target.resolve("node-1/cloud.conf").toFile()).getConfig("lazuli");
+        assertEquals("example.org", config.getString("cloud.domain"));
+        assertEquals("key", config.getConfigList("accounts").getFirst().getString("key1"));
+        assertEquals("the-present-admin-token", config.getString("admin.token"));
+        assertFalse(config.hasPath("tls") || config.hasPath("cloud.settings-file"));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.lazuli.cli.certs;
 
 import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.local.CloudDirectory;
+import io.lazuli.cli.local.InstalledNode;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.files.DiskProbe;
@@ -32,6 +33,13 @@ abstract class CaCommand extends CloudCommand {
     private boolean json;
 
     abstract void run(CaDirectory ca) throws IOException;
+
+    /** The roots of this machine's installed node, unless the directory of a CA is named or found. */
+    final Optional<Path> installedRoots() {
+        return options().installed()
+                .filter(any -> directory == null && !new CloudDirectory(options().data()).certificates().exists())
+                .flatMap(InstalledNode::ca);
+    }
 
     boolean needsCa() {
         return true;

@@ -136,6 +136,13 @@ public record InstalledNode(Path directory, Map<String, String> shell) {
         return read((own, files) -> TlsSettings.authoritiesOf(resolved(own, SettingsFile.EMPTY)));
     }
 
+    /** The first address at which people open the console, if the cloud names any. */
+    public Optional<String> consoleOrigin() {
+        String key = "lazuli.admin.console-origins";
+        return read((own, files) -> Optional.of(resolved(own, files.next())).filter(config -> config.hasPath(key))
+                .flatMap(config -> config.getStringList(key).stream().findFirst()).map(url -> url.replaceFirst("/$", "")));
+    }
+
     /** Without the variables. */
     @Override
     public String toString() {

@@ -1,13 +1,21 @@
 package io.lazuli.cli.machine;
 
 import io.lazuli.api.server.ServerApi;
+import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.CloudCommand;
+import io.lazuli.cli.local.InstalledNode;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
 import io.lazuli.cli.terminal.Keyboard;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.URI;
+import java.net.UnknownHostException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -27,7 +35,9 @@ public final class ConsoleCommand extends CloudCommand {
     public Integer call() {
         Reply<ServerApi.Address> link;
         try {
-            link = adminOfCloud().ask(ServerApi.CONSOLE_LINK);
+            AdminClient admin = adminOfCloud();
+            link = options().installed().flatMap(InstalledNode::consoleOrigin).flatMap(origin -> linkAt(origin, admin))
+                    .orElseGet(() -> admin.ask(ServerApi.CONSOLE_LINK));
         } catch (AdminException e) {
             throw !e.code().equals("NotFound") ? e
                     : new CliException("the cloud's version of Lazuli makes no such address; upgrade it first");
@@ -37,6 +47,29 @@ public final class ConsoleCommand extends CloudCommand {
             open(link.value().url());
         }
         return 0;
+    }
+
+    /** A link counts only at the node that has made it. So the console's name is used only if it leads to one node. */
+    private Optional<Reply<ServerApi.Address>> linkAt(String origin, AdminClient admin) {
+        String obstacle = "it does not lead to one node over HTTPS";
+        try {
+            List<InetAddress> nodes = new ArrayList<>();
+            for (String endpoint : admin.endpoints()) {
+                nodes.add(InetAddress.getByName(URI.create(endpoint).getHost()));
+            }
+            InetAddress[] named = InetAddress.getAllByName(URI.create(origin).getHost());
+            if (origin.startsWith("https:") && named.length == 1 && nodes.contains(named[0])) {
+                return Optional.of(
+                        new AdminClient(List.of(origin), admin.tokenText(), admin.trust(), origin).ask(ServerApi.CONSOLE_LINK));
+            }
+        } catch (UnknownHostException | IllegalArgumentException e) {
+            obstacle = "its name is not known here";
+        } catch (CliException e) {
+            obstacle = "it does not answer here";
+        }
+        console().note(Console.plain("People sign in at " + origin + "/. This address names a node instead, because " + obstacle
+                + ". A browser may warn of the node's certificate."));
+        return Optional.empty();
     }
 
     private void open(String url) {

@@ -49,8 +49,6 @@ public final class NodeGateway implements Service {
 
     private static final Port PORT = PortTable.GATEWAY;
     private static final long START_TIMEOUT_MILLIS = 60_000;
-    private static final int HTTP_PORT = 80;
-    private static final int HTTPS_PORT = 443;
 
     @Override
     public Descriptor describe() {
@@ -113,10 +111,7 @@ public final class NodeGateway implements Service {
 
         @Override
         public List<String> urls(WebRoleInfo role) {
-            int port = place.sharedPort() == 0 ? place.port() : place.sharedPort();
-            boolean usual = port == HTTP_PORT || port == HTTPS_PORT && tls == TlsMode.REQUIRED;
-            return role.allRoutes(place.cloudDomain()).stream()
-                    .map(route -> tls.scheme() + "://" + route.host() + (usual ? "" : ":" + port) + route.pathPrefix()).toList();
+            return new RoleUrls(place, tls).of(role);
         }
 
         @Override

@@ -1,0 +1,38 @@
+package io.lazuli.gateway.service;
+
+import io.lazuli.gateway.GatewayLocation;
+import io.lazuli.host.Route;
+import io.lazuli.host.WebRoleInfo;
+import io.lazuli.net.tls.TlsMode;
+import java.util.List;
+import java.util.Set;
+
+/** The addresses of a web role that people are told. Names below {@code localhost} lead only to a node at the usual loopback. */
+record RoleUrls(GatewayLocation place, TlsMode tls) {
+
+    private static final Set<String> LOCAL_HOSTS = Set.of("127.0.0.1", "localhost", "::1", "[::1]");
+    private static final int HTTP_PORT = 80;
+    private static final int HTTPS_PORT = 443;
+
+    List<String> of(WebRoleInfo role) {
+        List<Route> all = role.allRoutes(place.cloudDomain());
+        List<Route> named = all.stream().filter(route -> !route.host().endsWith("." + WebRoleInfo.LOCAL_DOMAIN)).toList();
+        // No path leads to a staged version, so its name is the only way to it.
+        if (place.development() || LOCAL_HOSTS.contains(place.host()) || (named.isEmpty() && role.staged())) {
+            return urls(all);
+        }
+        String host = place.host().contains(":") && !place.host().startsWith("[") ? "[" + place.host() + "]" : place.host();
+        return named.isEmpty() ? List.of(url(host, "/.lazuli/roles/" + role.deployment() + "/" + role.role() + "/"))
+                : urls(named);
+    }
+
+    private List<String> urls(List<Route> routes) {
+        return routes.stream().map(route -> url(route.host(), route.pathPrefix())).toList();
+    }
+
+    private String url(String host, String path) {
+        int port = place.sharedPort() == 0 ? place.port() : place.sharedPort();
+        boolean usual = port == (tls == TlsMode.REQUIRED ? HTTPS_PORT : HTTP_PORT);
+        return tls.scheme() + "://" + host + (usual ? "" : ":" + port) + path;
+    }
+}

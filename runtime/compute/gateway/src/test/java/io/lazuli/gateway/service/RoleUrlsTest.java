@@ -1,0 +1,31 @@
+package io.lazuli.gateway.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.lazuli.gateway.GatewayLocation;
+import io.lazuli.host.WebRoleInfo;
+import io.lazuli.net.tls.TlsMode;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class RoleUrlsTest {
+
+    private static final WebRoleInfo SHOP = new WebRoleInfo("shop", "web", List.of(), "");
+
+    @Test
+    void aCloudOfOneMachineNamesLocalhost() {
+        assertEquals(List.of("https://shop.example.org:10088/", "https://shop.localhost:10088/"),
+                urls("127.0.0.1", "example.org"));
+    }
+
+    @Test
+    void aCloudOfSeveralMachinesNamesItsDomainOrElseANode() {
+        assertEquals(List.of("https://shop.example.org:10088/"), urls("192.0.2.1", "example.org"));
+        assertEquals(List.of("https://192.0.2.1:10088/.lazuli/roles/shop/web/"), urls("192.0.2.1", ""));
+        assertEquals(List.of("https://[2001:db8::1]:10088/.lazuli/roles/shop/web/"), urls("2001:db8::1", ""));
+    }
+
+    private static List<String> urls(String host, String domain) {
+        return new RoleUrls(new GatewayLocation("node-1", "0", host, host, 10_088, 0, domain, false), TlsMode.REQUIRED).of(SHOP);
+    }
+}
