@@ -33,8 +33,10 @@ record SettingsSurvey(long revision, List<CloudSetting> settings, List<String> r
         SortedMap<String, Optional<NodeSettingsState>> states = new TreeMap<>();
         if (kept.revision() > 0 || kept.settings().stream().anyMatch(setting -> setting.value() != null)) {
             StatusApi.Status status = admin.call(StatusApi.STATUS);
-            status.groups().forEach(group -> group.replicas().forEach(replica -> states.put(replica.node(), Optional.empty())));
-            status.nodes().forEach(node -> states.put(node.id(), stateOf(admin, node.id())));
+            status.groups().stream().flatMap(group -> group.replicas().stream()).map(StatusApi.Replica::node)
+                    .filter(id -> !id.isEmpty()).forEach(id -> states.put(id, Optional.empty()));
+            status.nodes().stream().map(StatusApi.Node::id).filter(id -> !id.isEmpty())
+                    .forEach(id -> states.put(id, stateOf(admin, id)));
         }
         return of(kept, states);
     }
