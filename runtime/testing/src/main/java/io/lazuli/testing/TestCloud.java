@@ -217,6 +217,11 @@ public final class TestCloud implements Cloud {
         cutOff.remove(nodeId);
     }
 
+    /** As {@link #cutOff} and {@link #heal}, but only between these two nodes. */
+    public void setLinkBroken(String one, String other, boolean broken) {
+        network.setLinkBroken(node(one).ports, node(other).ports, broken);
+    }
+
     /** The clock of one node's machine. */
     public TestClock clock(String nodeId) {
         return node(nodeId).clock;

@@ -27,6 +27,7 @@ final class TestNetwork implements AutoCloseable {
     private final Map<NodePorts, ActorSystem<?>> systems = new HashMap<>();
     private final Map<Way, Wire> wires = new HashMap<>();
     private final Set<NodePorts> cutOff = new HashSet<>();
+    private final Set<Set<NodePorts>> brokenLinks = new HashSet<>();
     /** Nodes that do not run, or that are being killed. */
     private final Set<NodePorts> gone = new HashSet<>();
 
@@ -61,6 +62,12 @@ final class TestNetwork implements AutoCloseable {
         }
     }
 
+    synchronized void setLinkBroken(NodePorts one, NodePorts other, boolean broken) {
+        if (broken ? brokenLinks.add(Set.of(one, other)) : brokenLinks.remove(Set.of(one, other))) {
+            update();
+        }
+    }
+
     /** Where a connection of a node goes that is meant for this address. */
     synchronized InetSocketAddress route(NodePorts from, InetSocketAddress address) {
         NodePorts to = nodes.stream().filter(node -> node.contains(address.getPort())).findAny().orElse(from);
@@ -76,6 +83,7 @@ final class TestNetwork implements AutoCloseable {
     public synchronized void close() {
         gone.addAll(nodes);
         cutOff.clear();
+        brokenLinks.clear();
         wires.values().forEach(Wire::close);
     }
 
@@ -88,7 +96,7 @@ final class TestNetwork implements AutoCloseable {
     }
 
     private boolean isCut(NodePorts one, NodePorts other) {
-        return one != other && (cutOff.contains(one) || cutOff.contains(other));
+        return one != other && (cutOff.contains(one) || cutOff.contains(other) || brokenLinks.contains(Set.of(one, other)));
     }
 
     private void update() {

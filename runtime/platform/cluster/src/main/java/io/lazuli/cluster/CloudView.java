@@ -1,5 +1,6 @@
 package io.lazuli.cluster;
 
+import io.lazuli.api.monitor.Links;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,7 +37,9 @@ public interface CloudView {
      * @param mode {@code development} or {@code production}
      * @param problems what is wrong with the copies of the data, what it means and what to do, a sentence each
      */
-    record CloudStatus(String cloud, String mode, boolean ready, List<NodeStatus> nodes, List<GroupStatus> groups, List<String> problems) {
+    record CloudStatus(
+            String cloud, String mode, boolean ready, List<NodeStatus> nodes, List<GroupStatus> groups, List<String> problems,
+            Links links) {
         public CloudStatus {
             problems = List.copyOf(problems);
             nodes = List.copyOf(nodes);

@@ -1,16 +1,20 @@
 package io.lazuli.cluster;
 
+import io.lazuli.api.monitor.Links;
 import io.lazuli.cluster.Roster.NodeCard;
+import io.lazuli.cluster.links.LinkSurvey;
 import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.config.MovedAddresses;
+import io.lazuli.kernel.config.StoreWaits;
 import io.lazuli.service.Hooks;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.storage.store.StoreStatus;
 import io.lazuli.storage.store.wiring.Stores;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +22,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,11 +32,17 @@ import org.apache.pekko.cluster.ClusterEvent;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.typed.Cluster;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The cloud as this node sees it: cluster membership, the roster, and what the store's leaders say. Keeps nothing. */
 public final class ClusterView implements CloudView {
 
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterView.class);
     private static final Duration ROSTER_TIMEOUT = Duration.ofSeconds(1);
+    /** For so long the status and the health wait for a survey of the links. Then the survey before stands in. */
+    private static final Duration STATUS_SURVEY_TIMEOUT = Duration.ofSeconds(9);
+    private static final Duration HEALTH_SURVEY_TIMEOUT = Duration.ofMillis(500);
 
     /** As in the status of the cloud. */
     public record Health(List<NodeStatus> nodes, List<String> problems) {}
@@ -41,6 +52,7 @@ public final class ClusterView implements CloudView {
     private final ActorRef<Roster.Command> roster;
     private final Stores stores;
     private final MovedAddresses moved;
+    private final LinkSurvey survey;
     private final String whyNoMember;
     private final Supplier<Optional<String>> storeWait;
 
@@ -48,13 +60,14 @@ public final class ClusterView implements CloudView {
      * @param whyNoMember what to say while this node is not a member of the cluster
      * @param storeWait why the replicas of this node find no leader, if that is known
      */
-    ClusterView(ServiceContext context, ActorRef<Roster.Command> roster, MovedAddresses moved, String whyNoMember,
-            Supplier<Optional<String>> storeWait) {
+    ClusterView(ServiceContext context, ActorRef<Roster.Command> roster, MovedAddresses moved, LinkSurvey survey,
+            String whyNoMember, Supplier<Optional<String>> storeWait) {
         this.context = context;
         this.system = context.system();
         this.roster = roster;
         this.stores = context.stores();
         this.moved = moved;
+        this.survey = survey;
         this.whyNoMember = whyNoMember;
         this.storeWait = storeWait;
     }
@@ -86,11 +99,48 @@ public final class ClusterView implements CloudView {
     public CompletionStage<CloudStatus> status() {
         CompletionStage<List<NodeStatus>> nodes = nodes();
         CompletionStage<StoreStatus> stored = stores.status();
-        return nodes.thenCombine(stored, NodesAndStore::new)
-                .thenCombine(readiness(nodes, stored), (both, readiness) -> new CloudStatus(
+        return observe(stored, this::nodes, STATUS_SURVEY_TIMEOUT)
+                .thenCombine(readiness(nodes, stored), (seen, readiness) -> new CloudStatus(
                 context.place().cloudName(), context.place().development() ? "development" : "production", readiness.ready(),
-                both.nodes().stream().map(this::waitingIfOwn).toList(),
-                groups(both.store()), report(both.nodes(), both.store()).problems()));
+                seen.nodes().stream().map(this::waitingIfOwn).map(node -> cutOffIfHeard(node, seen.found().links())).toList(),
+                groups(seen.store()), report(seen).problems(), seen.found().links()));
+    }
+
+    private CompletionStage<Observation> observe(
+            CompletionStage<StoreStatus> stored, Supplier<CompletionStage<List<NodeStatus>>> listed, Duration timeout) {
+        return stored.thenCompose(store -> listed.get().thenCompose(nodes -> Suspects.of(nodes, groups(store), "")
+                .map(survey::shared).orElse(CompletableFuture.completedFuture(LinkSurvey.Result.NONE))
+                .completeOnTimeout(survey.latest(), timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .exceptionally(failure -> {
+                    LOG.warn("the links between the nodes could not be tried: {}", failure.toString());
+                    return survey.latest();
+                })
+                .thenApply(found -> new Observation(nodes, store, found))));
+    }
+
+    /** See {@link Hooks.HeardNodes}. */
+    CompletionStage<Set<String>> heardAmong(Set<String> names) {
+        return observe(stores.status(), this::nodes, STATUS_SURVEY_TIMEOUT).thenApply(seen -> names.stream()
+                .filter(name -> seen.found().links().hears(name)
+                        || seen.nodes().stream().anyMatch(node -> node.id().equals(name) && node.state().equals("up")))
+                .collect(Collectors.toSet()));
+    }
+
+    /** Says who hears the storage node at this Raft address now. It is empty if nobody does, and if the node is well. */
+    CompletionStage<Optional<String>> signOfLife(String raftAddress, CloudStatus status) {
+        String listed = status.nodes().stream().filter(node -> raftAddress.equals(node.endpoints().get("raft")))
+                .max(Comparator.comparingLong(NodeStatus::startedAtMillis)).map(NodeStatus::id).orElse(raftAddress);
+        return survey.fresh(Suspects.of(status.nodes(), status.groups(), listed).orElseThrow())
+                .thenApply(found -> Optional.of(found.namesByRaftAddress().getOrDefault(raftAddress, listed))
+                        .filter(found.links()::hears).map(found.links()::evidence));
+    }
+
+    /** A node behind a broken link is not down, even if the cluster has removed it. */
+    private static NodeStatus cutOffIfHeard(NodeStatus node, Links links) {
+        return !links.hasBrokenLink(node.id()) ? node : new NodeStatus(
+                node.id(), node.pid(), node.state().equals("down") ? "unreachable" : node.state(), node.roles(),
+                node.faultDomain(), node.startedAtMillis(), node.endpoints(),
+                node.warnings().stream().map(StoreWaits::withoutRecovery).toList());
     }
 
     /** A node that answers is not down, though no cluster has it yet. */
@@ -113,11 +163,17 @@ public final class ClusterView implements CloudView {
      * which only edge nodes know of, so that all nodes see the same.
      */
     public CompletionStage<Health> health() {
-        return nodes(List.of())
-                .thenCombine(stores.status(), (nodes, store) -> new Health(nodes, report(nodes, store).problems()));
+        return nodes(List.of()).thenCombine(stores.status(), (nodes, store) ->
+                        new Observation(nodes, store, LinkSurvey.Result.NONE))
+                // A node that was taken out stays listed as down. That is no reason to probe it for ever.
+                .thenCompose(seen -> report(seen).problems().isEmpty()
+                        && seen.nodes().stream().noneMatch(node -> node.state().equals("unreachable"))
+                        ? CompletableFuture.completedStage(seen)
+                        : observe(CompletableFuture.completedStage(seen.store()), () -> nodes(List.of()), HEALTH_SURVEY_TIMEOUT))
+                .thenApply(seen -> new Health(seen.nodes(), report(seen).problems()));
     }
 
-    private record NodesAndStore(List<NodeStatus> nodes, StoreStatus store) {}
+    private record Observation(List<NodeStatus> nodes, StoreStatus store, LinkSurvey.Result found) {}
 
     @Override
     public CompletionStage<List<NodeStatus>> nodes() {
@@ -128,9 +184,9 @@ public final class ClusterView implements CloudView {
         return Asking.ask(roster, Roster.Ask::new, ROSTER_TIMEOUT, system).thenApply(known -> nodes(known, drains));
     }
 
-    private CopyReport report(List<NodeStatus> nodes, StoreStatus store) {
-        return new CopyReport(nodes, groups(store),
-                store.leaving().stream().map(moved::addressOf).collect(Collectors.toSet()));
+    private CopyReport report(Observation seen) {
+        return new CopyReport(seen.nodes(), groups(seen.store()),
+                seen.store().leaving().stream().map(moved::addressOf).collect(Collectors.toSet()), seen.found());
     }
 
     private List<String> storageReasons(StoreStatus status) {
@@ -146,7 +202,9 @@ public final class ClusterView implements CloudView {
         }
         status.groups().stream().filter(group -> group.leader().isEmpty())
                 .forEach(group -> reasons.add("group " + group.group()
-                        + " of the store has no leader; it needs most of its replicas"));
+                        + (survey.latest().links().ledGroups().contains(group.group())
+                                ? " of the store has a leader that this node does not reach"
+                                : " of the store has no leader; it needs most of its replicas")));
         if (!reasons.isEmpty()) {
             storeProblem().ifPresent(reasons::add);
         }
@@ -156,11 +214,11 @@ public final class ClusterView implements CloudView {
     /** Of groups that serve, but with fewer copies than there are nodes for. */
     private List<String> missingCopies(List<NodeStatus> nodes, StoreStatus status) {
         int storageNodes = upStorageNodes(status.leaving());
-        CopyReport report = report(nodes, status);
+        CopyReport report = report(new Observation(nodes, status, LinkSurvey.Result.NONE));
         return groups(status).stream()
                 .filter(group -> group.leader().isPresent() && group.replicas().stream().filter(ReplicaStatus::alive).count()
                         < Math.min(StoreStatus.wantedReplicas(group.group(), storageNodes), storageNodes))
-                .flatMap(group -> report.problem(group).stream())
+                .flatMap(group -> report.problemWithoutSurvey(group).stream())
                 .toList();
     }
 

@@ -1,8 +1,10 @@
 package io.lazuli.cluster;
 
+import io.lazuli.api.monitor.Links;
 import io.lazuli.cluster.CloudView.GroupStatus;
 import io.lazuli.cluster.CloudView.NodeStatus;
 import io.lazuli.cluster.CloudView.ReplicaStatus;
+import io.lazuli.cluster.links.LinkSurvey;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.storage.store.StoreStatus;
 import java.util.ArrayList;
@@ -13,6 +15,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -22,27 +25,39 @@ import java.util.stream.Collectors;
 public final class CopyReport {
 
     private static final Set<String> GONE = Set.of("down", "unreachable");
+    private static final String REPAIR_LINK = "Repair the broken link";
+    private static final String WAIT_OR_CHECK = "Wait if the node has just started; otherwise check its network and read its log";
 
     private final List<GroupStatus> groups;
     private final Map<String, NodeStatus> nodes;
     private final Map<String, String> namesByRaftAddress;
     private final Set<String> leaving;
+    private final Links links;
 
     /**
      * @param nodes all that are known, also those that are gone
      * @param leaving Raft addresses of nodes that are to hold nothing
      */
     public CopyReport(Collection<NodeStatus> nodes, List<GroupStatus> groups, Set<String> leaving) {
+        this(nodes, groups, leaving, LinkSurvey.Result.NONE);
+    }
+
+    CopyReport(Collection<NodeStatus> nodes, List<GroupStatus> groups, Set<String> leaving, LinkSurvey.Result survey) {
+        this.links = survey.links();
         this.groups = groups;
         this.nodes = nodes.stream().collect(Collectors.toMap(NodeStatus::id, node -> node, (a, b) -> b, TreeMap::new));
         this.namesByRaftAddress = nodes.stream().filter(node -> node.endpoints().containsKey("raft"))
-                .collect(Collectors.toMap(node -> node.endpoints().get("raft"), NodeStatus::id, (a, b) -> b));
+                .collect(Collectors.toMap(node -> node.endpoints().get("raft"), NodeStatus::id, (a, b) -> b, TreeMap::new));
+        survey.namesByRaftAddress().forEach(namesByRaftAddress::putIfAbsent);
         this.leaving = leaving.stream().map(this::nameAt).collect(Collectors.toSet());
     }
 
     /** Everything that is wrong; empty if nothing is. */
     public List<String> problems() {
-        List<String> problems = new ArrayList<>();
+        List<String> problems = new ArrayList<>(links.broken().stream().map(Links.Broken::sentence).toList());
+        groups.stream().flatMap(group -> group.replicas().stream()).map(this::name).distinct().sorted()
+                .filter(name -> isAbsent(name) && links.hears(name) && !links.hasBrokenLink(name))
+                .forEach(name -> problems.add(links.evidence(name) + ", but takes no part in the cluster. " + WAIT_OR_CHECK));
         Map<String, List<String>> lost = new TreeMap<>();
         groups.forEach(group -> group.replicas().stream().map(this::name).filter(this::isGone)
                 .forEach(name -> lost.computeIfAbsent(name, key -> new ArrayList<>()).add(Integer.toString(group.group()))));
@@ -55,6 +70,23 @@ public final class CopyReport {
 
     /** What is wrong with the group, if anything is. */
     public Optional<String> problem(GroupStatus group) {
+        return problem(group, this::howToRepair);
+    }
+
+    /** The same for a caller that has not asked who still hears the missing nodes. */
+    Optional<String> problemWithoutSurvey(GroupStatus group) {
+        return problem(group, gone -> "'lazuli status' tells what to do about " + String.join(" and ", gone));
+    }
+
+    private Optional<String> problem(GroupStatus group, Function<Set<String>, String> remedyForGone) {
+        if (group.leader().isEmpty() && links.ledGroups().contains(group.group())) {
+            return Optional.of("group " + group.group() + " has a leader that this node does not reach: "
+                    + "requests for its data may fail here. " + REPAIR_LINK);
+        }
+        if (group.leader().isEmpty() && !links.broken().isEmpty()) {
+            return Optional.of("group " + group.group() + " has no leader that the nodes know of: requests for its data wait "
+                    + "until one is elected. " + REPAIR_LINK + ", and start any node that is down");
+        }
         if (group.leader().isEmpty()) {
             return Optional.of("group " + group.group() + " has no leader, so its data can be neither read nor written. "
                     + "Start the nodes that are down; most of its copies have to be there");
@@ -71,7 +103,16 @@ public final class CopyReport {
         Set<String> gone = group.replicas().stream().filter(replica -> !replica.alive()).map(this::name).filter(this::isGone)
                 .collect(Collectors.toCollection(TreeSet::new));
         return Optional.of("group " + group.group() + " has " + alive + " of " + wanted + " copies: " + meaning + ". "
-                + (gone.isEmpty() ? "The missing copy is being made; wait until it is there" : howToRepair(gone)));
+                + (gone.isEmpty() ? remedyWhileAllRun(group) : remedyForGone.apply(gone)));
+    }
+
+    private String remedyWhileAllRun(GroupStatus group) {
+        List<String> missed = group.replicas().stream().filter(replica -> !replica.alive()).map(this::name).toList();
+        if (missed.stream().anyMatch(links::hasBrokenLink)) {
+            return REPAIR_LINK;
+        }
+        return missed.stream().anyMatch(this::isAbsent) ? WAIT_OR_CHECK
+                : "The missing copy is being made; wait until it is there";
     }
 
     /** As many as the nodes that are there and those with copies allow. */
@@ -95,6 +136,10 @@ public final class CopyReport {
     }
 
     private boolean isGone(String name) {
+        return isAbsent(name) && !links.hears(name);
+    }
+
+    private boolean isAbsent(String name) {
         return !nodes.containsKey(name) || GONE.contains(nodes.get(name).state());
     }
 

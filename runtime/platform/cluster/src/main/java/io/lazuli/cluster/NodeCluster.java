@@ -4,18 +4,24 @@ import io.lazuli.cluster.clock.ClockExchange;
 import io.lazuli.cluster.directory.NodeDirectory;
 import io.lazuli.cluster.directory.NodeFormats;
 import io.lazuli.cluster.joining.Arrival;
+import io.lazuli.cluster.links.LinkProbe;
+import io.lazuli.cluster.links.LinkSurvey;
+import io.lazuli.cluster.links.LinkWitness;
 import io.lazuli.cluster.tls.TlsObstacles;
 import io.lazuli.cluster.voters.Replicas;
+import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.CloudClock;
 import io.lazuli.kernel.FormatWatch;
 import io.lazuli.kernel.config.MovedAddresses;
 import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.tls.CloudTls;
 import io.lazuli.service.Descriptor;
+import io.lazuli.service.Hooks;
 import io.lazuli.service.NodePlace;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.periodic.Periodic;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -24,6 +30,8 @@ import org.apache.pekko.cluster.typed.Cluster;
 
 /** What the nodes know of each other: the roster, clocks, the format level, and the status that follows from them. */
 public final class NodeCluster implements Service {
+
+    private static final Duration LINK_WATCH_INTERVAL = Duration.ofSeconds(1);
 
     @Override
     public Descriptor describe() {
@@ -50,11 +58,22 @@ public final class NodeCluster implements Service {
         TlsObstacles tls = new TlsObstacles(
                 arrival::others, () -> isAmongOthers(node), node.require(CloudTls.class).nodes(), node.warnings());
         node.repeat(new Periodic.OnEveryNode("tls-obstacles", TlsObstacles.INTERVAL, tls));
-        ClusterView view = new ClusterView(node, roster, moved,
+        PeerPorts ports = new PeerPorts(node.system(), roster, arrival::others);
+        LinkSurvey links = new LinkSurvey(new LinkProbe(node.system(), new LinkProbe.Peer(place.id().value(), card.endpoints()),
+                ports::byClusterAddress, replicas, moved), arrival::others, node.machineClock());
+        node.spawn(LinkWitness.create(links), LinkWitness.NAME);
+        ClusterView view = new ClusterView(node, roster, moved, links,
                 arrival.waiting().orElse("this node is not a member of the cluster yet"),
                 () -> tls.found().or(() -> replicas.flatMap(own -> own.voters().warning())));
         node.provide(ClusterView.class, view);
-        node.provide(PeerPorts.class, new PeerPorts(node.system(), roster, arrival::others));
+        node.provide(PeerPorts.class, ports);
+        node.provide(Hooks.HeardNodes.class, view::heardAmong);
+        // This leader downs a node for a broken link. It must have seen the fault before, to remember it while that node starts.
+        node.repeat(new Periodic.OnEveryNode("link-watch", LINK_WATCH_INTERVAL, () -> {
+            if (node.leadsStore() && !Cluster.get(node.system()).state().unreachable().isEmpty()) {
+                Blocking.await(view.health());
+            }
+        }));
         node.provide(ReadyNotice.class, new ReadyNotice(node.system(), card));
         node.routes(routes -> new NodeRoutes(new NodeRetirements(view, node, moved)).addTo(routes));
     }

@@ -20,11 +20,11 @@ public final class NodeRetirements implements NodeOperations {
     private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;
 
-    private final CloudView view;
+    private final ClusterView view;
     private final ServiceContext context;
     private final MovedAddresses moved;
 
-    public NodeRetirements(CloudView view, ServiceContext context, MovedAddresses moved) {
+    public NodeRetirements(ClusterView view, ServiceContext context, MovedAddresses moved) {
         this.view = view;
         this.context = context;
         this.moved = moved;
@@ -43,13 +43,23 @@ public final class NodeRetirements implements NodeOperations {
     private CompletionStage<Void> retire(String node, Retirement.Kind kind, boolean fewerCopies) {
         Hooks.Retire.Order order = new Hooks.Retire.Order(node, kind == Retirement.Kind.REPLACED, fewerCopies);
         return view.status()
-                .thenApply(status -> new Retirement(moved.nameAt(addressOf(node, status)), node, kind, fewerCopies))
+                .thenCompose(status -> requireDeadIfReplaced(order, status)
+                        .thenApply(dead -> new Retirement(moved.nameAt(addressOf(node, status)), node, kind, fewerCopies)))
                 .thenCompose(wish -> askServices(order).thenCompose(agreed -> context.stores().retire(wish)))
                 .thenCompose(stored -> context.runAll(Hooks.Retire.class, hook -> hook.retired(order)))
                 .exceptionallyCompose(failure -> CompletableFuture.failedStage(
                         Failures.cause(failure) instanceof RetirementRefusedException refused
                                 ? new ApiException(CONFLICT, "NodeNeeded", refused.getMessage())
                                 : Failures.cause(failure)));
+    }
+
+    /** The store refuses a member that is up. It does not know of a node that runs outside the cluster. */
+    private CompletionStage<Void> requireDeadIfReplaced(Hooks.Retire.Order order, CloudStatus status) {
+        return !order.replaced() ? CompletableFuture.completedStage(null)
+                : view.signOfLife(addressOf(order.node(), status), status).thenAccept(sign -> sign.ifPresent(evidence -> {
+                    throw new RetirementRefusedException(evidence + ". Only a dead node is replaced. Repair the links that "
+                            + "'lazuli status' names, or stop the node and try again after half a minute");
+                }));
     }
 
     private CompletionStage<Void> askServices(Hooks.Retire.Order order) {

@@ -3,9 +3,11 @@ package io.lazuli.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.api.monitor.Links;
 import io.lazuli.cluster.CloudView.GroupStatus;
 import io.lazuli.cluster.CloudView.NodeStatus;
 import io.lazuli.cluster.CloudView.ReplicaStatus;
+import io.lazuli.cluster.links.LinkSurvey;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -58,6 +60,27 @@ class CopyReportTest {
         assertTrue(problems.getLast().startsWith("group 1 has 2 of 3 copies: one more failure"), problems::toString);
     }
 
+    @Test
+    void aNodeBehindABrokenLinkIsNotGoneAndItsGroupsAreNotCalledDead() {
+        Links.Broken link = new Links.Broken("node-1", "node-3", true, "node-1 and node-3 cannot reach each other");
+        Links links = new Links(List.of(link), Map.of("node-3", List.of("node-2")), List.of(1, 2));
+        assertEquals(
+                List.of(link.sentence(),
+                        "group 1 has 2 of 3 copies: one more failure stops writes of group 1. Repair the broken link",
+                        "group 2 has a leader that this node does not reach: requests for its data may fail here. "
+                                + "Repair the broken link"),
+                new CopyReport(List.of(up(1), up(2)),
+                        List.of(group(1, 1, 2, -3), new GroupStatus(2, Optional.empty(), 0, 0, List.of())), Set.of(),
+                        new LinkSurvey.Result(links, Map.of("host:3", "node-3"))).problems());
+    }
+
+    @Test
+    void linksAreTriedOnlyWhileSomethingIsMissing() {
+        assertEquals(Optional.empty(), Suspects.of(List.of(up(1), up(2), up(3)), List.of(group(0, 1, 2, 3)), ""));
+        assertEquals(List.of("member:3"),
+                Suspects.of(List.of(up(1), up(2), down(3)), List.of(group(0, 1, 2, -3)), "").orElseThrow().suspects());
+    }
+
     private static List<String> report(List<NodeStatus> nodes, GroupStatus group) {
         return new CopyReport(nodes, List.of(group), Set.of()).problems();
     }
@@ -71,7 +94,8 @@ class CopyReportTest {
     }
 
     private static NodeStatus node(int number, String state) {
-        return new NodeStatus("node-" + number, 0, state, Set.of("storage"), "", 0, Map.of("raft", "host:" + number), List.of());
+        return new NodeStatus("node-" + number, 0, state, Set.of("storage"), "", 0,
+                Map.of("raft", "host:" + number, "cluster", "member:" + number), List.of());
     }
 
     /** @param voters numbers of their nodes, negative if they are gone */

@@ -107,6 +107,13 @@ public final class Hooks {
         CompletionStage<List<StatusApi.Node>> list();
     }
 
+    /**
+     * Tells which of the nodes somebody still hears. No remedy that gives up data is offered for those. It may take some seconds.
+     */
+    public interface HeardNodes {
+        CompletionStage<Set<String>> among(Set<String> nodes);
+    }
+
     /** Tells the kind of a deployment's role, such as {@code web}. It is empty if there is no such deployment or role. */
     public interface RoleKinds {
         CompletionStage<Optional<String>> of(String deployment, String role);

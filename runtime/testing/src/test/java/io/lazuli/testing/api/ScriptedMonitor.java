@@ -1,6 +1,7 @@
 package io.lazuli.testing.api;
 
 import io.lazuli.api.ApiException;
+import io.lazuli.api.monitor.Links;
 import io.lazuli.api.monitor.TroubleApi;
 import io.lazuli.cluster.CloudView;
 import io.lazuli.cluster.CloudView.GroupStatus;
@@ -40,7 +41,8 @@ record ScriptedMonitor(Script script) {
                 new GroupStatus(0, Optional.empty(), 3, 99, List.of(new CloudView.ReplicaStatus("node-1", "h:1", true, -1))),
                 new GroupStatus(1, Optional.of("node-1"), 4, 5, List.of()));
         return script.fake(CloudView.class, Map.of("readiness", (Reply) given -> readiness.next(), "nodes", nodes,
-                "status", new CloudView.CloudStatus("lazuli", "development", true, nodes, groups, List.of("1 of 3 copies"))));
+                "status", new CloudView.CloudStatus("lazuli", "development", true, nodes, groups, List.of("1 of 3 copies"),
+                        Links.NONE)));
     }
 
     NodeOperations nodes() {

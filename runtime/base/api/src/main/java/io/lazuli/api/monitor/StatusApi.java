@@ -59,10 +59,20 @@ public final class StatusApi {
      * @param mode {@code development} or {@code production}
      * @param problems what is wrong with the copies of the data and what to do, a sentence each
      * @param placement a few seconds old at most, and without the concerns that problems or warnings name
+     * @param links null unless a node that seems to be missing is heard, or a link is broken
      */
     public record Status(
             String cloud, String mode, boolean ready, List<Node> nodes, List<Group> groups, List<String> problems,
-            @Omittable Placement placement) implements Filtered<Status> {
+            @Omittable Placement placement, @Omittable Links links) implements Filtered<Status> {
+
+        public Status(String cloud, String mode, boolean ready, List<Node> nodes, List<Group> groups, List<String> problems,
+                Placement placement) {
+            this(cloud, mode, ready, nodes, groups, problems, placement, null);
+        }
+
+        public Links linksOrNone() {
+            return links == null ? Links.NONE : links;
+        }
 
         /** A team learns where its clients can connect, and nothing else of the machines. */
         @Override

@@ -13,6 +13,7 @@ public final class StoreWaits {
 
     private static final String MAJORITY = " runs and waits for a majority";
     private static final String MOVED = ", but the cloud knows its copies by the address ";
+    private static final String RECOVER = ". If their disks are lost for good, see 'lazuli recover --help'";
     private static final Pattern ADDRESS = Pattern.compile("[^\\s,]+:[0-9]+");
 
     private StoreWaits() {}
@@ -23,8 +24,12 @@ public final class StoreWaits {
         return node + MAJORITY + ": group " + group + " has " + (voters - missing.size()) + " of its " + voters
                 + " copies and needs "
                 + (needed == missing.size() ? String.join(" and ", missing) : needed + " of " + String.join(", ", missing))
-                + "; start the missing nodes. If they run, check the network and their addresses. "
-                + "If their disks are lost for good, see 'lazuli recover --help'";
+                + "; start the missing nodes. If they run, check the network and their addresses" + RECOVER;
+    }
+
+    /** For a node whose peers are known to run. Other texts stay as they are. */
+    public static String withoutRecovery(String warning) {
+        return warning.replace(RECOVER, "");
     }
 
     /** @param names the node's name as a voter; several if it is not known which of them */

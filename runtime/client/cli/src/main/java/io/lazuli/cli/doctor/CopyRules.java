@@ -57,7 +57,7 @@ final class CopyRules {
             return;
         }
         diagnosis.checked(Check.COPIES, "rows of " + Words.count(cloud.groups().size(), "Raft group"));
-        cloud.groups().forEach(group -> group(group, cloud.problems(), noLeaderRemedy, diagnosis));
+        cloud.groups().forEach(group -> group(group, cloud, noLeaderRemedy, diagnosis));
         cloud.groups().stream().filter(group -> group.leader() != null).mapToInt(group -> group.replicas().size()).min()
                 .ifPresent(copies -> {
                     if (cloud.production() && copies < SAFE_COPIES) {
@@ -67,15 +67,16 @@ final class CopyRules {
                 });
     }
 
-    private static void group(StatusApi.Group group, List<String> problems, String noLeaderRemedy, Diagnosis diagnosis) {
+    private static void group(StatusApi.Group group, Facts.Cloud cloud, String noLeaderRemedy, Diagnosis diagnosis) {
         String name = "group " + group.group();
-        if (group.leader() == null) {
+        // Behind a broken link there may be a leader. The cloud's own problems tell.
+        if (group.leader() == null && cloud.links().broken().isEmpty()) {
             diagnosis.add(FAILURE, Check.COPIES, "", name + " has no leader", "its data can be neither read nor written",
                     noLeaderRemedy);
             return;
         }
         // The cloud knows how many copies it wants, and says "PROBLEM: CONSEQUENCE. REMEDY".
-        for (String problem : problems) {
+        for (String problem : cloud.problems()) {
             String[] parts = problem.split(": |\\. ", 3);
             if (problem.startsWith(name + " ")) {
                 diagnosis.add(WARNING, Check.COPIES, "", parts[0], parts.length > 1 ? parts[1] : "fewer failures are survived",

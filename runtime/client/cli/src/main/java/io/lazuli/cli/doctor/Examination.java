@@ -199,7 +199,8 @@ final class Examination {
                 status.problems(), chunks.map(told -> told.nodes().stream().map(Examination::chunks).toList()),
                 status.nodes().stream().filter(node -> node.room() != null && node.room().limitProblem() != null)
                         .collect(Collectors.toMap(StatusApi.Node::id, node -> node.room().limitProblem(), (one, same) -> one)),
-                chunks.map(PartitionApi.Chunks::placement).or(() -> Optional.ofNullable(status.placement())));
+                chunks.map(PartitionApi.Chunks::placement).or(() -> Optional.ofNullable(status.placement())),
+                status.linksOrNone());
     }
 
     private static Facts.Chunks chunks(PartitionApi.NodeChunks told) {

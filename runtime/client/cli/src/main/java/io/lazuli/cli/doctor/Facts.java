@@ -1,6 +1,7 @@
 package io.lazuli.cli.doctor;
 
 import io.lazuli.api.certs.CertificateApi;
+import io.lazuli.api.monitor.Links;
 import io.lazuli.api.monitor.StatusApi.Group;
 import io.lazuli.api.storage.PlacementApi.Placement;
 import io.lazuli.cli.diagnosis.ServiceCheck;
@@ -44,7 +45,7 @@ record Facts(long nowMillis, Optional<Cloud> cloud, String silence, List<Node> n
      */
     record Cloud(
             boolean production, boolean older, boolean ready, String notServing, List<Group> groups, List<String> problems,
-            Optional<List<Chunks>> chunks, Map<String, String> limitProblems, Optional<Placement> placement) {}
+            Optional<List<Chunks>> chunks, Map<String, String> limitProblems, Optional<Placement> placement, Links links) {}
 
     /** Of a node that did not answer, nothing else is known. */
     record Chunks(String node, boolean answered, String notWritable, long chunks, long missingChunks, long damagedChunks) {}

@@ -4,6 +4,7 @@ import static io.lazuli.cli.diagnosis.Finding.Severity.FAILURE;
 import static io.lazuli.cli.diagnosis.Finding.Severity.NOTE;
 import static io.lazuli.cli.diagnosis.Finding.Severity.WARNING;
 
+import io.lazuli.api.monitor.Links;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.cli.diagnosis.Check;
 import io.lazuli.cli.diagnosis.Diagnosis;
@@ -24,7 +25,12 @@ final class NodeRules {
 
     static void judge(Facts facts, Diagnosis diagnosis) {
         facts.cloud().ifPresentOrElse(cloud -> {
-            if (!cloud.notServing().isEmpty()) {
+            cloud.links().broken().forEach(link ->
+                    diagnosis.add(FAILURE, Check.NODES, link.from(), link.problem(), Links.CONSEQUENCE, Links.REMEDY));
+            if (!cloud.notServing().isEmpty() && !cloud.links().broken().isEmpty()) {
+                diagnosis.add(FAILURE, Check.NODES, "", "the node that was asked is not ready: " + cloud.notServing(),
+                        "requests through it may fail; other nodes may serve", WaitRules.REPAIR_LINK);
+            } else if (!cloud.notServing().isEmpty()) {
                 diagnosis.add(FAILURE, Check.NODES, "", "the cloud does not serve: " + cloud.notServing(),
                         "requests of clients fail", WaitRules.remedy(facts,
                                 "start the nodes that are down, and follow the other findings; "
@@ -33,7 +39,7 @@ final class NodeRules {
         }, () -> noAnswer(facts, diagnosis));
         for (Facts.Node node : facts.nodes()) {
             node.directory().ifPresent(directory -> start(node.id(), directory, diagnosis));
-            if (facts.cloud().isPresent()) {
+            if (facts.cloud().filter(cloud -> !cloud.links().hasBrokenLink(node.id())).isPresent()) {
                 presence(node, facts, diagnosis);
             }
         }
@@ -84,7 +90,8 @@ final class NodeRules {
                         "it does not serve until it has joined them",
                         "start the nodes that are down; if they run, follow the findings on ports and configuration");
             }
-        } else if (node.answered() || node.directory().filter(Facts.Directory::running).isPresent()) {
+        } else if (node.answered() || node.directory().filter(Facts.Directory::running).isPresent()
+                || facts.cloud().orElseThrow().links().hears(id)) {
             diagnosis.add(WARNING, Check.NODES, id,
                     id + " runs, but the cloud has it as " + state.replace("waiting", "down") + clusterPort(node, facts),
                     WaitRules.serves(facts) ? "the cloud works without it" : MAY_BE_NEEDED,

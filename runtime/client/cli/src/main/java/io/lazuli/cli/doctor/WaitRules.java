@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 /** Nodes whose replicas find no leader: they wait for a majority, or have another address than the cloud knows. */
 final class WaitRules {
 
+    static final String REPAIR_LINK = "repair the broken link, and start any node that is down";
+
     private WaitRules() {}
 
     static void judge(Facts facts, Diagnosis diagnosis) {

@@ -240,15 +240,25 @@ public final class StatusCommand extends CloudCommand {
             List<String> replicas = new ArrayList<>();
             for (StatusApi.Replica replica : group.replicas()) {
                 long lag = replica.lagEntries();
-                replicas.add(replica.node() + (!replica.alive() ? " (gone)"
+                String name = nameOf(replica, status);
+                replicas.add(name + (!replica.alive() ? status.linksOrNone().hears(name) ? " (not reached)" : " (gone)"
                         : lag < 0 ? " (?)" : " (" + lag + ")"));
             }
             groups.row(
-                    group.group(), Objects.toString(group.leader(), "-"), group.term(),
+                    group.group(),
+                    Objects.toString(group.leader(), status.linksOrNone().ledGroups().contains(group.group()) ? "?" : "-"),
+                    group.term(),
                     group.appliedIndex(), String.join(", ", replicas));
         }
         console().print("");
         console().print(groups.toString());
+    }
+
+    /** The store names only the replicas of members. */
+    private static String nameOf(StatusApi.Replica replica, StatusApi.Status status) {
+        return !replica.node().isEmpty() ? replica.node() : status.nodes().stream()
+                .filter(node -> replica.address().equals(node.endpoints().get("raft")) && status.linksOrNone().hears(node.id()))
+                .map(StatusApi.Node::id).findFirst().orElse("");
     }
 
     /** A path does not tell the node, because all machines may have the same. */

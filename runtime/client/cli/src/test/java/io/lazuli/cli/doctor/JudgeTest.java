@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.api.monitor.Links;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.api.storage.PlacementApi;
 import io.lazuli.api.storage.PlacementApi.Concern;
@@ -40,6 +41,7 @@ class JudgeTest {
     private final Patient b = new Patient("b");
     private final Patient c = new Patient("c");
     private String notServing = "";
+    private Links links = Links.NONE;
     private boolean older;
     private boolean ready = true;
     private StatusApi.Group group = group("a", replica("a", 0), replica("b", 0), replica("c", 0));
@@ -422,6 +424,16 @@ class JudgeTest {
                 machine, limited, memoryGib * GIB, 32, Sizing.Heap.DEFAULT, Map.of("lazuli.store.block-cache", 48L << 20)));
     }
 
+    @Test
+    void aBrokenLinkIsNamedAndNoDataAreGivenUpForIt() {
+        links = new Links(List.of(new Links.Broken("b", "c", true, "b and c cannot reach each other")),
+                Map.of("b", List.of("a"), "c", List.of("a")), List.of(0));
+        b.state = "unreachable";
+        c.state = "unreachable";
+        group = group(null);
+        assertEquals(List.of("b and c cannot reach each other"), judge().findings().stream().map(Finding::problem).toList());
+    }
+
     private Finding assertOnly(String kind, String words) {
         List<Finding> findings = judge().findings();
         assertEquals(List.of(kind), findings.stream()
@@ -434,7 +446,8 @@ class JudgeTest {
 
     private Diagnosis judge() {
         Facts.Cloud cloud = new Facts.Cloud(
-                true, older, ready, notServing, List.of(group), problems, Optional.of(List.of(chunks)), limitProblems, placement);
+                true, older, ready, notServing, List.of(group), problems, Optional.of(List.of(chunks)), limitProblems, placement,
+                links);
         return Judge.judge(new Facts(NOW, Optional.of(cloud), "", List.of(a.node(), b.node(), c.node()), certificates));
     }
 

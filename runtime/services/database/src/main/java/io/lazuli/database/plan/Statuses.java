@@ -82,8 +82,7 @@ final class Statuses {
         int needed = now.lead().isPresent() ? 1 : state.quorum() - (state.voters().size() - missing.size());
         String whom = needed > 1 ? needed + " of " + String.join(", ", missing) : String.join(" or ", missing);
         String why = now.lead().isPresent() ? "a commit needs a standby" : "the last commits may be only there";
-        return "It waits for " + whom + ", because " + why + ". If that is lost for good, lazuli database promote "
-                + state.definition().name() + " --accept-loss goes on with the best copy that is left.";
+        return "It waits for " + whom + ", because " + why + ". " + LossOffer.of(state.definition().name());
     }
 
     private static Optional<String> problemOn(DatabaseView now, String node) {

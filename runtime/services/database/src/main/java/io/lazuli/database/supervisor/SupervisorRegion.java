@@ -8,19 +8,23 @@ import io.lazuli.database.model.Definition;
 import io.lazuli.database.model.EngineOffer;
 import io.lazuli.database.model.Supervisors;
 import io.lazuli.database.model.Upstream;
+import io.lazuli.database.plan.LossOffer;
 import io.lazuli.database.plan.Report;
 import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.MemberFacts;
+import io.lazuli.service.Hooks;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.Steps;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.cluster.sharding.typed.HashCodeMessageExtractor;
@@ -36,6 +40,8 @@ public final class SupervisorRegion implements Supervisors {
     /** All nodes must agree on it. */
     private static final int SHARDS = 16;
     private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(8);
+    /** Those who watch all databases wait only briefly for each. */
+    private static final Duration BRIEF_SURVEY_TIMEOUT = Duration.ofMillis(500);
 
     private final ServiceContext node;
     private final Supervisor.Dependencies dependencies;
@@ -86,12 +92,23 @@ public final class SupervisorRegion implements Supervisors {
 
     @Override
     public CompletionStage<DatabaseStatus> define(Definition definition) {
-        return ask(definition.id(), new Supervisor.Define(definition)).thenApply(Supervisor.Described::status);
+        return ask(definition.id(), new Supervisor.Define(definition))
+                .thenCompose(described -> withSafeRemedy(described.status(), REQUEST_TIMEOUT));
     }
 
     @Override
     public CompletionStage<DatabaseStatus> status(String id) {
-        return ask(id, new Supervisor.Describe(false)).thenApply(Supervisor.Described::status);
+        return ask(id, new Supervisor.Describe(false))
+                .thenCompose(described -> withSafeRemedy(described.status(), BRIEF_SURVEY_TIMEOUT));
+    }
+
+    /** A loss is offered only when it is known that nobody hears the nodes that the database waits for. */
+    private CompletionStage<DatabaseStatus> withSafeRemedy(DatabaseStatus status, Duration timeout) {
+        Set<String> atStake = LossOffer.nodesAtStake(status);
+        return atStake.isEmpty() ? CompletableFuture.completedFuture(status)
+                : node.require(Hooks.HeardNodes.class).among(atStake).toCompletableFuture()
+                        .completeOnTimeout(atStake, timeout.toMillis(), TimeUnit.MILLISECONDS)
+                        .thenApply(heard -> heard.isEmpty() ? status : LossOffer.withheld(status));
     }
 
     @Override
@@ -107,7 +124,8 @@ public final class SupervisorRegion implements Supervisors {
     @Override
     public CompletionStage<Upstream> primary(String id) {
         return ask(id, new Supervisor.Describe(true)).thenApply(described -> described.primary().orElseThrow(
-                () -> busy(("the database has no serving primary. " + String.join(" ", described.status().problems())).strip())));
+                () -> busy(("the database has no serving primary. "
+                        + String.join(" ", LossOffer.withheld(described.status()).problems())).strip())));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.lazuli.monitor.status;
 
 import io.lazuli.api.Routes;
+import io.lazuli.api.monitor.Links;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.api.storage.PlacementApi.Concern;
 import io.lazuli.api.storage.PlacementApi.ConcernKind;
@@ -39,7 +40,8 @@ public record StatusRoutes(
     private CompletionStage<StatusApi.Status> status() {
         return cloud.status().thenCombine(uses.read(), (status, used) -> new StatusApi.Status(
                 status.cloud(), status.mode(), status.ready(), status.nodes().stream().map(node -> node(node, used)).toList(),
-                status.groups().stream().map(StatusRoutes::group).toList(), status.problems(), null))
+                status.groups().stream().map(StatusRoutes::group).toList(), status.problems(), null,
+                status.links().equals(Links.NONE) ? null : status.links()))
                 .thenCombine(placement.read(), (status, placed) -> placed.map(one -> withPlacement(status, one)).orElse(status));
     }
 
@@ -59,7 +61,7 @@ public record StatusRoutes(
             }
         }
         return new StatusApi.Status(status.cloud(), status.mode(), status.ready(), status.nodes(), status.groups(), problems,
-                placement.withConcerns(others));
+                placement.withConcerns(others), status.links());
     }
 
     private static StatusApi.Node node(NodeStatus node, List<NodeUse> used) {

@@ -119,7 +119,8 @@ public final class NodeStorage implements Service {
             AccountOperations accounts = node.require(AccountOperations.class);
             new QueueRoutes(new AccountQueues(services.queues(), home), accounts).addTo(routes);
             new PartitionRoutes(new CloudPartitions(services, node.rows(), accounts, leaders, node.clock()),
-                    new StoredChunks(chunks.upkeep()), placement::fresh).addTo(routes);
+                    new StoredChunks(chunks.upkeep()),
+                    () -> PlacementReader.checked(placement.fresh(), node.require(Hooks.HeardNodes.class))).addTo(routes);
         });
     }
 
@@ -130,7 +131,8 @@ public final class NodeStorage implements Service {
         node.provide(Hooks.Retire.class, removals);
         node.provide(Hooks.ChunkHolders.class, removals);
         PlacementReader reader = new PlacementReader(chunks, usesSlots, moved, node.blocking(), node.machineClock());
-        node.provide(Hooks.RecentPlacement.class, reader::recent);
+        node.provide(Hooks.RecentPlacement.class,
+                () -> PlacementReader.checked(reader.recent(), node.require(Hooks.HeardNodes.class)));
         node.metrics("placement", samples -> {
             if (node.leadsStore()) {
                 reader.fresh().toCompletableFuture().join().ifPresent(placement -> PlacementSamples.add(samples, placement));

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
@@ -101,6 +102,16 @@ public final class RaftHost implements AutoCloseable {
     /** Whether there is a connection to the peer. Voters of open groups are tried every second. */
     public boolean reaches(RaftPeer peer) {
         return transport.reaches(Voters.peerId(peer).getEndpoint());
+    }
+
+    /** See {@link RaftTransport#ping}. */
+    public CompletableFuture<Boolean> ping(RaftPeer peer, long timeoutMillis) {
+        return transport.ping(Voters.peerId(peer).getEndpoint(), timeoutMillis);
+    }
+
+    /** See {@link RaftTransport#hasHeard}. */
+    public boolean hasHeard(RaftPeer peer, long withinMillis) {
+        return transport.hasHeard(Voters.peerId(peer).getEndpoint(), withinMillis);
     }
 
     RaftTransport transport() {

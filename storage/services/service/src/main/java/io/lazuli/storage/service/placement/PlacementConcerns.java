@@ -13,6 +13,8 @@ import io.lazuli.storage.chunk.Slots;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Decides what needs an operator, and words it for the status, the console and the doctor alike. It is pure. */
 final class PlacementConcerns {
@@ -42,6 +44,21 @@ final class PlacementConcerns {
             largestNode.ifPresent(node -> concerns.add(repairRoom(headroomBytes, node)));
         }
         return concerns;
+    }
+
+    static Set<String> absentNodes(Placement placement) {
+        return placement.concerns().stream().filter(ConcernKind.ABSENT_NODE::isOf).map(Concern::node).collect(Collectors.toSet());
+    }
+
+    /** A node that somebody hears is not gone, and is not to be given up. */
+    static Placement withHeard(Placement placement, Set<String> heard) {
+        return placement.withConcerns(placement.concerns().stream()
+                .map(concern -> !ConcernKind.ABSENT_NODE.isOf(concern) || !heard.contains(concern.node()) ? concern
+                        : new Concern(concern.kind(), concern.node(), null,
+                                concern.node() + " runs, but does not tell this node of its chunks",
+                                "new blobs may get fewer copies",
+                                "wait if it has just started; otherwise repair the links that 'lazuli doctor' names"))
+                .toList());
     }
 
     private static Concern absent(Member member) {

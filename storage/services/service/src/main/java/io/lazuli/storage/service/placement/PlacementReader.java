@@ -3,6 +3,7 @@ package io.lazuli.storage.service.placement;
 import io.lazuli.api.storage.PlacementApi.Placement;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.config.MovedAddresses;
+import io.lazuli.service.Hooks;
 import io.lazuli.storage.chunk.placement.ChunkPlacement;
 import io.lazuli.storage.chunk.placement.SlotTable;
 import java.time.Duration;
@@ -64,6 +65,15 @@ public final class PlacementReader {
         Placement standIn = previous != null && isCurrent(previous, MAX_AGE) ? previous.placement().join() : Placement.UNKNOWN;
         return latest.placement().copy().completeOnTimeout(standIn, STATUS_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
                 .thenApply(Optional::of);
+    }
+
+    /** Corrects what a reading says of absent nodes that somebody still hears. */
+    public static CompletionStage<Optional<Placement>> checked(
+            CompletionStage<Optional<Placement>> reading, Hooks.HeardNodes heard) {
+        return reading.thenCompose(read -> read.map(PlacementConcerns::absentNodes).filter(absent -> !absent.isEmpty())
+                .map(absent -> heard.among(absent)
+                        .thenApply(running -> read.map(placement -> PlacementConcerns.withHeard(placement, running))))
+                .orElse(reading));
     }
 
     /** The reading must be done. One of an older table could show a cloud as complete that has just lost a node. */

@@ -24,16 +24,23 @@ const manual = (label, page) => ({ label, href: href(['manual', page]) });
  */
 export function issuesOf({ status, deployments, instances, reasons, work }) {
   const leaderless = status.groups.filter(group => !group.leader);
-  const gone = status.nodes.filter(isGone);
+  const { broken = [], heardBy = {} } = status.links ?? {};
+  const isLink = text => broken.some(link => text.startsWith(link.problem));
+  const gone = status.nodes.filter(node => isGone(node) && !Object.hasOwn(heardBy, node.id));
   const hasProblem = node => status.problems.some(text => text.startsWith(`${node.id} is gone`));
   const goneHeadline =
     `${gone.length === 1 ? `${gone[0].id} is` : `${gone.length} nodes are`} down, and the rest of the cloud carries on.`;
   const blocked = status.problems.filter(text => text.includes('has no leader'));
-  const problems = withoutRepeats(status.problems.filter(text => !blocked.includes(text))).map(text => ({
+  const problems = withoutRepeats(status.problems.filter(text => !blocked.includes(text) && !isLink(text))).map(text => ({
     ...split(text), tone: 'warn', headline: gone.length > 0 ? goneHeadline : 'Some data have fewer copies than they should.',
     link: text.includes(' is gone') && manual('How to replace it', 'replace-a-node'),
   }));
   return [
+    ...status.problems.filter(isLink).map(text => ({
+      ...split(text), tone: 'bad', link: manual('Broken links', 'broken-link'),
+      headline: broken.length === 1 ? `The link between ${broken[0].from} and ${broken[0].to} is broken.`
+        : `${broken.length} links between nodes are broken.`,
+    })),
     ...status.nodes.flatMap(node => node.warnings).filter(isLoss).map(text => ({
       ...split(text), tone: 'bad', headline: 'Some blobs cannot be read.', link: manual('Lost blobs', 'lost-blobs'),
     })),

@@ -135,8 +135,12 @@ final class RaftServer {
 
     /** Whether the peer has a connection to this port and has sent something on it within an election time-out, as leaders do: it has not ended. */
     boolean hears(String peerAddress) {
+        return hasHeard(peerAddress, settings.electionTimeoutMillis());
+    }
+
+    boolean hasHeard(String peerAddress, long withinMillis) {
         Inbound inbound = peers.get(peerAddress);
-        return inbound != null && System.nanoTime() - inbound.heardNanos < TimeUnit.MILLISECONDS.toNanos(settings.electionTimeoutMillis());
+        return inbound != null && System.nanoTime() - inbound.heardNanos < TimeUnit.MILLISECONDS.toNanos(withinMillis);
     }
 
     /** The group's endpoint sees a request before the library does. */

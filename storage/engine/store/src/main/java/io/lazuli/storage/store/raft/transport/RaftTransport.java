@@ -2,6 +2,7 @@ package io.lazuli.storage.store.raft.transport;
 
 import com.alipay.sofa.jraft.entity.PeerId;
 import com.alipay.sofa.jraft.error.RemotingException;
+import com.alipay.sofa.jraft.rpc.RpcRequests.PingRequest;
 import com.alipay.sofa.jraft.util.Endpoint;
 import com.alipay.sofa.jraft.util.NamedThreadFactory;
 import com.alipay.sofa.jraft.util.concurrent.DefaultFixedThreadsExecutorGroupFactory;
@@ -276,6 +277,26 @@ public final class RaftTransport implements AutoCloseable {
     /** Whether there is a connection to the peer. */
     public boolean reaches(Endpoint peer) {
         return link(peer).isLive();
+    }
+
+    /** Whether the peer answers on the connection that there is to it. It opens none, and never fails. */
+    public CompletableFuture<Boolean> ping(Endpoint peer, long timeoutMillis) {
+        if (!reaches(peer)) {
+            return CompletableFuture.completedFuture(false);
+        }
+        CompletableFuture<Boolean> answered = new CompletableFuture<>();
+        try {
+            link(peer).call(PingRequest.newBuilder().setSendTimestamp(0).build(),
+                    (response, failure) -> answered.complete(failure == null), timeoutMillis);
+        } catch (RemotingException unsent) {
+            answered.complete(false);
+        }
+        return answered;
+    }
+
+    /** Whether the peer has a connection to this node, and has sent something on it lately. */
+    public boolean hasHeard(Endpoint peer, long withinMillis) {
+        return server.hasHeard(peer.toString(), withinMillis);
     }
 
     private long greetingTimeoutMillis() {
