@@ -23,6 +23,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,7 +41,7 @@ public final class ClusterView implements CloudView {
 
     private static final Logger LOG = LoggerFactory.getLogger(ClusterView.class);
     private static final Duration ROSTER_TIMEOUT = Duration.ofSeconds(1);
-    /** For so long the status and the health wait for a survey of the links. Then the survey before stands in. */
+    /** For so long the status and the health wait for a survey of the links. Then its latest findings stand in. */
     private static final Duration STATUS_SURVEY_TIMEOUT = Duration.ofSeconds(9);
     private static final Duration HEALTH_SURVEY_TIMEOUT = Duration.ofMillis(500);
 
@@ -99,10 +100,11 @@ public final class ClusterView implements CloudView {
     public CompletionStage<CloudStatus> status() {
         CompletionStage<List<NodeStatus>> nodes = nodes();
         CompletionStage<StoreStatus> stored = stores.status();
-        return observe(stored, this::nodes, STATUS_SURVEY_TIMEOUT)
+        return observe(stored, () -> nodes().thenApply(all -> all.stream().map(this::waitingIfOwn).toList()),
+                        STATUS_SURVEY_TIMEOUT)
                 .thenCombine(readiness(nodes, stored), (seen, readiness) -> new CloudStatus(
                 context.place().cloudName(), context.place().development() ? "development" : "production", readiness.ready(),
-                seen.nodes().stream().map(this::waitingIfOwn).map(node -> cutOffIfHeard(node, seen.found().links())).toList(),
+                seen.nodes().stream().map(node -> cutOffIfHeard(node, seen.found().links())).toList(),
                 groups(seen.store()), report(seen).problems(), seen.found().links()));
     }
 
@@ -110,9 +112,11 @@ public final class ClusterView implements CloudView {
             CompletionStage<StoreStatus> stored, Supplier<CompletionStage<List<NodeStatus>>> listed, Duration timeout) {
         return stored.thenCompose(store -> listed.get().thenCompose(nodes -> Suspects.of(nodes, groups(store), "")
                 .map(survey::shared).orElse(CompletableFuture.completedFuture(LinkSurvey.Result.NONE))
-                .completeOnTimeout(survey.latest(), timeout.toMillis(), TimeUnit.MILLISECONDS)
+                .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .exceptionally(failure -> {
-                    LOG.warn("the links between the nodes could not be tried: {}", failure.toString());
+                    if (!(failure instanceof TimeoutException)) {
+                        LOG.warn("the links between the nodes could not be tried: {}", failure.toString());
+                    }
                     return survey.latest();
                 })
                 .thenApply(found -> new Observation(nodes, store, found))));

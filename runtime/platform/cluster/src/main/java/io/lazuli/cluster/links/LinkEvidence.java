@@ -43,7 +43,9 @@ record LinkEvidence(SurveyScope scope, List<LinkReport> reports) {
     Links judge(List<Fault> confirmed) {
         Map<String, List<String>> heardBy = new TreeMap<>();
         List<Fault> faults = new ArrayList<>(confirmed);
-        for (String suspect : scope.suspects()) {
+        Set<String> suspects = new TreeSet<>(scope.suspects());
+        confirmed.forEach(fault -> suspects.addAll(List.of(fault.from(), fault.to())));
+        for (String suspect : suspects) {
             Set<String> witnesses = new TreeSet<>(witnessesOf(suspect).toList());
             olderLeaderOf(suspect).ifPresent(witnesses::add);
             if (contactsWith(suspect).noneMatch(Contact::answered)) {
@@ -99,8 +101,9 @@ record LinkEvidence(SurveyScope scope, List<LinkReport> reports) {
                 pairs.add(fault);
             }
         }
-        return pairs.stream().map(fault -> link(fault,
-                faults.stream().anyMatch(back -> back.from().equals(fault.to()) && back.to().equals(fault.from())))).toList();
+        // A missing answer does not tell on which way it was lost.
+        return pairs.stream().map(fault -> link(fault, fault.cause().equals(NO_ANSWER)
+                || faults.stream().anyMatch(back -> back.from().equals(fault.to()) && back.to().equals(fault.from())))).toList();
     }
 
     private Links.Broken link(Fault fault, boolean bothWays) {

@@ -62,7 +62,7 @@ public final class LinkSurvey {
                 Thread::startVirtualThread);
     }
 
-    /** For those who cannot wait. */
+    /** For those who cannot wait. During a survey it may have faults that are not confirmed yet. */
     public Result latest() {
         return within(REMEMBER_FOR, latest).orElse(Result.NONE);
     }
@@ -79,13 +79,18 @@ public final class LinkSurvey {
         List<Fault> found = evidence.faults();
         List<Fault> confirmed = evidence.faultsConfirmedBy(evidence.remembered());
         if (!confirmed.equals(found)) {
+            publish(evidence, found);
             evidence = round(scope);
             confirmed = evidence.faultsConfirmedBy(found);
         }
         if (!confirmed.isEmpty()) {
             faults = new Dated<>(confirmed, clock.nanos());
         }
-        Result result = new Result(evidence.judge(confirmed), evidence.reports().stream()
+        return publish(evidence, confirmed);
+    }
+
+    private Result publish(LinkEvidence evidence, List<Fault> believed) {
+        Result result = new Result(evidence.judge(believed), evidence.reports().stream()
                 .collect(Collectors.toMap(LinkReport::raftAddress, LinkReport::node, (one, other) -> one)));
         latest = new Dated<>(result, clock.nanos());
         return result;
