@@ -2,16 +2,20 @@ package io.lazuli.node;
 
 import io.lazuli.cluster.joining.JoinTarget;
 import io.lazuli.cluster.joining.Joining;
+import io.lazuli.fleet.upgrade.NodeProcess;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NameCache;
 import io.lazuli.kernel.PeerRoutes;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.SettingsReader;
 import io.lazuli.net.client.TrustFiles;
+import io.lazuli.node.launch.LaunchedProcess;
 import io.lazuli.service.NodeStartException;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.slf4j.LoggerFactory;
 import picocli.CommandLine;
@@ -53,6 +57,11 @@ public final class Main implements Callable<Integer> {
         "Do not start nodes that have data of the former cloud with it."})
     private boolean found;
 
+    private volatile Optional<LaunchedProcess> process = Optional.empty();
+    private volatile NodeRunner node;
+    /** Whether the node has ended by itself, so that the end of the process is not due to a signal. */
+    private volatile boolean ended;
+
     public static void main(String[] args) {
         NameCache.shorten();
         endWithRehearsal();
@@ -78,19 +87,53 @@ public final class Main implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try {
-            NodeSurroundings machine =
-                    new NodeSurroundings(Clock.system(), PeerRoutes.DIRECT, system -> { }, Main::halt, Services::all);
-            NodeRunner node = new NodeRunner(configFile, machine, order(), join);
+            runSelectedVersion();
+            node = newRunner();
             System.setProperty("lazuli.log.dir", node.dataDirectory().resolve("log").toString());
             System.setProperty("lazuli.log.format", new SettingsReader(node.config()).oneOf("lazuli.log.format", "text", "json"));
             node.trustFiles().ifPresent(TrustFiles::useInThisProcess);
-            Runtime.getRuntime().addShutdownHook(new Thread(() -> stop(node), "node-end"));
+            Runtime.getRuntime().addShutdownHook(new Thread(this::stop, "node-end"));
             node.run();
+            restartIfWanted();
             return 0;
-        } catch (NodeStartException | SettingsException e) {
+        } catch (NodeStartException | SettingsException | IOException e) {
             System.err.println("lazuli node: " + e.getMessage());
             return 1;
+        } finally {
+            ended = true;
         }
+    }
+
+    private NodeRunner newRunner() {
+        NodeSurroundings machine = new NodeSurroundings(Clock.system(), PeerRoutes.DIRECT, system -> { }, this::halt,
+                () -> Services.in(process.map(NodeProcess.class::cast)));
+        return new NodeRunner(configFile, machine, order(), join);
+    }
+
+    /** It returns only if this version is the one to run. */
+    private void runSelectedVersion() throws IOException {
+        Optional<Path> data = ConfiguredDirectory.of(configFile);
+        process = data.isEmpty() ? Optional.empty() : LaunchedProcess.of(
+                data.get(), new LaunchedProcess.Hosted(this::newRunner, () -> node.isDevelopment(), () -> node.leave()));
+        if (process.isPresent()) {
+            process.get().runSelectedVersion(launcherArguments(order()));
+        }
+    }
+
+    private void restartIfWanted() throws IOException {
+        NodeLog.finish();
+        if (process.isPresent()) {
+            process.get().restartIfWanted(launcherArguments(Joining.Order.NONE));
+        }
+    }
+
+    private List<String> launcherArguments(Joining.Order order) {
+        List<String> arguments = new ArrayList<>(List.of("node", "--config=" + configFile));
+        join.forEach(target -> arguments.add("--join=" + target.name() + "=" + target.address()));
+        if (order != Joining.Order.NONE) {
+            arguments.add(order == Joining.Order.FOUND ? "--found" : "--form");
+        }
+        return arguments;
     }
 
     private Joining.Order order() {
@@ -101,7 +144,10 @@ public final class Main implements Callable<Integer> {
     }
 
     /** If the node has not left in time, the process ends as it is, which is as safe as a crash. */
-    private static void stop(NodeRunner node) {
+    private void stop() {
+        if (!ended) {
+            process.ifPresent(LaunchedProcess::terminate);
+        }
         try {
             if (!node.stop()) {
                 System.err.println(
@@ -114,9 +160,13 @@ public final class Main implements Callable<Integer> {
     }
 
     /** Whatever holds on, perhaps a role's code, would hold on to the data as well: end like a crash, which loses nothing. */
-    private static void halt() {
+    private void halt() {
         LoggerFactory.getLogger(Main.class).error("the actor system does not end; the process ends without it");
-        NodeLog.finish();
+        try {
+            restartIfWanted();
+        } catch (IOException e) {
+            System.err.println("lazuli node: " + e.getMessage());
+        }
         Runtime.getRuntime().halt(STUCK_EXIT_CODE);
     }
 }

@@ -159,11 +159,22 @@ public final class NodeRunner {
         return end(Node::abort);
     }
 
+    /** As {@link #stop}, without waiting. */
+    void leave() {
+        beginEnd(Node::leave);
+    }
+
+    boolean isDevelopment() {
+        return settings.development();
+    }
+
+    private synchronized void beginEnd(Consumer<Node> way) {
+        ending = Optional.of(way);
+        life.ifPresent(way);
+    }
+
     private boolean end(Consumer<Node> way) throws InterruptedException {
-        synchronized (this) {
-            ending = Optional.of(way);
-            life.ifPresent(way);
-        }
+        beginEnd(way);
         return ended.await(STOP_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
     }
 

@@ -26,6 +26,8 @@ import io.lazuli.fabric.service.NodeRoles;
 import io.lazuli.fabric.service.project.NodeProjects;
 import io.lazuli.fleet.settings.NodeSharedSettings;
 import io.lazuli.fleet.authority.NodeAuthority;
+import io.lazuli.fleet.upgrade.NodeProcess;
+import io.lazuli.fleet.upgrade.NodeUpgrades;
 import io.lazuli.gateway.service.NodeGateway;
 import io.lazuli.gateway.service.NodeRelay;
 import io.lazuli.identity.service.NodeIdentity;
@@ -50,6 +52,7 @@ import io.lazuli.vault.keys.NodeKeyring;
 import io.lazuli.vault.secrets.NodeSecrets;
 import io.lazuli.workflow.NodeWorkflowLinks;
 import java.util.List;
+import java.util.Optional;
 
 /** The services of a node. Within its stage each comes after those that it requires. */
 public final class Services {
@@ -58,6 +61,11 @@ public final class Services {
 
     /** New instances. */
     public static List<Service> all() {
+        return in(Optional.empty());
+    }
+
+    /** The same for a node that may have a process of its own. */
+    static List<Service> in(Optional<NodeProcess> process) {
         return List.of(
                 new NodeReplicas(),
                 new NodeCertificates(),
@@ -96,6 +104,7 @@ public final class Services {
                 new NodeCharts(),
                 new NodeRoles(),
                 new NodeBackups(),
+                new NodeUpgrades(process),
                 new NodeRelay(),
                 new NodeLoopbackGuard(),
                 new NodeGateway(),

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The routes of one node. Services fill it while they start. Then the server reads it. */
@@ -40,6 +41,7 @@ public final class RouteTable implements Routes {
     private final List<Source<?>> sources = new CopyOnWriteArrayList<>();
     private final Map<Class<?>, Function<Throwable, ApiException>> explanations = new ConcurrentHashMap<>();
     private volatile Supplier<CompletionStage<Map<Resource, String>>> owners = () -> CompletableFuture.completedStage(Map.of());
+    private volatile Function<ApiException, ApiException> amendments = Function.identity();
     private volatile boolean sealed;
 
     @Override
@@ -64,6 +66,11 @@ public final class RouteTable implements Routes {
     @Override
     public <X extends Throwable> void explain(Class<X> failure, Function<X, ApiException> error) {
         explanations.put(failure, thrown -> error.apply(failure.cast(thrown)));
+    }
+
+    @Override
+    public synchronized void amendErrors(UnaryOperator<ApiException> amendment) {
+        amendments = amendments.andThen(amendment);
     }
 
     @Override
@@ -117,8 +124,12 @@ public final class RouteTable implements Routes {
 
     /** The error that a handler's failure stands for; empty if it is a fault of the node. */
     public Optional<ApiException> errorOf(Throwable failure) {
+        return explained(failure).map(amendments);
+    }
+
+    private Optional<ApiException> explained(Throwable failure) {
         return switch (failure) {
-            case CompletionException wrapped when wrapped.getCause() != null -> errorOf(wrapped.getCause());
+            case CompletionException wrapped when wrapped.getCause() != null -> explained(wrapped.getCause());
             case ApiException known -> Optional.of(known);
             case TimeoutException late ->
                     Optional.of(new ApiException(503, "Unavailable", "the cloud did not answer in time; try again"));

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Where a service serves its endpoints. A handler gets a request whose declared names and ranges are checked. It runs on an event
@@ -43,6 +44,9 @@ public interface Routes {
 
     /** Says from where views get the projects of deployments and accounts. Without it, none has a project. */
     void findOwnersBy(Supplier<CompletionStage<Map<Resource, String>>> owners);
+
+    /** Lets a service add what it knows to the errors of all endpoints. */
+    void amendErrors(UnaryOperator<ApiException> amendment);
 
     /** Says which error is answered if the handler of any endpoint fails with this exception. Others are answered 500. */
     <X extends Throwable> void explain(Class<X> failure, Function<X, ApiException> error);

@@ -38,6 +38,7 @@ import io.lazuli.cli.status.StatusCommand;
 import io.lazuli.cli.sync.SyncCommand;
 import io.lazuli.cli.team.TeamCli;
 import io.lazuli.cli.top.TopCommand;
+import io.lazuli.cli.upgrade.UpgradeCommand;
 import io.lazuli.cli.webdav.WebDavCli;
 import io.lazuli.cli.workflow.WorkflowCli;
 import java.util.List;
@@ -79,6 +80,7 @@ public final class CliServices {
             commands(List.of(DemoCommand.class), "demo"),
             commands(List.of(NodeCommand.class, RebalanceCommand.class), "node", "rebalance"),
             commands(List.of(DiskCommand.class), "disk"),
+            commands(List.of(UpgradeCommand.class), "upgrade"),
             commands(DistributionCommands.ALL));
 
     private record CommandsOnly(List<Class<?>> commands, Set<String> wholeCloudCommands) implements CliService {}

@@ -2,6 +2,7 @@ package io.lazuli.cli;
 
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminUrl;
+import io.lazuli.cli.admin.NewerCloud;
 import io.lazuli.cli.command.CliService;
 import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.command.GlobalOptions;
@@ -98,6 +99,9 @@ public final class Main implements Runnable, GlobalOptions {
                 System.out, System.err, Boolean.getBoolean("lazuli.terminal"), Integer.getInteger("lazuli.columns", DEFAULT_COLUMNS));
         int exitCode = InputText.problemOfArguments(arguments).map(new Failure(console, arguments)::misunderstood)
                 .orElseGet(() -> run(console, arguments));
+        if (!List.of(arguments).contains("--json")) {
+            NewerCloud.note().ifPresent(console::note);
+        }
         AdminClient.closeAll();
         System.exit(exitCode);
     }

@@ -14,7 +14,16 @@ public record ClusterMembers(ActorSystem<?> system) {
 
     /** The compute nodes that run as root, by name. Nodes of earlier versions do not tell. */
     public List<String> computeNodesOfRoot() {
-        return all().filter(member -> member.hasRole(MemberFacts.AS_ROOT) && member.hasRole(MemberFacts.COMPUTE))
+        return ofRoot(all().filter(member -> member.hasRole(MemberFacts.COMPUTE)));
+    }
+
+    /** The same for all duties. */
+    public List<String> nodesOfRoot() {
+        return ofRoot(all());
+    }
+
+    private static List<String> ofRoot(Stream<Member> members) {
+        return members.filter(member -> member.hasRole(MemberFacts.AS_ROOT))
                 .map(member -> MemberFacts.ofClusterRoles(member.getRoles()).node().value()).distinct().sorted().toList();
     }
 

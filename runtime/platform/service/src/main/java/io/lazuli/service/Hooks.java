@@ -82,6 +82,16 @@ public final class Hooks {
         long reserveBytes();
     }
 
+    /** Reads the status of the cloud, and whether this node can serve. Nodes of all duties have it. */
+    public record CloudState(Supplier<CompletionStage<StatusApi.Status>> status, Supplier<CompletionStage<Boolean>> serves) {}
+
+    /** Tells a rollout which of a service's data lack copies, in a sentence each. It blocks. */
+    public interface MissingCopies {
+
+        /** @param node is about to restart, so only data of which it has a working copy count; if empty, all count */
+        List<String> beside(String node);
+    }
+
     /** Hears that these nodes are about to stop together. If they have not within that time, the stop was given up. */
     public interface Stopping {
         CompletionStage<Void> announce(List<String> nodes, Duration within);

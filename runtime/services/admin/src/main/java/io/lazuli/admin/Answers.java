@@ -7,6 +7,8 @@ import io.lazuli.api.ApiException;
 import io.lazuli.api.ApiJson;
 import io.lazuli.api.Download;
 import io.lazuli.api.RouteTable;
+import io.lazuli.api.fleet.UpgradeApi;
+import io.lazuli.kernel.FormatLevel;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
@@ -74,6 +76,11 @@ record Answers(RouteTable routes, Recorder recorder) {
         }
         if (answer.status() == 401) {
             response.putHeader("WWW-Authenticate", "Bearer");
+        }
+        String clientLevel = context.request().getHeader(UpgradeApi.LEVEL_HEADER);
+        String ownLevel = Integer.toString(FormatLevel.UNDERSTOOD.highest());
+        if (clientLevel != null && !clientLevel.equals(ownLevel) && answer.status() != 401) {
+            response.putHeader(UpgradeApi.LEVEL_HEADER, ownLevel);
         }
         if (answer.status() == 408) {
             response.putHeader(HttpHeaders.CONNECTION, "close");

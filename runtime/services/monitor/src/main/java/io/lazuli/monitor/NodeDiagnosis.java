@@ -1,6 +1,7 @@
 package io.lazuli.monitor;
 
 import io.lazuli.api.monitor.HubFacts;
+import io.lazuli.cluster.CloudView;
 import io.lazuli.cluster.ClusterView;
 import io.lazuli.cluster.PeerPorts;
 import io.lazuli.fabric.api.FabricService;
@@ -49,10 +50,13 @@ public final class NodeDiagnosis implements Service {
         TroubleSurvey troubles = troubleSurvey(node);
         node.metrics("troubles",
                 new TroubleSamples(troubles, node::leadsStore, node.config().getInt("lazuli.metrics.max-names")));
+        StatusRoutes status = new StatusRoutes(view, informants, node.require(FabricService.class), NodeUses.of(node.system()),
+                node.require(Hooks.RecentPlacement.class));
+        node.provide(Hooks.CloudState.class,
+                new Hooks.CloudState(status::status, () -> view.readiness().thenApply(CloudView.Readiness::serves)));
         node.routes(routes -> {
             new TroubleRoutes(new SharedReading<>(troubles::all, node.blocking(), node.machineClock())).addTo(routes);
-            new StatusRoutes(view, informants, node.require(FabricService.class), NodeUses.of(node.system()),
-                    node.require(Hooks.RecentPlacement.class)).addTo(routes);
+            status.addTo(routes);
             new DiagnosisRoutes(informants).addTo(routes);
         });
     }

@@ -24,6 +24,9 @@ public final class DataDirectory {
     /** In the directory that {@code lazuli recover} has written: the name that its cloud must have. */
     public static final String CLOUD_NAME_FILE = "cloud-name";
 
+    /** The folder with the versions of Lazuli that {@code lazuli upgrade} has brought. */
+    public static final String VERSIONS = "versions";
+
     /** How the files begin in which {@code up} named an absolute path. */
     private static final String WRITTEN_WITH_A_PATH =
             "# Written by 'lazuli up' when it added this node; never overwritten, so edit it freely.";

@@ -10,11 +10,13 @@ import io.lazuli.api.ErrorReply;
 import io.lazuli.api.Resource;
 import io.lazuli.api.access.AccessApi;
 import io.lazuli.api.backup.TransferApi;
+import io.lazuli.api.fleet.UpgradeApi;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.api.storage.AccountApi;
 import io.lazuli.api.storage.QueueApi;
 import io.lazuli.backup.remote.RemoteCloud;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.net.client.HttpClients;
 import io.lazuli.net.client.Trust;
 import io.lazuli.storage.client.Credential;
@@ -439,7 +441,8 @@ public final class AdminClient {
     private HttpRequest.Builder request(String endpoint, String path, Duration timeout) {
         HttpRequest.Builder request;
         try {
-            request = HttpRequest.newBuilder(URI.create(endpoint + path)).timeout(timeout);
+            request = HttpRequest.newBuilder(URI.create(endpoint + path)).timeout(timeout)
+                    .header(UpgradeApi.LEVEL_HEADER, Integer.toString(FormatLevel.UNDERSTOOD.highest()));
         } catch (IllegalArgumentException e) {
             throw AdminUrl.invalid(endpoint);
         }
@@ -457,6 +460,7 @@ public final class AdminClient {
     }
 
     private JsonNode result(HttpResponse<String> response) {
+        response.headers().firstValue(UpgradeApi.LEVEL_HEADER).ifPresent(NewerCloud::heard);
         if (response.statusCode() >= 200 && response.statusCode() < 300) {
             return parse(response.body());
         }

@@ -84,7 +84,9 @@ record NodeSite(String id, ConfFile conf, Optional<Path> data, List<Obstacle> ob
 
     /** Returns the node's id. */
     private static String inspect(Path confFile, Path data, String configuredId, List<Obstacle> obstacles) throws IOException {
-        FormatLevelFile.refusal(data).ifPresent(refusal -> obstacles.add(new Obstacle(Obstacle.Kind.FORMAT_LEVEL, refusal)));
+        // After 'lazuli upgrade' the node runs another version than this command.
+        FormatLevelFile.refusal(data).filter(any -> Files.notExists(data.resolve(DataDirectory.VERSIONS).resolve("current")))
+                .ifPresent(refusal -> obstacles.add(new Obstacle(Obstacle.Kind.FORMAT_LEVEL, refusal)));
         if (DataDirectory.wasUsed(confFile, data) && !DataDirectory.hasReplicas(data)) {
             obstacles.add(new Obstacle(Obstacle.Kind.MISSING_DISK, "its data were in " + data + " and are not there"));
         }

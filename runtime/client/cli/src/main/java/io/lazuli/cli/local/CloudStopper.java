@@ -23,6 +23,7 @@ public final class CloudStopper {
     private static final long TURN_MILLIS = 8_000;
     private static final long ANNOUNCE_MILLIS = 10_000;
     private static final String ROLE_HOST = "io.lazuli.host.process";
+    private static final String TRIAL_WATCHDOG = "io.lazuli.node.launch.TrialWatchdog";
     private static final String DATABASE_SERVER = " --cluster_name=lazuli-";
 
     private final CloudDirectory cloud;
@@ -99,7 +100,7 @@ public final class CloudStopper {
     }
 
     private static boolean worksIn(String commandLine, String directory) {
-        return (commandLine.contains(ROLE_HOST) && commandLine.contains(directory))
+        return ((commandLine.contains(ROLE_HOST) || commandLine.contains(TRIAL_WATCHDOG)) && commandLine.contains(directory))
                 || (commandLine.contains(DATABASE_SERVER) && commandLine.contains(" -D " + directory));
     }
 

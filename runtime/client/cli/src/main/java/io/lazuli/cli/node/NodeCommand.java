@@ -6,6 +6,7 @@ import io.lazuli.cli.invite.InvitationsCommand;
 import io.lazuli.cli.invite.InviteCommand;
 import io.lazuli.cli.kubernetes.RolloutCommand;
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.upgrade.RestartNodeCommand;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Spec;
@@ -16,7 +17,7 @@ import picocli.CommandLine.UnmatchedArgumentException;
 @Command(name = "node", subcommands = {
         InviteCommand.class, InvitationsCommand.class, RevokeNodeCommand.class,
     DrainNodeCommand.class, ResumeNodeCommand.class, RemoveNodeCommand.class, ReplaceNodeCommand.class,
-    RolloutCommand.class}, description = {
+    RolloutCommand.class, RestartNodeCommand.class}, description = {
     "Runs one node in this terminal, for clouds of several machines.",
     "'lazuli node --help', with 'node' as the first word, shows its options.",
     "'lazuli node drain' moves the instances of a node to others, 'lazuli node resume' ends that.",

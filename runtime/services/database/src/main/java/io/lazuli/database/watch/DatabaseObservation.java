@@ -17,6 +17,13 @@ record DatabaseObservation(Definition definition, Optional<DatabaseStatus> statu
         return definition.name();
     }
 
+    /** Whether it is not ready and may need that node. An empty name stands for any node. */
+    boolean lacksCopiesBeside(String node) {
+        return status.map(seen -> seen.health() != DatabaseStatus.Health.READY && (node.isEmpty() || seen.copies().stream()
+                .anyMatch(copy -> copy.node().equals(node) && copy.role() != DatabaseStatus.Role.FAILED
+                        && copy.role() != DatabaseStatus.Role.AWAY))).orElse(true);
+    }
+
     DatabaseFacts.Database facts() {
         Optional<DatabaseFacts.Archive> archived =
                 archive.map(seen -> new DatabaseFacts.Archive(!seen.failure().isEmpty(), !seen.testFailure().isEmpty()));

@@ -35,6 +35,9 @@ public final class NodeDatabaseWatch implements Service {
                 new RecentArchives(node.require(Archives.class), node.machineClock()::nanos, RecentArchives.PATIENCE);
         DatabaseSurvey survey = new DatabaseSurvey(node.require(Databases.class), node.require(Supervisors.class), archives);
         node.provide(Hooks.DatabaseStates.class, () -> CompletableFuture.supplyAsync(survey::states, Thread::startVirtualThread));
+        node.provide(Hooks.MissingCopies.class, restarting -> survey.look().stream()
+                .filter(database -> database.lacksCopiesBeside(restarting))
+                .map(database -> "the database " + database.name() + " is not ready").toList());
         node.provide(Hooks.DiagnosisTopic.class, new Hooks.DiagnosisTopic(DatabaseFacts.TOPIC, survey::facts));
         if (node.place().hasRole(MemberFacts.STORAGE)) {
             LocalCopies local = node.require(LocalCopies.class);

@@ -37,7 +37,7 @@ public record StatusRoutes(
         return cloud.nodes().thenApply(nodes -> nodes.stream().map(node -> node(node, List.of())).toList());
     }
 
-    private CompletionStage<StatusApi.Status> status() {
+    public CompletionStage<StatusApi.Status> status() {
         return cloud.status().thenCombine(uses.read(), (status, used) -> new StatusApi.Status(
                 status.cloud(), status.mode(), status.ready(), status.nodes().stream().map(node -> node(node, used)).toList(),
                 status.groups().stream().map(StatusRoutes::group).toList(), status.problems(), null,

@@ -187,7 +187,8 @@ public enum StorageErrorCode {
     INVALID_CURSOR("InvalidCursor", 400, "The cursor is not one that the service has given."),
     CHANGES_NOT_RECORDED("ChangesNotRecorded", 409, "The container records no changes. A request with credentials switches that on."),
     MOVE_SOURCE_KEPT("MoveSourceKept", 409, "The blob is copied, but its source has changed or cannot be deleted. Both stay."),
-    UPGRADE_NOT_FINISHED("UpgradeNotFinished", 409, "The request needs a newer version of Lazuli on every node of the cloud.");
+    UPGRADE_NOT_FINISHED("UpgradeNotFinished", 409, "The request needs a newer version of Lazuli on every node of the cloud."
+            + " After 'lazuli upgrade', it also needs 'lazuli upgrade finish'.");
 
     private final String code;
     private final int status;

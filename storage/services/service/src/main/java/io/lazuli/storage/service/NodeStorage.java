@@ -2,6 +2,7 @@ package io.lazuli.storage.service;
 
 import com.typesafe.config.Config;
 import io.lazuli.api.backup.ItemKind;
+import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.DevelopmentMode;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.config.MovedAddresses;
@@ -15,6 +16,7 @@ import io.lazuli.service.Salvage;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.backup.ContainerItems;
+import io.lazuli.service.blobs.UpgradeArchive;
 import io.lazuli.service.periodic.Periodic;
 import io.lazuli.service.usage.Meter;
 import io.lazuli.storage.chunk.node.Chunks;
@@ -22,6 +24,7 @@ import io.lazuli.storage.chunk.placement.ChunkPlacement;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.partition.PartitionSettings;
 import io.lazuli.storage.partition.Partitions;
+import io.lazuli.storage.partition.blob.SystemBlobs;
 import io.lazuli.storage.partition.blob.service.MissingChunks;
 import io.lazuli.storage.partition.directory.DirectoryKind;
 import io.lazuli.storage.partition.directory.DirectoryRepair;
@@ -102,6 +105,7 @@ public final class NodeStorage implements Service {
         ContainerItems containers = new ContainerTransfer(services.containerImport(), services.blobs(),
                 node.stores(), chunks.store(), settings, node.blocking(), node.clock());
         node.backup(ItemKind.CONTAINER, containers);
+        node.provide(UpgradeArchive.class, new UpgradeBlob(new SystemBlobs<>(services.blobs(), Blocking::await)));
         node.provide(ContainerItems.class, containers);
         node.repeat(new Periodic.OnLeader("abandoned-imports", ABANDONED_IMPORTS_INTERVAL, FormatLevel.BACKUPS,
                 () -> List.of(services.tableImport(), services.containerImport())

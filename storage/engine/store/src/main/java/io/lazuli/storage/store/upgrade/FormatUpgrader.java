@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
  * row (only while this node leads group 0):  none --claim, read--> known --write failed, leadership lost--> none
  * </pre>
  *
- * <p>What survives a crash: {@link FormatRow}.
+ * <p>What survives a crash: {@link FormatRow}. A {@link FormatHold} keeps the level where it is.
  */
 public final class FormatUpgrader extends AbstractBehavior<FormatUpgrader.Command> {
 
@@ -162,8 +162,11 @@ public final class FormatUpgrader extends AbstractBehavior<FormatUpgrader.Comman
     }
 
     private CompletionStage<Held> decide(Held known, FormatPlan.Members members) {
-        return voters().thenCompose(voters -> {
-            FormatRow next = FormatPlan.next(known.row(), members, voters);
+        CompletionStage<Optional<byte[]>> hold = store.get(FormatRow.PARTITION, FormatHold.KEY, ReadPoint.latest());
+        return voters().thenCombine(hold, (voters, holdRow) -> {
+            FormatRow planned = FormatPlan.next(known.row(), members, voters);
+            return holdRow.isPresent() ? new FormatRow(known.row().level(), planned.storageNodes()) : planned;
+        }).thenCompose(next -> {
             if (next.equals(known.row())) {
                 return CompletableFuture.completedStage(known);
             }

@@ -1,0 +1,143 @@
+package io.lazuli.cli.upgrade;
+
+import io.lazuli.api.fleet.UpgradeApi;
+import io.lazuli.api.fleet.UpgradeApi.UpgradeStatus;
+import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.admin.Patience;
+import io.lazuli.cli.admin.Reply;
+import io.lazuli.cli.command.Destroys;
+import io.lazuli.cli.command.ServiceCall;
+import io.lazuli.cli.local.Processes;
+import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.Progress;
+import io.lazuli.kernel.files.FileDigest;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Checks an archive, gives it to the cloud, and follows the upgrade. It neither unpacks nor runs anything of it. */
+@Destroys
+@Command(name = "upgrade", subcommands = {UpgradeCommand.Show.class, UpgradeCommand.Finish.class, UpgradeCommand.RollBack.class},
+        description = {
+            "Brings a new version of Lazuli to all nodes, one at a time.",
+            "It stops at the first node that does not come back, which returns to its version by itself.",
+            "The cloud goes on without this command. The same archive continues an upgrade that has stopped."})
+public final class UpgradeCommand extends RolloutCall {
+
+    @Parameters(arity = "0..1", paramLabel = "ARCHIVE", description = "The tar.gz of the new version.")
+    private Path archive;
+
+    @Option(names = "--sha256", paramLabel = "HEX", description = "Its checksum (default: from the file ARCHIVE.sha256).")
+    private String checksum;
+
+    @Option(names = "--allow-root", description = "Also upgrade nodes that run as root, so that root runs the archive.")
+    private boolean allowRoot;
+
+    @Spec
+    private CommandSpec command;
+
+    @Override
+    Reply<UpgradeStatus> begin(AdminClient admin) {
+        if (archive == null) {
+            throw new ParameterException(command.commandLine(), "name an archive, or one of status, finish and rollback");
+        }
+        String sha256 = checkedDigest();
+        UpgradeApi.BeginUpgrade request = new UpgradeApi.BeginUpgrade(id, sha256, allowRoot, timeoutSeconds);
+        try {
+            return order(() -> admin.ask(UpgradeApi.BEGIN, request));
+        } catch (AdminException e) {
+            if (!e.code().equals(UpgradeApi.ARCHIVE_MISSING)) {
+                throw e;
+            }
+        }
+        long sizeBytes = archive.toFile().length();
+        admin.upload(UpgradeApi.UPLOAD, new UpgradeApi.UploadArchive(sha256, sizeBytes), archive,
+                new Progress(console(), archive.getFileName().toString(), sizeBytes)::show);
+        return order(() -> admin.ask(UpgradeApi.BEGIN, request));
+    }
+
+    private String checkedDigest() {
+        long sizeBytes = archive.toFile().length();
+        if (!Files.isRegularFile(archive) || sizeBytes == 0 || sizeBytes > UpgradeApi.MAX_ARCHIVE_BYTES) {
+            throw new CliException(archive + (Files.exists(archive) ? " is not the tar.gz of a version" : " does not exist"));
+        }
+        try {
+            String actual = FileDigest.of(archive);
+            Path beside = Path.of(archive + ".sha256");
+            if (checksum == null && Files.notExists(beside)) {
+                warn(List.of("without " + beside + " or --sha256, only the checksums inside the archive are checked"));
+                return actual;
+            }
+            String expected = (checksum != null ? checksum : Files.readString(beside)).strip().split("\\s", 2)[0];
+            if (!expected.equalsIgnoreCase(actual)) {
+                throw new CliException(archive + " has the checksum " + actual + ", not " + expected + "; fetch it again");
+            }
+            return actual;
+        } catch (IOException e) {
+            throw new CliException("cannot read " + archive + " or its checksum: " + e);
+        }
+    }
+
+    @Command(name = "status", description = "Shows the open upgrade, and the last upgrade, rollback or restart of nodes.")
+    static final class Show extends ServiceCall {
+
+        Show() {
+            super(SUBJECT);
+        }
+
+        @Override
+        protected void run() {
+            print(adminOfCloud().ask(UpgradeApi.STATUS), json, UpgradeText::of);
+        }
+    }
+
+    @Destroys
+    @Command(name = "finish", description = "Lets the format level rise. The upgrade can then no longer be rolled back.")
+    static final class Finish extends ServiceCall {
+
+        private static final Duration RISE_TIMEOUT = Duration.ofSeconds(30);
+
+        @Option(names = "--force", description = "Also finish an upgrade that has stopped. Each node keeps its version.")
+        private boolean force;
+
+        Finish() {
+            super(SUBJECT);
+        }
+
+        @Override
+        protected void run() {
+            AdminClient admin = adminOfCloud();
+            Reply<UpgradeStatus> status = admin.ask(UpgradeApi.FINISH, new UpgradeApi.FinishUpgrade(force));
+            long beganNanos = System.nanoTime();
+            while (status.value().formatLevel() < status.value().highestFormatLevel()) {
+                if (System.nanoTime() - beganNanos > RISE_TIMEOUT.toNanos()) {
+                    warn(List.of("the format level rises only when all nodes have the new version; see 'lazuli doctor'"));
+                    break;
+                }
+                console().progress("waiting for format level " + status.value().highestFormatLevel());
+                Processes.pauseLong();
+                status = Patience.patiently(() -> admin.ask(UpgradeApi.STATUS));
+            }
+            print(status, json, UpgradeText::level);
+        }
+    }
+
+    @Destroys
+    @Command(name = "rollback", description = "Returns the nodes to the version that they had before the open upgrade.")
+    static final class RollBack extends RolloutCall {
+
+        @Override
+        Reply<UpgradeStatus> begin(AdminClient admin) {
+            return order(() -> admin.ask(UpgradeApi.ROLLBACK, new UpgradeApi.RollBackUpgrade(id, timeoutSeconds)));
+        }
+    }
+}

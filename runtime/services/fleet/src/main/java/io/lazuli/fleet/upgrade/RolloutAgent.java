@@ -1,0 +1,168 @@
+package io.lazuli.fleet.upgrade;
+
+import io.lazuli.api.ApiJson;
+import io.lazuli.fleet.upgrade.Rollout.Kind;
+import io.lazuli.fleet.upgrade.Rollout.Phase;
+import io.lazuli.fleet.upgrade.Rollout.StepState;
+import io.lazuli.fleet.upgrade.UpgradeState.Upgrade;
+import io.lazuli.kernel.Clock;
+import io.lazuli.service.blobs.UpgradeArchive;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Carries out the {@link RolloutPlan} on one node. It is periodic work, so it may block, and a failed round is repeated. */
+final class RolloutAgent {
+
+    /** A restarted node must serve so long before it counts as back. Load balancers find it meanwhile. */
+    static final Duration STEADY_AFTER = Duration.ofSeconds(10);
+
+    private static final Logger LOG = LoggerFactory.getLogger(RolloutAgent.class);
+    private static final int MAX_SHOWN_OBSTACLES = 5;
+
+    private final String node;
+    private final NodeProcess process;
+    private final UpgradeStore store;
+    private final UpgradeArchive archive;
+    private final CloudHealth cloud;
+    private final Clock clock;
+    private volatile UpgradeState seen = UpgradeState.NONE;
+    private long progressNanos;
+    private OptionalLong servesSinceNanos = OptionalLong.empty();
+
+    RolloutAgent(String node, NodeProcess process, UpgradeStore store, UpgradeArchive archive, CloudHealth cloud, Clock clock) {
+        this.node = node;
+        this.process = process;
+        this.store = store;
+        this.archive = archive;
+        this.cloud = cloud;
+        this.clock = clock;
+    }
+
+    /** The open upgrade as of the last round. Any thread may ask. */
+    Optional<Upgrade> openUpgrade() {
+        return Optional.ofNullable(seen.upgrade());
+    }
+
+    void reconcile() {
+        UpgradeState state = store.read();
+        if (state.active() && !state.rollout().sameProgress(seen.rollout())) {
+            progressNanos = clock.nanos();
+        }
+        seen = state;
+        try {
+            boolean steady = isSteady(state);
+            if (steady && process.onTrial()) {
+                process.confirm();
+            }
+            if (state.active()) {
+                RolloutPlan.Self self = new RolloutPlan.Self(node, process.incarnation(), process.version(), steady);
+                act(RolloutPlan.next(state, self, TimeUnit.NANOSECONDS.toMillis(clock.nanos() - progressNanos)), state);
+            } else if (!state.finishIfDue(clock.epochMillis()).equals(state)) {
+                store.update(now -> now.finishIfDue(clock.epochMillis()));
+            } else if (state.upgrade() == null && !process.onTrial()) {
+                process.deleteOtherVersions();
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private boolean isSteady(UpgradeState state) {
+        boolean awaited = process.onTrial() || (state.active() && state.rollout().nodesIn(StepState.RESTARTING).contains(node));
+        if (!awaited || !cloud.serves()) {
+            servesSinceNanos = OptionalLong.empty();
+            return false;
+        }
+        servesSinceNanos = OptionalLong.of(servesSinceNanos.orElse(clock.nanos()));
+        return clock.nanos() - servesSinceNanos.getAsLong() >= STEADY_AFTER.toNanos();
+    }
+
+    private void act(RolloutPlan.Action action, UpgradeState state) throws IOException {
+        switch (action) {
+            case NONE -> { }
+            case CHECK -> check(state);
+            case TAKE_TURN -> takeTurn(state);
+            case RESTART -> restart(state);
+            case REPORT_RETURN -> advance(state, now -> now.returned(node));
+            case REPORT_FALLBACK -> advance(state, now -> now.failed(node,
+                    node + " did not come back after its switch, and has returned to the version that it had; see its output"));
+            case COMPLETE -> {
+                if (isWhole(state, "")) {
+                    advance(state, now -> now.completed(clock.epochMillis()));
+                }
+            }
+            case TIME_OUT -> advance(state, RolloutPlan::timedOut);
+        }
+    }
+
+    private void check(UpgradeState state) throws IOException {
+        UnaryOperator<UpgradeState> outcome = outcomeOfChecks(state);
+        UpgradeState next = store.update(now -> now.has(state.rollout().id()) && now.active()
+                && now.rollout().nodesIn(StepState.CHECKING).contains(node) ? outcome.apply(now) : now);
+        if (state.rollout().kind() == Kind.UPGRADE && next.rollout().phase() != Phase.CHECKING) {
+            archive.delete();
+        }
+    }
+
+    private UnaryOperator<UpgradeState> outcomeOfChecks(UpgradeState state) {
+        Optional<String> target = state.target(node);
+        if (target.equals(Optional.of(process.version())) && !process.onTrial()) {
+            return now -> now.checked(node, true, "");
+        }
+        try {
+            String version = state.rollout().kind() == Kind.UPGRADE ? stage(state.upgrade().sha256()) : "";
+            process.checkRestart(target);
+            return now -> now.checked(node, false, version);
+        } catch (IOException e) {
+            if (Thread.currentThread().isInterrupted()) {
+                // The node stops, and checks again after its next start.
+                throw new UncheckedIOException(e);
+            }
+            LOG.warn("this node refuses the {}: {}", ApiJson.word(state.rollout().kind()), e.toString());
+            return now -> now.failed(node, node + " refuses: " + e.getMessage());
+        }
+    }
+
+    private String stage(String sha256) throws IOException {
+        process.checkUpgradable();
+        long sizeBytes = archive.sizeBytes(sha256).orElseThrow(() -> new IOException("the archive is no longer stored"));
+        return process.stage(sha256, sizeBytes, archive::copyTo, cloud.formatLevel());
+    }
+
+    private void takeTurn(UpgradeState state) {
+        state.target(node).ifPresent(process::prepare);
+        if (isWhole(state, state.rollout().kind() == Kind.UPGRADE ? "" : node)) {
+            UpgradeState next = advance(state, now -> now.restarting(node, process.incarnation(), process.version()));
+            if (next.active() && next.rollout().turn().incarnation().equals(process.incarnation())) {
+                restart(next);
+            }
+        }
+    }
+
+    private void restart(UpgradeState state) {
+        process.restart(state.target(node), Duration.ofMillis(state.rollout().timeoutMillis()));
+    }
+
+    /** Stores what is missing, for the status. */
+    private boolean isWhole(UpgradeState state, String except) {
+        String obstacles = cloud.obstacles(state.rollout().nodes(), except).stream().limit(MAX_SHOWN_OBSTACLES)
+                .collect(Collectors.joining("; "));
+        if (!obstacles.isEmpty() && !obstacles.equals(state.rollout().detail())) {
+            advance(state, now -> now.waiting(obstacles));
+        }
+        return obstacles.isEmpty();
+    }
+
+    /** Applies the change only if the rollout is still where it was when the change was decided. */
+    private UpgradeState advance(UpgradeState decidedOn, UnaryOperator<UpgradeState> change) {
+        return store.update(now -> decidedOn.rollout().sameProgress(now.rollout()) ? change.apply(now) : now);
+    }
+}
