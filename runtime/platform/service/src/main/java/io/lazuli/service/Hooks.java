@@ -85,6 +85,12 @@ public final class Hooks {
     /** Reads the status of the cloud, and whether this node can serve. Nodes of all duties have it. */
     public record CloudState(Supplier<CompletionStage<StatusApi.Status>> status, Supplier<CompletionStage<Boolean>> serves) {}
 
+    /** Makes {@code /ready} of this node answer 503 until it stops. The node goes on serving. */
+    public interface Withdraw {
+
+        void fromLoadBalancers();
+    }
+
     /** Tells a rollout which of a service's data lack copies, in a sentence each. It blocks. */
     public interface MissingCopies {
 

@@ -130,6 +130,7 @@ final class ScriptedCloud implements AutoCloseable {
         new EntityRoutes(fabric.entities()).addTo(routes);
         new QueueRoutes(storage.queues(), accounts).addTo(routes);
         new AccountRoutes(accounts, storage.blobSettings()).addTo(routes);
+        ScriptedUpgrades.routes().addTo(routes);
         ScriptedLostBlobs.routes().addTo(routes);
         ScriptedMasterKey.routes(script).addTo(routes);
         ScriptedSettings.routes(script).addTo(routes);

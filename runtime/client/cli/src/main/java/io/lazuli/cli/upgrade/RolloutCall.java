@@ -60,7 +60,8 @@ abstract class RolloutCall extends ServiceCall {
                 return request.get();
             } catch (AdminException e) {
                 boolean passes = e.code().equals(UpgradeApi.NOT_WHOLE) || e.status() == HttpURLConnection.HTTP_UNAVAILABLE;
-                Duration limit = e.code().equals(UpgradeApi.NODE_RESTARTING) ? maxRestart() : passes ? WHOLE_TIMEOUT : Duration.ZERO;
+                Duration limit =
+                        e.code().equals(UpgradeApi.NODE_RESTARTING) ? maxRestart() : passes ? WHOLE_TIMEOUT : Duration.ZERO;
                 if (System.nanoTime() - beganNanos >= limit.toNanos()) {
                     throw e;
                 }

@@ -14,6 +14,7 @@ public final class EdgeState {
     private volatile Set<NodeId> drainedNodes = Set.of();
     private volatile boolean hasInstances;
     private volatile boolean listening;
+    private volatile boolean withdrawn;
     private volatile boolean leaving;
 
     public EdgeState(NodeId node) {
@@ -22,7 +23,7 @@ public final class EdgeState {
 
     /** Why this node should get no traffic, for people; empty if it should. */
     public Optional<String> obstacle() {
-        if (leaving) {
+        if (leaving || withdrawn) {
             return Optional.of("this node is stopping");
         }
         if (isDrained(node)) {
@@ -38,6 +39,11 @@ public final class EdgeState {
     /** Whether the cloud has a web instance. */
     public boolean hasInstances() {
         return hasInstances;
+    }
+
+    /** The node will soon begin to stop. */
+    public void withdraw() {
+        withdrawn = true;
     }
 
     /** The node has begun to stop. */

@@ -97,6 +97,7 @@ public final class NodeGateway implements Service {
         });
         node.provide(Hooks.KnownDrains.class, state::isDrained);
         GatewayView view = new View(node.system(), place, security.mode(), state);
+        node.provide(Hooks.Withdraw.class, state::withdraw);
         node.provide(Hooks.RoutedHosts.class, gateway::hosts);
         node.provide(WebUrls.class, view::urls);
         node.routes(routes -> new GatewayRoutes(view).addTo(routes));

@@ -15,6 +15,9 @@ interface CloudHealth {
     /** Whether this node serves, and its replicas answer their leaders. */
     boolean serves();
 
+    /** Tells load balancers that this node is not ready, and gives them time to notice. */
+    void withdraw();
+
     /**
      * Why the cloud is not whole, in a sentence each.
      *

@@ -3,9 +3,11 @@ package io.lazuli.fleet.upgrade;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.api.storage.PlacementApi.Placement;
 import io.lazuli.kernel.Blocking;
+import io.lazuli.kernel.MemberFacts;
 import io.lazuli.service.ClusterMembers;
 import io.lazuli.service.Hooks;
 import io.lazuli.service.ServiceContext;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -13,7 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Reads the {@link CloudHealth} from the members, the Raft groups, the placement of chunks and the other services. */
-record ClusterHealth(ServiceContext node, Hooks.CloudState view) implements CloudHealth {
+record ClusterHealth(ServiceContext node, Hooks.CloudState view, Duration balancerDelay) implements CloudHealth {
 
     /** Under steady writes no replica is ever quite level. The store hands a leadership to one that is this close. */
     private static final long MAX_LAG_ENTRIES = 64;
@@ -39,6 +41,21 @@ record ClusterHealth(ServiceContext node, Hooks.CloudState view) implements Clou
     public boolean serves() {
         return Blocking.await(view.serves().get())
                 && !hasSilentReplica(Blocking.await(view.status().get()), node.place().id().value());
+    }
+
+    @Override
+    public void withdraw() {
+        boolean hasOtherEdge = Blocking.await(node.require(Hooks.CloudNodes.class).list()).stream().anyMatch(one ->
+                !one.id().equals(node.place().id().value()) && one.state().equals("up")
+                        && one.roles().contains(MemberFacts.EDGE));
+        if (hasOtherEdge && node.place().hasRole(MemberFacts.EDGE)) {
+            node.require(Hooks.Withdraw.class).fromLoadBalancers();
+            try {
+                Thread.sleep(balancerDelay);
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+        }
     }
 
     @Override

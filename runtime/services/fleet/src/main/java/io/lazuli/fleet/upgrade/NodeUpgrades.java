@@ -3,6 +3,7 @@ package io.lazuli.fleet.upgrade;
 import io.lazuli.api.ApiException;
 import io.lazuli.fleet.upgrade.UpgradeState.Upgrade;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.SettingsReader;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
 import io.lazuli.service.Service;
@@ -18,6 +19,9 @@ import java.util.regex.Pattern;
 public final class NodeUpgrades implements Service {
 
     private static final Duration INTERVAL = Duration.ofSeconds(2);
+    /** The status tells the placement of chunks as of some seconds ago, which must be after the last restart. */
+    private static final long MIN_READY_MILLIS = 5_000;
+    private static final long MAX_DELAY_MILLIS = 60_000;
     private static final String NAME = "upgrade";
     /** Services word the lack of a format level in these ways. */
     private static final Pattern LACKS_LEVEL =
@@ -40,10 +44,14 @@ public final class NodeUpgrades implements Service {
         String id = node.place().id().value();
         UpgradeStore store = new UpgradeStore.InRows(node.rows());
         UpgradeArchive archive = node.require(UpgradeArchive.class);
-        CloudHealth cloud = new ClusterHealth(node, node.require(Hooks.CloudState.class));
+        SettingsReader keys = new SettingsReader(node.config()).under("lazuli.upgrade");
+        Duration minReady = Duration.ofMillis(keys.millisIn("min-ready", MIN_READY_MILLIS, MAX_DELAY_MILLIS));
+        CloudHealth cloud = new ClusterHealth(node, node.require(Hooks.CloudState.class),
+                Duration.ofMillis(keys.millisIn("stop-delay", 0, MAX_DELAY_MILLIS)));
         node.routes(new UpgradeRoutes(new CloudUpgrades(id, process, store, archive, cloud))::addTo);
 
-        Optional<RolloutAgent> agent = process.map(own -> new RolloutAgent(id, own, store, archive, cloud, node.clock()));
+        Optional<RolloutAgent> agent =
+                process.map(own -> new RolloutAgent(id, own, store, archive, cloud, node.clock(), minReady));
         agent.ifPresent(own -> node.repeat(new Periodic.OnEveryNode(NAME, INTERVAL, () -> reconcile(node, own))));
         Supplier<Optional<Upgrade>> open = () -> agent.flatMap(RolloutAgent::openUpgrade);
         node.routes(routes -> routes.amendErrors(error -> open.get().isPresent() ? namingFinish(error) : error));

@@ -21,9 +21,6 @@ import org.slf4j.LoggerFactory;
 /** Carries out the {@link RolloutPlan} on one node. It is periodic work, so it may block, and a failed round is repeated. */
 final class RolloutAgent {
 
-    /** A restarted node must serve so long before it counts as back. Load balancers find it meanwhile. */
-    static final Duration STEADY_AFTER = Duration.ofSeconds(10);
-
     private static final Logger LOG = LoggerFactory.getLogger(RolloutAgent.class);
     private static final int MAX_SHOWN_OBSTACLES = 5;
 
@@ -33,17 +30,21 @@ final class RolloutAgent {
     private final UpgradeArchive archive;
     private final CloudHealth cloud;
     private final Clock clock;
+    private final Duration minReady;
     private volatile UpgradeState seen = UpgradeState.NONE;
     private long progressNanos;
     private OptionalLong servesSinceNanos = OptionalLong.empty();
 
-    RolloutAgent(String node, NodeProcess process, UpgradeStore store, UpgradeArchive archive, CloudHealth cloud, Clock clock) {
+    /** @param minReady a restarted node must serve so long before it counts as back */
+    RolloutAgent(String node, NodeProcess process, UpgradeStore store, UpgradeArchive archive, CloudHealth cloud, Clock clock,
+            Duration minReady) {
         this.node = node;
         this.process = process;
         this.store = store;
         this.archive = archive;
         this.cloud = cloud;
         this.clock = clock;
+        this.minReady = minReady;
     }
 
     /** The open upgrade as of the last round. Any thread may ask. */
@@ -82,7 +83,7 @@ final class RolloutAgent {
             return false;
         }
         servesSinceNanos = OptionalLong.of(servesSinceNanos.orElse(clock.nanos()));
-        return clock.nanos() - servesSinceNanos.getAsLong() >= STEADY_AFTER.toNanos();
+        return clock.nanos() - servesSinceNanos.getAsLong() >= minReady.toNanos();
     }
 
     private void act(RolloutPlan.Action action, UpgradeState state) throws IOException {
@@ -148,6 +149,7 @@ final class RolloutAgent {
     }
 
     private void restart(UpgradeState state) {
+        cloud.withdraw();
         process.restart(state.target(node), Duration.ofMillis(state.rollout().timeoutMillis()));
     }
 

@@ -8,8 +8,8 @@ import java.time.Duration;
 /** Decides what one node does next in an active rollout. Every node decides for itself, so no leader is needed. It is pure. */
 final class RolloutPlan {
 
-    /** A node's timeout begins after its orderly stop, and a failed trial is followed by the start of the old version. */
-    static final Duration RESTART_ALLOWANCE = Duration.ofMinutes(3);
+    /** Beside its timeout, a node needs time to prepare fast starts, to stop, and to return to its old version. */
+    static final Duration RESTART_ALLOWANCE = Duration.ofMinutes(4);
 
     enum Action { NONE, CHECK, TAKE_TURN, RESTART, REPORT_RETURN, REPORT_FALLBACK, COMPLETE, TIME_OUT }
 
@@ -22,7 +22,8 @@ final class RolloutPlan {
     static Action next(UpgradeState state, Self self, long stalledMillis) {
         Rollout rollout = state.rollout();
         Step turn = rollout.turn();
-        long allowanceMillis = turn.state() == StepState.RESTARTING ? RESTART_ALLOWANCE.toMillis() : 0;
+        boolean nodeIsBusy = rollout.phase() == Phase.RUNNING && rollout.detail().isEmpty();
+        long allowanceMillis = nodeIsBusy ? RESTART_ALLOWANCE.toMillis() : 0;
         if (stalledMillis > rollout.timeoutMillis() + allowanceMillis) {
             return Action.TIME_OUT;
         }

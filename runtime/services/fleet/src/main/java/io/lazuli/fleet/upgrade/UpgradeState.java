@@ -96,7 +96,7 @@ record UpgradeState(Upgrade upgrade, Rollout rollout) {
     }
 
     UpgradeState beginRestart(String id, long timeoutMillis, List<String> nodes) {
-        if (has(id) || (runs(Kind.RESTART) && rollout.nodes().equals(nodes))) {
+        if (has(id)) {
             return this;
         }
         requireIdle();

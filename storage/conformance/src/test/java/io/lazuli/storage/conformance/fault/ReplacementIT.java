@@ -89,7 +89,7 @@ class ReplacementIT {
     }
 
     private ConstantRateClient.Report replaceAllUnderLoad() throws InterruptedException {
-        try (ConstantRateClient client = new ConstantRateClient(REQUESTS_PER_SECOND, operations())) {
+        try (ConstantRateClient client = new ConstantRateClient(REQUESTS_PER_SECOND, operations(cloud, balancer))) {
             client.awaitSuccesses(STEADY_SUCCESSES);
             cloud.use(Launcher.built());
             for (String node : cloud.nodeIds()) {
@@ -120,29 +120,31 @@ class ReplacementIT {
         assertTrue(cloud.admin(asking).get("/diagnosis/" + asked + "/load").isObject());
     }
 
-    private List<Operation> operations() {
+    static List<Operation> operations(LazuliCloud cloud, LoadBalancer balancer) {
         Map<String, String> blockBlob = Map.of("x-ms-version", "2021-12-02", "x-ms-blob-type", "BlockBlob");
         return List.of(
-                balanced("queue", "put", (url, number) -> Call.post(url + PATH + "/messages" + SIGNATURE, HEADERS,
-                        "<QueueMessage><MessageText>" + number + "</MessageText></QueueMessage>")),
-                balanced("table", "insert", (url, number) ->
+                balanced(cloud, balancer, "queue", "put", (url, number) -> Call.post(url + PATH + "/messages" + SIGNATURE,
+                        HEADERS, "<QueueMessage><MessageText>" + number + "</MessageText></QueueMessage>")),
+                balanced(cloud, balancer, "table", "insert", (url, number) ->
                         Call.post(url + PATH + SIGNATURE, HEADERS, "{\"PartitionKey\":\"p\",\"RowKey\":\"" + number + "\"}")),
-                balanced("blob", "put", (url, number) ->
+                balanced(cloud, balancer, "blob", "put", (url, number) ->
                         new Call(HttpMethod.PUT, url + PATH + "/" + number + SIGNATURE, blockBlob, BLOB, answer -> {})),
-                balanced("gateway", "handler", (url, number) -> Call.post(url, Map.of("Host", "echo.test"), "text")),
-                balanced("gateway", "program", (url, number) ->
+                balanced(cloud, balancer, "gateway", "handler", (url, number) ->
+                        Call.post(url, Map.of("Host", "echo.test"), "text")),
+                balanced(cloud, balancer, "gateway", "program", (url, number) ->
                         Call.post(url, Map.of("Host", "program-echo.localhost"), "text")));
     }
 
     /** @param calls gets the URL of the service at the chosen node, and the number of the request */
-    private Operation balanced(String service, String name, BiFunction<String, Integer, Call> calls) {
+    private static Operation balanced(
+            LazuliCloud cloud, LoadBalancer balancer, String service, String name, BiFunction<String, Integer, Call> calls) {
         Map<String, String> urls = new CloudDirectory(cloud.data()).nodes().stream()
                 .collect(Collectors.toMap(LocalNode::id, node -> node.conf().endpoints().get(service)));
         AtomicInteger turn = new AtomicInteger();
         return new Operation(service, name, number -> calls.apply(urls.get(balancer.choose(turn.getAndIncrement())), number));
     }
 
-    private static String failed(ConstantRateClient.Report report) {
+    static String failed(ConstantRateClient.Report report) {
         return report.requests().stream().filter(request -> request.refusal() != null)
                 .map(request -> Instant.now().minusNanos(System.nanoTime() - request.dueNanos()) + " "
                         + request.operation().service() + " " + request.refusal())
