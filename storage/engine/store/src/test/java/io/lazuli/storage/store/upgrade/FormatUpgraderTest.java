@@ -4,11 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatRange;
+import io.lazuli.kernel.pacing.Backoff;
+import io.lazuli.storage.store.CommitLoop;
 import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.store.TestCloud;
 import io.lazuli.testsupport.Area;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,6 +58,33 @@ class FormatUpgraderTest {
             }
             assertEquals(LEVEL + 1, row(cloud.nodes().getLast()).level());
         }
+    }
+
+    @Test
+    void aHoldOutlivesARestartAndKeepsTheLevelUntilItEnds() throws Exception {
+        int raftPort;
+        try (TestCloud cloud = new TestCloud(directory, "lazuli.store.max-groups = 1")) {
+            cloud.announce(OLD);
+            TestCloud.Node node = cloud.startStorage(1);
+            raftPort = Integer.parseInt(node.storage().self().address().split(":", 2)[1]);
+            TestCloud.awaitThat("the node has announced", () -> row(node).storageNodes().containsValue(OLD));
+            hold(node, true);
+        }
+        try (TestCloud cloud = new TestCloud(directory, "lazuli.store.max-groups = 1")) {
+            cloud.announce(NEW);
+            cloud.restart(1, raftPort);
+            TestCloud.Node node = cloud.nodes().getFirst();
+            TestCloud.awaitThat("the new version is known", () -> row(node).storageNodes().containsValue(NEW));
+            assertEquals(LEVEL, row(node).level());
+
+            hold(node, false);
+            TestCloud.awaitThat("the level has risen", () -> row(node).level() == LEVEL + 1);
+        }
+    }
+
+    private static void hold(TestCloud.Node node, boolean held) {
+        new CommitLoop(5, Backoff.linear(10, 100), fenced -> fenced)
+                .writeBlocking(node.stores.rowStore(), FormatRow.PARTITION, Optional.empty(), List.of(FormatHold.set(held)));
     }
 
     private static FormatRow row(TestCloud.Node node) {
