@@ -15,6 +15,9 @@ public interface Call {
 
     Caller caller();
 
+    /** Empty if the client does not number its attempts. */
+    Optional<Attempt> attempt();
+
     /**
      * The project that the request names by the parameter {@code project}, else the caller's only one. New things go there, or
      * to {@link Resource#DEFAULT_PROJECT} if it is empty.

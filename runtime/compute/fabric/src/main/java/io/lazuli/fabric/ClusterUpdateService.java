@@ -95,8 +95,20 @@ final class ClusterUpdateService implements UpdateService {
                     }
                     return found.phase() == Phase.ACTIVE
                             ? once(name, change, state -> start(state, Cause.DEPLOY, packageDigest, current -> current, change))
-                            : create(name, packageDigest, change);
+                            : create(name, packageDigest, change)
+                                    .exceptionallyCompose(failure -> unlessCreatedMeanwhile(name, change, failure));
                 }));
+    }
+
+    /**
+     * An earlier attempt goes on after its client has given up, perhaps on another node. It may succeed while this one is being
+     * checked. Only the entity knows whose request has taken the name.
+     */
+    private CompletionStage<Accepted> unlessCreatedMeanwhile(String name, Change change, Throwable failure) {
+        return FabricAsking.isUnavailable(failure) ? CompletableFuture.failedStage(failure)
+                : anyState(name).thenCompose(now -> now.phase() == Phase.ACTIVE && now.requestId().equals(change.requestId())
+                        ? CompletableFuture.completedStage(new Accepted(Effect.CREATED, 1))
+                        : CompletableFuture.failedStage(failure));
     }
 
     private CompletionStage<Accepted> create(String name, String digest, Change change) {

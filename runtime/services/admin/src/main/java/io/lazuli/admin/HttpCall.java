@@ -6,6 +6,7 @@ import io.lazuli.admin.access.Query;
 import io.lazuli.admin.settings.ConsoleSetup;
 import io.lazuli.admin.upload.PackageUploads;
 import io.lazuli.admin.upload.RequestStream;
+import io.lazuli.api.Attempt;
 import io.lazuli.api.Call;
 import io.lazuli.api.Caller;
 import io.lazuli.api.RawRequest;
@@ -33,6 +34,12 @@ record HttpCall(RoutingContext context, AdminRequestContext requestContext, long
     @Override
     public Caller caller() {
         return requestContext.caller();
+    }
+
+    @Override
+    public Optional<Attempt> attempt() {
+        return Optional.ofNullable(context.request().getHeader(Attempt.HEADER))
+                .map(header -> Attempt.of(header, caller().principal(), context.request().uri()));
     }
 
     @Override

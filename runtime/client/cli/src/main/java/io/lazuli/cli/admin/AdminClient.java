@@ -3,6 +3,7 @@ package io.lazuli.cli.admin;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.lazuli.api.ApiJson;
+import io.lazuli.api.Attempt;
 import io.lazuli.api.Download;
 import io.lazuli.api.Empty;
 import io.lazuli.api.Endpoint;
@@ -45,6 +46,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -90,6 +92,23 @@ public final class AdminClient {
     private final Optional<ProjectGuard> guard;
     /** The endpoints whose nodes have shown that they know projects. */
     private final Set<String> withProjects = ConcurrentHashMap.newKeySet();
+
+    /** Numbers the sendings of one request. */
+    private static final class Attempts {
+
+        private String id;
+        private int sent;
+
+        String next() {
+            // Most commands need no id, and the first one takes time.
+            id = sent == 0 ? UUID.randomUUID().toString() : id;
+            sent++;
+            return id + "/" + sent;
+        }
+    }
+
+    /** @param contentType empty if there is no body */
+    private record Outgoing(String method, String path, BodyPublisher body, String contentType, Attempts attempts) {}
 
     private record Fixed(String text) implements RenewedToken {
 
@@ -208,13 +227,23 @@ public final class AdminClient {
         return ask(endpoint).value();
     }
 
+    /** As {@link #call}, and again while no node answers. The cloud can tell that all attempts are one request. */
+    public <Q extends Record, R> R callPatiently(Endpoint<Q, R> endpoint, Q request) {
+        Attempts attempts = new Attempts();
+        return Patience.patiently(() -> ask(endpoint, request, attempts).value());
+    }
+
     /** As {@link #call}, for a command that may print the reply as it came. */
     public <Q extends Record, R> Reply<R> ask(Endpoint<Q, R> endpoint, Q request) {
+        return ask(endpoint, request, new Attempts());
+    }
+
+    private <Q extends Record, R> Reply<R> ask(Endpoint<Q, R> endpoint, Q request, Attempts attempts) {
         Optional<byte[]> body = endpoint.body(request)
                 .or(() -> endpoint.method().equals("POST") ? Optional.of(ApiJson.write(Empty.INSTANCE)) : Optional.empty());
-        return Reply.read(send(endpoint.method(), endpoint.uri(request),
+        return Reply.read(send(new Outgoing(endpoint.method(), endpoint.uri(request),
                 body.map(BodyPublishers::ofByteArray).orElseGet(BodyPublishers::noBody), body.isPresent() ? JSON : "",
-                quickTimeout), endpoint.reply());
+                attempts), quickTimeout, BodyHandlers.ofString()), endpoint.reply());
     }
 
     public <R> Reply<R> ask(Endpoint<Empty, R> endpoint) {
@@ -346,32 +375,39 @@ public final class AdminClient {
         return send(method, path, body, contentType, timeout, BodyHandlers.ofString());
     }
 
-    /** A token may end sooner than this machine thinks: the clocks differ, or the issuer's keys were revoked. */
     private JsonNode send(
             String method, String path, BodyPublisher body, String contentType, Duration timeout, BodyHandler<String> answer) {
+        return send(new Outgoing(method, path, body, contentType, new Attempts()), timeout, answer);
+    }
+
+    /** A token may end sooner than this machine thinks: the clocks differ, or the issuer's keys were revoked. */
+    private JsonNode send(Outgoing outgoing, Duration timeout, BodyHandler<String> answer) {
         Optional<String> sent = tokenText();
         try {
-            return sendOnce(method, path, body, contentType, timeout, answer);
+            return sendOnce(outgoing, timeout, answer);
         } catch (AdminException e) {
             if (e.status() != HttpURLConnection.HTTP_UNAUTHORIZED || sent.filter(text -> token.get().renew(text)).isEmpty()) {
                 throw e;
             }
-            return sendOnce(method, path, body, contentType, timeout, answer);
+            return sendOnce(outgoing, timeout, answer);
         }
     }
 
-    private JsonNode sendOnce(
-            String method, String path, BodyPublisher body, String contentType, Duration timeout, BodyHandler<String> answer) {
+    private JsonNode sendOnce(Outgoing outgoing, Duration timeout, BodyHandler<String> answer) {
+        String method = outgoing.method();
         if (endpoints.isEmpty()) {
             throw new CliException("there is no cloud in " + whoseCloud + "; start one with 'lazuli up'");
         }
         List<String> failures = new ArrayList<>();
-        guard.ifPresent(present -> present.check(method, path));
+        guard.ifPresent(present -> present.check(method, outgoing.path()));
         AdminException unavailable = null;
         for (String endpoint : endpoints) {
-            HttpRequest.Builder request = request(endpoint, naming(path), timeout).method(method, body);
-            if (!contentType.isEmpty()) {
-                request.header("Content-Type", contentType);
+            HttpRequest.Builder request = request(endpoint, naming(outgoing.path()), timeout).method(method, outgoing.body());
+            if (method.equals("PUT")) {
+                request.header(Attempt.HEADER, outgoing.attempts().next());
+            }
+            if (!outgoing.contentType().isEmpty()) {
+                request.header("Content-Type", outgoing.contentType());
             }
             try {
                 if (!understandsProject(endpoint)) {
@@ -380,7 +416,7 @@ public final class AdminClient {
                             "nothing was done: " + endpoint + " runs a version of Lazuli without projects; upgrade it first"));
                     continue;
                 }
-                return result(body instanceof FileBody file
+                return result(outgoing.body() instanceof FileBody file
                         ? file.await(http.sendAsync(request.build(), answer)) : http.send(request.build(), answer));
             } catch (AdminException e) {
                 if (!mayPass(method, e)) {

@@ -59,8 +59,8 @@ record OwnersGroup(String name, String description, String defaultOwner, Optiona
             patiently(() -> cloud.call(UserApi.ADD_MEMBER, new UserApi.OfMember(name, OF_USER + user)));
             return Optional.empty();
         }
-        return Optional.of(patiently(() -> cloud.call(UserApi.CREATE_USER,
-                new UserApi.CreateUser(user, new UserApi.NewUser("", "", List.of(name), false, null)))));
+        return Optional.of(cloud.callPatiently(UserApi.CREATE_USER,
+                new UserApi.CreateUser(user, new UserApi.NewUser("", "", List.of(name), false, null))));
     }
 
     /** One of the members, if none of them has a password yet. */

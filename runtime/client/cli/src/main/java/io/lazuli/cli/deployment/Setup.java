@@ -247,7 +247,7 @@ final class Setup {
     }
 
     private void createGroup(String name, String description) {
-        patiently(() -> cloud.call(UserApi.CREATE_GROUP, new UserApi.CreateGroup(name, new UserApi.NewGroup(description))));
+        cloud.callPatiently(UserApi.CREATE_GROUP, new UserApi.CreateGroup(name, new UserApi.NewGroup(description)));
         madeGroups.add(name);
     }
 

@@ -1,6 +1,7 @@
 package io.lazuli.fabric.account;
 
 import io.lazuli.service.keys.Keyring;
+import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.random.RandomGenerator;
 
@@ -37,6 +38,16 @@ public record AccountKey(String base64) {
         byte[] bytes = new byte[BYTES];
         random.nextBytes(bytes);
         return new AccountKey(Base64.getEncoder().encodeToString(bytes));
+    }
+
+    /** This clear key with its first eight bytes replaced. 448 random bits remain. */
+    AccountKey marked(long mark) {
+        byte[] bytes = ByteBuffer.wrap(Base64.getDecoder().decode(base64)).putLong(mark).array();
+        return new AccountKey(Base64.getEncoder().encodeToString(bytes));
+    }
+
+    boolean hasMark(long mark) {
+        return !isSealed() && equals(marked(mark));
     }
 
     public boolean isSealed() {

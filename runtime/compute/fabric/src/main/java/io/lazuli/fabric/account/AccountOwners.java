@@ -1,6 +1,7 @@
 package io.lazuli.fabric.account;
 
 import io.lazuli.api.ApiException;
+import io.lazuli.api.Attempt;
 import io.lazuli.api.Resource;
 import io.lazuli.fabric.account.AccountReply.Changed;
 import io.lazuli.fabric.api.FabricErrorCode;
@@ -56,14 +57,20 @@ public record AccountOwners(AccountService accounts, Set<String> configured, For
         return requireLevel().thenCompose(reached -> unlessNotFound(accounts.in(project).get(account)))
                 .thenCompose(found -> found.filter(own -> own.phase() == Account.Phase.ACTIVE).isPresent()
                         ? CompletableFuture.completedStage(null)
-                        : accounts.in(project).create(account).thenCompose(made -> arrived(made, false)).thenAccept(made -> { }));
+                        // All who make the own account of this project want the same.
+                        : accounts.in(project).create(account, new Attempt(project.hashCode(), 1))
+                                .thenCompose(made -> arrived(made, false)).thenAccept(made -> { }));
     }
 
     /** Makes a further account of a project. */
     public CompletionStage<Changed> add(String account, String project) {
+        return add(account, project, Optional.empty());
+    }
+
+    public CompletionStage<Changed> add(String account, String project, Optional<Attempt> attempt) {
         AccountService own = accounts.in(project);
         return requireOpen(project).thenCompose(open -> requireNotReserved(account, project))
-                .thenCompose(free -> own.create(account))
+                .thenCompose(free -> attempt.map(known -> own.create(account, known)).orElseGet(() -> own.create(account)))
                 .thenCompose(made -> keptIfOpen(made, () -> own.delete(account))).thenCompose(made -> arrived(made, false));
     }
 

@@ -1,5 +1,6 @@
 package io.lazuli.fabric.account;
 
+import io.lazuli.api.Attempt;
 import io.lazuli.fabric.account.AccountReply.Changed;
 import io.lazuli.fabric.account.AccountReply.Listed;
 import java.util.concurrent.CompletionStage;
@@ -35,6 +36,9 @@ public interface AccountService {
 
     /** Makes an account with two new keys. */
     CompletionStage<Changed> create(String name);
+
+    /** It also succeeds if another attempt of this request has made the account. */
+    CompletionStage<Changed> create(String name, Attempt attempt);
 
     /** Makes an account with these keys. They may be off from format level 15 on. */
     CompletionStage<Changed> create(String name, AccountKey key1, AccountKey key2, boolean keysOff);

@@ -1,14 +1,18 @@
 package io.lazuli.fabric.account;
 
+import io.lazuli.api.Attempt;
 import io.lazuli.api.Resource;
 import io.lazuli.fabric.account.AccountReply.Changed;
 import io.lazuli.fabric.account.AccountReply.Found;
 import io.lazuli.fabric.account.AccountReply.Listed;
 import io.lazuli.fabric.account.AccountReply.Refused;
 import io.lazuli.fabric.api.FabricAsking;
+import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
+import io.lazuli.kernel.Failures;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.random.RandomGenerator;
@@ -75,6 +79,28 @@ final class ClusterAccountService implements AccountService {
     @Override
     public CompletionStage<Changed> create(String name) {
         return create(name, AccountKey.random(random), AccountKey.random(random), false);
+    }
+
+    /** The second key bears the request's mark. With the stored keys the keeper sees a repetition, and awaits the nodes. */
+    @Override
+    public CompletionStage<Changed> create(String name, Attempt attempt) {
+        return create(name, AccountKey.random(random), AccountKey.random(random).marked(attempt.request()), false)
+                .exceptionallyCompose(failure -> !is(FabricErrorCode.ACCOUNT_ALREADY_EXISTS, failure)
+                        ? CompletableFuture.failedStage(failure)
+                        : madeBy(attempt, name).thenCompose(own -> own.map(stored ->
+                                change(new AccountRequest.Create(name, stored.key1(), stored.key2(), stored.project(), false)))
+                                .orElseGet(() -> CompletableFuture.failedStage(failure))));
+    }
+
+    private CompletionStage<Optional<Account>> madeBy(Attempt attempt, String name) {
+        return get(name).thenCompose(stored -> open(stored)
+                        .thenApply(clear -> Optional.of(stored).filter(any -> clear.key2().hasMark(attempt.request()))))
+                .exceptionallyCompose(failure -> is(FabricErrorCode.ACCOUNT_NOT_FOUND, failure)
+                        ? CompletableFuture.completedStage(Optional.empty()) : CompletableFuture.failedStage(failure));
+    }
+
+    private static boolean is(FabricErrorCode code, Throwable failure) {
+        return Failures.cause(failure) instanceof FabricException known && known.code() == code;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.lazuli.fabric.project;
 
+import io.lazuli.api.Attempt;
 import io.lazuli.api.Call;
 import io.lazuli.api.project.ProjectApi;
 import java.util.List;
@@ -18,6 +19,9 @@ public interface ProjectService {
 
     /** The result is warnings for people, as that of {@link #change}. */
     CompletionStage<List<String>> create(ProjectApi.Create request);
+
+    /** It also succeeds if another attempt of this request has created the project. */
+    CompletionStage<List<String>> create(ProjectApi.Create request, Attempt attempt);
 
     CompletionStage<List<String>> change(ProjectApi.Change request);
 

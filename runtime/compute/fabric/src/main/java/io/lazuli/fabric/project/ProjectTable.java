@@ -37,7 +37,8 @@ public record ProjectTable(SortedMap<String, ProjectEntry> entries) {
         SortedMap<String, ProjectEntry> entries = new TreeMap<>();
         for (JsonNode json : StoredJson.parse(document.get()).required("projects")) {
             ProjectEntry entry = entry(json.required("name").asText(), json)
-                    .in(Phase.valueOf(json.required("phase").asText()), json.required("removal").asText());
+                    .in(Phase.valueOf(json.required("phase").asText()), json.required("removal").asText())
+                    .createdBy(json.path("creation").asText());
             entries.put(entry.name(), entry);
         }
         return new ProjectTable(entries);
@@ -46,8 +47,11 @@ public record ProjectTable(SortedMap<String, ProjectEntry> entries) {
     String text() {
         ObjectNode root = JsonNodeFactory.instance.objectNode();
         ArrayNode projects = root.putArray("projects");
-        entries.values().forEach(entry -> projects.add(
-                json(entry).put("name", entry.name()).put("phase", entry.phase().name()).put("removal", entry.removal())));
+        entries.values().forEach(entry -> {
+            ObjectNode json =
+                    json(entry).put("name", entry.name()).put("phase", entry.phase().name()).put("removal", entry.removal());
+            projects.add(entry.creation().isEmpty() ? json : json.put("creation", entry.creation()));
+        });
         return root.toString();
     }
 
@@ -89,6 +93,9 @@ public record ProjectTable(SortedMap<String, ProjectEntry> entries) {
 
     public ProjectTable added(ProjectEntry entry) {
         String name = entry.name();
+        if (!entry.creation().isEmpty() && find(name).filter(found -> found.creation().equals(entry.creation())).isPresent()) {
+            return this;
+        }
         if (entries.containsKey(name)) {
             throw new FabricException(FabricErrorCode.PROJECT_ALREADY_EXISTS, find(name).isPresent()
                     ? "a project named '" + name + "' exists already"

@@ -18,7 +18,8 @@ public record ProjectRoutes(ProjectService projects) {
         routes.serve(ProjectApi.SHOW, request -> projects.show(request.project()));
         routes.serve(ProjectApi.CREATE, (request, call) -> {
             call.note("sandbox " + request.sandbox());
-            return changed(request.project(), projects.create(request));
+            return changed(request.project(),
+                    call.attempt().map(attempt -> projects.create(request, attempt)).orElseGet(() -> projects.create(request)));
         });
         routes.serve(ProjectApi.CHANGE, (request, call) -> {
             call.note(((request.sandbox() == null ? "" : "sandbox " + request.sandbox())

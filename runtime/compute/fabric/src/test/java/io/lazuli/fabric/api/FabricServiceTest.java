@@ -38,10 +38,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
@@ -134,6 +137,39 @@ class FabricServiceTest {
         awaitReady("words", 2);
         get(fabric.remove("words", Disposal.DELETE));
         awaitGone("words");
+    }
+
+    @Test
+    void aRequestThatItsOtherAttemptOvertakesSucceedsAndThatOfSomebodyElseIsRefused() throws Exception {
+        FormatLevels.of(kit.system()).learn(FormatLevel.UPDATES);
+        UpdateService updates = fabric.updates();
+        String digest = get(PACKAGES.store(jar("twice", CONF + "\n# twice")));
+        Function<String, CompletionStage<UpdateService.Accepted>> deploy = id ->
+                updates.deploy("twice", digest, UpdateService.IfExists.UPDATE, change(id, Map.of("counter.settings.queue", id)));
+        CompletableFuture<Void> created = new CompletableFuture<>();
+        CompletionStage<UpdateService.Accepted> repeated = heldUntil(created, () -> deploy.apply("mine"));
+        CompletionStage<UpdateService.Accepted> foreign = heldUntil(created, () -> deploy.apply("theirs"));
+        get(deploy.apply("mine"));
+        created.complete(null);
+        assertEquals(UpdateService.Effect.CREATED, get(repeated).effect());
+        assertRefused(FabricErrorCode.DEPLOYMENT_ALREADY_EXISTS, foreign);
+
+        awaitReady("twice", 2);
+        CompletableFuture<Void> updated = new CompletableFuture<>();
+        CompletionStage<UpdateService.Accepted> update = heldUntil(updated, () -> deploy.apply("next"));
+        get(deploy.apply("next"));
+        updated.complete(null);
+        assertEquals(2, get(update).version());
+        get(fabric.remove("twice", Disposal.DELETE));
+        awaitGone("twice");
+    }
+
+    /** Returns when the request has read the deployment, and waits for its package. */
+    private static <T> T heldUntil(CompletionStage<?> event, Supplier<T> request) {
+        PACKAGES.delay.set(event);
+        T answer = request.get();
+        await(() -> assertEquals(null, PACKAGES.delay.get()));
+        return answer;
     }
 
     @Test

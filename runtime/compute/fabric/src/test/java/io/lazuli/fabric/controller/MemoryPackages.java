@@ -18,12 +18,15 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicReference;
 
 /** Remembers which packages are stored, and not their bytes. */
 public final class MemoryPackages implements PackageSource {
 
     public final Set<String> stored = ConcurrentHashMap.newKeySet();
     public volatile boolean broken;
+    /** The next reading of a manifest takes it, and waits for it. */
+    public final AtomicReference<CompletionStage<?>> delay = new AtomicReference<>();
     private final Map<String, PackageDescription> descriptions = new ConcurrentHashMap<>();
     private final Map<String, Integer> timesKept = new ConcurrentHashMap<>();
 
@@ -52,6 +55,10 @@ public final class MemoryPackages implements PackageSource {
 
     @Override
     public CompletionStage<PackageManifest> manifest(String digest, Map<String, Map<String, String>> keys) {
+        CompletionStage<?> awaited = delay.getAndSet(null);
+        if (awaited != null) {
+            return awaited.thenCompose(over -> manifest(digest, keys));
+        }
         try {
             return stored.contains(digest) ? CompletableFuture.completedStage(descriptions.get(digest).manifest(keys))
                     : CompletableFuture.failedStage(new IOException("no package " + digest + " is stored"));

@@ -1,5 +1,6 @@
 package io.lazuli.admin.tokens;
 
+import io.lazuli.api.Attempt;
 import io.lazuli.api.Call;
 import io.lazuli.api.Caller;
 import io.lazuli.api.Resource;
@@ -56,13 +57,22 @@ public final class TokenRoutes {
         role.ifPresent(first -> IdentityRoles.requireFit(first.word(), GrantScope.of(resource)));
         call.note("token/" + name + ", " + role.map(Role::word).orElse("no role") + " on " + resource);
         String secret = TokenText.random(random);
-        Delegation.Minted minted = new Delegation.Minted(randomId(), TokenText.hash(secret), randomId());
+        Optional<Attempt> attempt = call.attempt();
+        String id = attempt.map(own -> HexFormat.of().toHexDigits(own.mark())).orElseGet(this::randomId);
+        Delegation.Minted minted = new Delegation.Minted(id, TokenText.hash(secret), randomId());
         return SignedInCaller.newest(call.caller()).thenCompose(caller -> Place
                 .find(GrantScope.of(resource), projects, caller, call).thenCompose(place -> store
-                        .give(table -> rights(withoutLongEnded(table), caller).create(name, place.scope(), role, seconds, minted))
+                        .give(table -> rights(withoutLongEnded(withoutOwn(table, name, attempt)), caller)
+                                .create(name, place.scope(), role, seconds, minted))
                         .thenCompose(table -> isolation.addedTo(role.map(place::warnings).orElse(List.of()))
                                 .thenApply(warnings -> new AccessApi.Created(
                                         shown(table.named(name).orElseThrow(), table.grants()), secret, warnings)))));
+    }
+
+    /** The secret of an earlier attempt was lost with its answer. */
+    private static AccessTable withoutOwn(AccessTable table, String name, Optional<Attempt> attempt) {
+        return table.withoutTokens(token -> token.name().equals(name)
+                && attempt.filter(own -> own.mayReplace(HexFormat.fromHexDigitsToLong(token.id()))).isPresent());
     }
 
     private AccessTable withoutLongEnded(AccessTable table) {

@@ -1,6 +1,7 @@
 package io.lazuli.identity.directory;
 
 import io.lazuli.api.ApiException;
+import io.lazuli.api.Attempt;
 import io.lazuli.identity.directory.Fact.Client;
 import io.lazuli.identity.directory.Fact.Grant;
 import io.lazuli.identity.directory.Fact.Group;
@@ -59,6 +60,15 @@ public final class Draft {
                     "there is a " + kind.toLowerCase(Locale.ROOT) + " '" + fact.name() + "' already");
         }
         return put(fact);
+    }
+
+    /**
+     * The user or client that an earlier attempt of this request has made. Its first epoch is the attempt's mark, so it is not
+     * found once its sessions were ended, as by a new password.
+     */
+    public <T extends Fact.Named> Optional<T> madeBy(Optional<Attempt> attempt, Class<T> kind, String name) {
+        return attempt.flatMap(
+                own -> directory.named(kind, name).filter(found -> own.mayReplace(directory.validityOf(found.id()).epoch())));
     }
 
     public void delete(Class<? extends Fact> kind, String id) {

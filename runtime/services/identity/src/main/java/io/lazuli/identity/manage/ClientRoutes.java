@@ -1,6 +1,7 @@
 package io.lazuli.identity.manage;
 
 import io.lazuli.api.ApiException;
+import io.lazuli.api.Attempt;
 import io.lazuli.api.Call;
 import io.lazuli.api.Empty;
 import io.lazuli.api.Routes;
@@ -44,7 +45,7 @@ public record ClientRoutes(Management management, Keys keys, IssuerAddress addre
             Directory directory = lease.now().directory();
             return new IssuerApi.Clients(directory.all(Client.class).map(client -> shown(directory, client)).toList());
         });
-        management.serve(routes, IssuerApi.CREATE_CLIENT, (request, call) -> create(request));
+        management.serve(routes, IssuerApi.CREATE_CLIENT, (request, call) -> create(request, call.attempt()));
         management.serve(routes, IssuerApi.CHANGE_CLIENT, this::change);
         management.serve(routes, IssuerApi.ROLL_SECRET, (request, call) -> roll(request));
         management.serve(routes, IssuerApi.REMOVE_CLIENT, (request, call) -> lease.change(draft -> {
@@ -53,7 +54,7 @@ public record ClientRoutes(Management management, Keys keys, IssuerAddress addre
         }));
     }
 
-    private IssuerApi.ClientSecret create(IssuerApi.CreateClient request) {
+    private IssuerApi.ClientSecret create(IssuerApi.CreateClient request, Optional<Attempt> attempt) {
         IssuerApi.NewClient wanted = request.client();
         String name = IdentityNames.label("a client", request.name());
         if (name.equals(IssuerApi.COMMAND_LINE_CLIENT)) {
@@ -66,9 +67,9 @@ public record ClientRoutes(Management management, Keys keys, IssuerAddress addre
                 redirectUris(wanted.redirectUris()), resources(wanted.resources()), keys.clock().epochMillis(),
                 allowedGroups(Objects.requireNonNullElse(wanted.allowedGroups(), List.of()), keys.lease().now().directory()));
         return keys.lease().change(draft -> {
-            draft.create(client);
-            draft.put(SessionValidity.first(client.id(), keys.randoms().number()));
-            return withNewSecret(draft, client, List.of());
+            Client made = draft.madeBy(attempt, Client.class, name).orElseGet(() -> draft.create(client));
+            draft.put(SessionValidity.first(made.id(), attempt.map(Attempt::mark).orElseGet(keys.randoms()::number)));
+            return withNewSecret(draft, made, List.of());
         });
     }
 

@@ -7,9 +7,11 @@ import io.lazuli.api.Routes;
 import io.lazuli.api.identity.UserApi;
 import io.lazuli.identity.directory.Directory;
 import io.lazuli.identity.directory.Draft;
+import io.lazuli.identity.directory.Fact;
 import io.lazuli.identity.directory.Fact.Group;
 import io.lazuli.identity.directory.Fact.Memberships;
 import io.lazuli.identity.directory.IdentityNames;
+import io.lazuli.identity.directory.Randoms;
 import io.lazuli.identity.token.DirectoryLease;
 import io.lazuli.kernel.Clock;
 import java.util.List;
@@ -37,9 +39,14 @@ public record GroupRoutes(Management management, Holders holders) {
                     new Lookups(directory).all().filter(member -> member.groups().contains(group.name())).toList());
         });
         management.serve(routes, UserApi.CREATE_GROUP, (request, call) -> {
-            Group group = new Group(holders.keys().randoms().guid(), IdentityNames.label("a group", request.name()),
+            // The id of a removed group is never used again.
+            String id = call.attempt().map(attempt -> Randoms.guidOf("group of request " + attempt.request()))
+                    .filter(own -> lease.now().directory().find(Fact.Removed.class, own).isEmpty())
+                    .orElseGet(holders.keys().randoms()::guid);
+            Group group = new Group(id, IdentityNames.label("a group", request.name()),
                     IdentityNames.text("a description", request.group().description()), clock.epochMillis());
-            return lease.change(draft -> shown(draft.create(group), Map.of()));
+            return lease.change(draft ->
+                    shown(draft.before().find(Group.class, id).orElseGet(() -> draft.create(group)), Map.of()));
         });
         management.serve(routes, UserApi.REMOVE_GROUP, (request, call) -> lease.change(draft -> {
             String id = draft.before().require(Group.class, request.name()).id();

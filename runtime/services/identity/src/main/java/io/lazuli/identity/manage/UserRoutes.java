@@ -1,6 +1,7 @@
 package io.lazuli.identity.manage;
 
 import io.lazuli.api.ApiException;
+import io.lazuli.api.Attempt;
 import io.lazuli.api.Call;
 import io.lazuli.api.Empty;
 import io.lazuli.api.Routes;
@@ -75,14 +76,20 @@ public record UserRoutes(Management management, Holders holders, Credentials cre
             call.note("groups " + IdentityNames.cleaned(String.join(", ", wanted.groups())));
         }
         Optional<String> hash = hashOf(wanted.password(), user);
+        Optional<Attempt> attempt = call.attempt();
         return lease().change(draft -> {
+            Optional<User> own = draft.madeBy(attempt, User.class, user.name());
+            if (own.isPresent()) {
+                draft.put(SessionValidity.first(own.get().id(), attempt.orElseThrow().mark()));
+                return invited(draft, own.get(), !draft.before().factorsOf(own.get().id()).password(), INVITATION_MILLIS);
+            }
             if (draft.before().all(User.class).filter(any -> any.provider().equals(Principal.LOCAL)).count() >= MAX_LOCAL_USERS) {
                 throw Draft.limitReached(MAX_LOCAL_USERS, "local users");
             }
             draft.create(user);
             GroupRoutes.setGroups(draft, user.id(),
                     wanted.groups().stream().map(group -> draft.before().require(Group.class, group).id()));
-            draft.put(SessionValidity.first(user.id(), randoms().number()));
+            draft.put(SessionValidity.first(user.id(), attempt.map(Attempt::mark).orElseGet(randoms()::number)));
             draft.put(new Factors(user.id(), hash.isPresent(), false, wanted.requireTotp()));
             hash.ifPresent(value -> draft.putSecret(Secret.PASSWORD, user.id(), value));
             return invited(draft, user, hash.isEmpty(), INVITATION_MILLIS);

@@ -1,5 +1,6 @@
 package io.lazuli.fabric.service.project;
 
+import io.lazuli.api.Attempt;
 import io.lazuli.api.Call;
 import io.lazuli.api.Caller;
 import io.lazuli.api.View;
@@ -37,7 +38,12 @@ record ClusterProjectService(CloudProjects projects, ProjectChanges changes, Mov
 
     @Override
     public CompletionStage<List<String>> create(ProjectApi.Create request) {
-        return changes.create(request);
+        return changes.create(request, "");
+    }
+
+    @Override
+    public CompletionStage<List<String>> create(ProjectApi.Create request, Attempt attempt) {
+        return changes.create(request, Long.toHexString(attempt.request()));
     }
 
     @Override

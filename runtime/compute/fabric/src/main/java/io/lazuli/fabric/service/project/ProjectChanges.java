@@ -39,12 +39,13 @@ record ProjectChanges(CloudProjects projects, ComputeNodes nodes, AccountContent
     private static final int MIN_ACCOUNT_CHARS = 3;
     private static final int MAX_ACCOUNT_CHARS = 24;
 
-    CompletionStage<List<String>> create(ProjectApi.Create request) {
+    CompletionStage<List<String>> create(ProjectApi.Create request, String requestId) {
         StoredProjects stored = projects.stored();
         stored.requireLevel();
         ProjectEntry entry = ProjectEntry.open(
                 request.project(), Objects.requireNonNullElseGet(request.account(), () -> accountFor(request.project())),
-                request.sandbox(), new Quotas(request.maxInstances(), request.maxMemoryMib()), stored.clock().epochMillis());
+                request.sandbox(), new Quotas(request.maxInstances(), request.maxMemoryMib()), stored.clock().epochMillis())
+                .createdBy(requestId);
         return stored.read().thenApply(table -> table.added(entry))
                 .thenCompose(possible -> projects.accounts().of(entry.account()))
                 .thenCompose(owner -> {

@@ -1,6 +1,7 @@
 package io.lazuli.storage.service.manage;
 
 import io.lazuli.api.ApiException;
+import io.lazuli.api.Attempt;
 import io.lazuli.api.Resource;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,11 @@ public interface AccountOperations {
 
     /** Makes an account with two new keys; its name must be free. */
     CompletionStage<AccountChange> create(String account);
+
+    /** As {@link #create(String)}. The cloud's accounts also succeed if another attempt of this request has made it. */
+    default CompletionStage<AccountChange> create(String account, Optional<Attempt> attempt) {
+        return create(account);
+    }
 
     CompletionStage<Keys> keys(String account);
 

@@ -1,6 +1,7 @@
 package io.lazuli.storage.service.manage;
 
 import io.lazuli.api.ApiException;
+import io.lazuli.api.Attempt;
 import io.lazuli.api.Resource;
 import io.lazuli.fabric.account.Account;
 import io.lazuli.fabric.account.AccountKeyCache;
@@ -114,7 +115,12 @@ public final class CloudAccounts implements AccountKeys, AccountOperations {
 
     @Override
     public CompletionStage<AccountChange> create(String account) {
-        return owners.add(account, project.orElse(Resource.DEFAULT_PROJECT)).thenApply(CloudAccounts::change);
+        return create(account, Optional.empty());
+    }
+
+    @Override
+    public CompletionStage<AccountChange> create(String account, Optional<Attempt> attempt) {
+        return owners.add(account, project.orElse(Resource.DEFAULT_PROJECT), attempt).thenApply(CloudAccounts::change);
     }
 
     @Override

@@ -28,7 +28,7 @@ public record AccountRoutes(AccountOperations accounts, BlobSettingsOperations b
         routes.serve(AccountApi.LIST, (request, call) -> routes.view(call)
                 .thenCompose(view -> list(view, request.marker(), request.maxResults(), new ArrayList<>())));
         routes.serve(AccountApi.CREATE, (request, call) -> call.admittedIn().or(call::project).map(accounts::in).orElse(accounts)
-                .create(request.account()).thenApply(AccountRoutes::changed));
+                .create(request.account(), call.attempt()).thenApply(AccountRoutes::changed));
         routes.serve(AccountApi.DELETE,
                 (request, call) -> admitted(accounts, call).delete(request.account()).thenApply(AccountRoutes::changed));
         routes.serve(AccountApi.KEYS, (request, call) -> admitted(accounts, call).keys(request.account())

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.api.ApiException;
+import io.lazuli.api.Attempt;
 import io.lazuli.api.storage.PartitionApi;
 import io.lazuli.fabric.account.Account;
 import io.lazuli.fabric.account.AccountKey;
@@ -176,6 +177,11 @@ class CloudAccountsTest {
         @Override
         public CompletionStage<Changed> sealKey(String name, int number, AccountKey stored) {
             throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public CompletionStage<Changed> create(String name, Attempt attempt) {
+            return create(name);
         }
 
         @Override
