@@ -14,6 +14,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** A gateway alone in a JVM, before one origin. It ends with its standard input. */
 final class GatewayProcess {
@@ -49,7 +50,7 @@ final class GatewayProcess {
         WebInstance origin =
                 new WebInstance(new InstanceKey("bench", "web", 0), LOOPBACK, Integer.parseInt(args[1]), InstanceState.READY, "");
         GatewaySettings settings = GatewaySettings.of(ConfigFactory.load());
-        try (Gateway gateway = Gateway.start(settings, location, Clock.system(), () -> true).toCompletableFuture().join()) {
+        try (Gateway gateway = Gateway.start(settings, location, Clock.system(), Optional::empty).toCompletableFuture().join()) {
             gateway.update(List.of(new WebRoleInfo("bench", "web", List.of(Route.parse(LOOPBACK)), "")), List.of(origin));
             gateway.listen().toCompletableFuture().join();
             System.in.readAllBytes();

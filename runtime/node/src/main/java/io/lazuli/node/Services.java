@@ -107,6 +107,7 @@ public final class Services {
                 new NodeUpgrades(process),
                 new NodeRelay(),
                 new NodeLoopbackGuard(),
+                new NodeFileDescriptors(),
                 new NodeGateway(),
                 new NodeAcme(),
                 new NodeFrontEnds(),

@@ -41,6 +41,7 @@ public enum Prerequisite {
     POSTGIS("Install the package postgresql-15-postgis-3.", "ls /usr/share/postgresql/*/extension/postgis.control"),
     POSTGRESQL("Install the package postgresql, of version 15 or newer.", postgres("(1[5-9]|[2-9][0-9])")),
     POSTGRESQL_15("Install the package postgresql-15.", postgres("15")),
+    PRLIMIT("Install the package util-linux.", "command -v prlimit"),
     PYTHON("Install the package python3.", "command -v python3"),
     RCLONE("Install the package rclone.", "command -v rclone"),
     SS("Install the package iproute2.", "command -v ss"),

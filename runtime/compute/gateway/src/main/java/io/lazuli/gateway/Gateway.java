@@ -11,6 +11,7 @@ import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NameCache;
 import io.lazuli.net.listen.ChannelListener;
 import io.lazuli.net.listen.ClientAcceptor;
+import io.lazuli.net.listen.DescriptorBudget;
 import io.lazuli.net.listen.LoopbackPort;
 import io.lazuli.net.tls.ServerCertificates;
 import io.netty.channel.EventLoop;
@@ -31,7 +32,7 @@ import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -50,8 +51,8 @@ public final class Gateway implements AutoCloseable {
     private final Optional<ChannelListener> sharedListener;
     private final Optional<ChannelListener> loopbackListener;
 
-    private Gateway(GatewaySettings settings, GatewayLocation location, Clock clock, BooleanSupplier nodeReady) {
-        shared = new SharedState(settings, location, clock, nodeReady);
+    private Gateway(GatewaySettings settings, GatewayLocation location, Clock clock, Supplier<Optional<String>> obstacle) {
+        shared = new SharedState(settings, location, clock, obstacle);
         vertx = (VertxInternal) Vertx.vertx(new VertxOptions()
                 .setAddressResolverOptions(new AddressResolverOptions().setCacheMaxTimeToLive(NameCache.FOUND_SECONDS))
                 .setPreferNativeTransport(true).setEventLoopPoolSize(settings.eventLoops())
@@ -78,6 +79,7 @@ public final class Gateway implements AutoCloseable {
     }
 
     private ChannelListener listener(String host, int port, boolean sharedWithOthers, ClientAcceptor acceptor) {
+        acceptor.withUse(DescriptorBudget.Use.PROXIED);
         return new ChannelListener(vertx, "the gateway", host, port, sharedWithOthers,
                 channel -> loops.get(channel.eventLoop()).accept(channel, acceptor));
     }
@@ -85,12 +87,12 @@ public final class Gateway implements AutoCloseable {
     /**
      * Binds no port yet.
      *
-     * @param nodeReady answers {@code /ready}; called on event loops
+     * @param obstacle why {@code /ready} answers 503; called on event loops
      */
     public static CompletionStage<Gateway> start(
-            GatewaySettings settings, GatewayLocation location, Clock clock, BooleanSupplier nodeReady) {
+            GatewaySettings settings, GatewayLocation location, Clock clock, Supplier<Optional<String>> obstacle) {
         return CompletableFuture.supplyAsync(
-                () -> new Gateway(settings, location, clock, nodeReady),
+                () -> new Gateway(settings, location, clock, obstacle),
                 task -> Thread.ofPlatform().name("gateway-start").start(task));
     }
 

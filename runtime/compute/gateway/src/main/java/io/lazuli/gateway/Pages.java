@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
@@ -37,12 +37,12 @@ final class Pages {
 
     private final GatewayLocation location;
     private final PortSecurity security;
-    private final BooleanSupplier nodeReady;
+    private final Supplier<Optional<String>> obstacle;
 
-    Pages(GatewayLocation location, PortSecurity security, BooleanSupplier nodeReady) {
+    Pages(GatewayLocation location, PortSecurity security, Supplier<Optional<String>> obstacle) {
         this.location = location;
         this.security = security;
-        this.nodeReady = nodeReady;
+        this.obstacle = obstacle;
     }
 
     /**
@@ -75,8 +75,8 @@ final class Pages {
         RequestTarget target = request.target();
         boolean own = table.namesGateway(target.host()) && (request.method().equals(HttpMethod.GET) || request.isHead());
         if (own && target.path().equals(READY_PATH)) {
-            return nodeReady.getAsBoolean() ? new Page(HttpResponseStatus.OK, "ready\n")
-                    : new Page(HttpResponseStatus.SERVICE_UNAVAILABLE, "not ready\n");
+            return obstacle.get().map(cause -> new Page(HttpResponseStatus.SERVICE_UNAVAILABLE, "not ready: " + cause + "\n"))
+                    .orElseGet(() -> new Page(HttpResponseStatus.OK, "ready\n"));
         }
         if (own && target.path().equals(RouteTable.IDENTITY_PATH)) {
             return new Page(HttpResponseStatus.OK, location.processId() + " " + location.node());

@@ -88,7 +88,8 @@ final class ProxyLoop {
     void accept(Channel channel, ClientAcceptor acceptor) {
         if (acceptor.admit(channel)) {
             open(channel, acceptor);
-        } else if (channel.remoteAddress() != null && refusedConnections.tryAcquire()) {
+        } else if (channel.remoteAddress() != null && !acceptor.security().descriptors().isNearlySpent()
+                && refusedConnections.tryAcquire()) {
             channel.closeFuture().addListener(closed -> refusedConnections.release());
             open(channel, acceptor).refuse(Pages.TOO_MANY_CONNECTIONS);
         } else {

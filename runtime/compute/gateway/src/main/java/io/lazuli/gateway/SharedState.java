@@ -6,9 +6,10 @@ import io.lazuli.gateway.signin.SignInCheck;
 import io.lazuli.host.EntityShortcut;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.config.JvmFacts;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -34,10 +35,10 @@ final class SharedState {
     volatile boolean majority = true;
     volatile TrafficListener traffic = (deployment, requests, bytesIn, bytesOut) -> { };
 
-    SharedState(GatewaySettings settings, GatewayLocation location, Clock clock, BooleanSupplier nodeReady) {
+    SharedState(GatewaySettings settings, GatewayLocation location, Clock clock, Supplier<Optional<String>> obstacle) {
         this.settings = settings;
         this.clock = clock;
-        pages = new Pages(location, settings.security(), () -> !stopping && nodeReady.getAsBoolean());
+        pages = new Pages(location, settings.security(), () -> stopping ? Optional.of("this node is stopping") : obstacle.get());
         origins = new Origins(Stream.concat(Stream.of(location.port(), location.sharedPort()), settings.publicPorts().stream())
                 .filter(port -> port > 0).map(String::valueOf).collect(Collectors.toSet()),
                 settings.security().requiresTls(), location.development());

@@ -18,6 +18,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
@@ -123,7 +124,8 @@ abstract class GatewayFixture {
         Config config = ConfigFactory.parseString("lazuli.gateway { event-loops = 1, connect-timeout = 60s\n" + settings + "}")
                 .withFallback(ConfigFactory.defaultReference());
         GatewaySettings chosen = way == null ? GatewaySettings.of(config) : way.settings(config);
-        return closedLater(await(Gateway.start(chosen, location, time, nodeReady::get)));
+        return closedLater(await(Gateway.start(chosen, location, time,
+                () -> nodeReady.get() ? Optional.empty() : Optional.of("this node is drained"))));
     }
 
     /** Without the native transport. */

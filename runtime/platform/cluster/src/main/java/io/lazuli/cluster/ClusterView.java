@@ -80,7 +80,9 @@ public final class ClusterView implements CloudView {
 
     private CompletionStage<Readiness> readiness(CompletionStage<List<NodeStatus>> nodes, CompletionStage<StoreStatus> stored) {
         if (Cluster.get(system).selfMember().status() != MemberStatus.up()) {
-            return CompletableFuture.completedFuture(new Readiness(false, List.of(storeProblem().orElse(whyNoMember))));
+            Stream<String> own = context.trafficObstacle().filter(text -> !text.equals(Hooks.TrafficCheck.STARTING)).stream();
+            return CompletableFuture.completedFuture(
+                    new Readiness(false, Stream.concat(own, Stream.of(storeProblem().orElse(whyNoMember))).toList()));
         }
         CompletionStage<List<String>> services = stored.thenApply(this::storageReasons);
         CompletionStage<Boolean> storeServes = services.thenApply(List::isEmpty);

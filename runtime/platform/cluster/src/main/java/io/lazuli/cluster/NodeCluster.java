@@ -74,7 +74,7 @@ public final class NodeCluster implements Service {
                 Blocking.await(view.health());
             }
         }));
-        node.provide(ReadyNotice.class, new ReadyNotice(node.system(), card));
+        node.provide(ReadyNotice.class, new ReadyNotice(node.system(), card, node::trafficObstacle));
         node.routes(routes -> new NodeRoutes(new NodeRetirements(view, node, moved)).addTo(routes));
     }
 

@@ -1,7 +1,12 @@
 package io.lazuli.cluster;
 
+import io.lazuli.service.Hooks;
 import java.time.Duration;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -10,7 +15,7 @@ import org.apache.pekko.cluster.Cluster;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Says once, on standard error and in the log, that this node is ready and where it is reached. */
+/** Says once, on standard error and in the log, that this node is ready and where it is reached. Before, it names obstacles. */
 public final class ReadyNotice {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReadyNotice.class);
@@ -18,38 +23,58 @@ public final class ReadyNotice {
 
     private final ActorSystem<?> system;
     private final String text;
+    private final String node;
+    private final Supplier<Optional<String>> obstacle;
+    private volatile String named = "";
 
-    public ReadyNotice(ActorSystem<?> system, Roster.NodeCard card) {
+    public ReadyNotice(ActorSystem<?> system, Roster.NodeCard card, Supplier<Optional<String>> obstacle) {
+        this.node = card.node().value();
+        this.obstacle = obstacle;
         this.system = system;
-        this.text = card.node().value() + " is ready: " + card.endpoints().entrySet().stream().sorted(Map.Entry.comparingByKey())
+        this.text = node + " is ready: " + card.endpoints().entrySet().stream().sorted(Map.Entry.comparingByKey())
                 .map(endpoint -> endpoint.getKey() + " " + endpoint.getValue()).collect(Collectors.joining(", "));
     }
 
     /** For a node that takes no requests of clients. */
     public void whenMember() {
-        Cluster.get(system).registerOnMemberUp(this::say);
+        begin(() -> CompletableFuture.completedStage(true));
     }
 
     /** For an edge node. It asks until the node serves or ends. */
     public void whenServing(CloudView view) {
-        Cluster.get(system).registerOnMemberUp(() -> poll(view));
+        begin(() -> view.readiness().thenApply(readiness -> readiness.ready() || readiness.serves()));
     }
 
-    private void poll(CloudView view) {
-        view.readiness().whenComplete((readiness, failure) -> {
+    private void begin(Supplier<CompletionStage<Boolean>> serves) {
+        // The obstacle may keep the node from becoming a member.
+        obstacle.get().ifPresent(this::name);
+        Cluster.get(system).registerOnMemberUp(() -> poll(serves));
+    }
+
+    private void poll(Supplier<CompletionStage<Boolean>> serves) {
+        serves.get().whenComplete((serving, failure) -> {
             if (CoordinatedShutdown.get(system).getShutdownReason().isPresent()) {
                 return;
             }
-            if (failure == null && (readiness.ready() || readiness.serves())) {
-                say();
+            Optional<String> found = obstacle.get();
+            found.ifPresent(this::name);
+            if (failure == null && serving && found.isEmpty()) {
+                say(text);
             } else {
-                system.scheduler().scheduleOnce(POLL_INTERVAL, () -> poll(view), system.executionContext());
+                system.scheduler().scheduleOnce(POLL_INTERVAL, () -> poll(serves), system.executionContext());
             }
         });
     }
 
-    private void say() {
-        LOG.info("{}", text);
-        system.dispatchers().lookup(DispatcherSelector.blocking()).execute(() -> System.err.println("lazuli node: " + text));
+    private void name(String found) {
+        if (!found.equals(named) && !found.equals(Hooks.TrafficCheck.STARTING)) {
+            named = found;
+            say(node + " does not serve: " + found);
+        }
+    }
+
+    private void say(String line) {
+        LOG.info("{}", line);
+        system.dispatchers().lookup(DispatcherSelector.blocking()).execute(() -> System.err.println("lazuli node: " + line));
     }
 }

@@ -167,6 +167,16 @@ public final class Hooks {
         boolean isDrained(NodeId node);
     }
 
+    /** Tells why this node alone must get no traffic, whatever the rest of the cloud does. */
+    public interface TrafficCheck {
+
+        /** The obstacle of a check that cannot tell yet. */
+        String STARTING = "this node is starting";
+
+        /** It does not block. Strangers read the text at {@code /ready}, so it names no path and no id. */
+        Optional<String> obstacle();
+    }
+
     /** Tells whether a service serves. A node with an obstacle is not ready. */
     public interface HealthCheck {
 

@@ -99,6 +99,11 @@ public final class ServiceContext {
         return stores().leaderBoard().replicasOf(0).map(replicas -> new StoreVoters(replicas.nodes(), replicas.majority()));
     }
 
+    /** The first obstacle that a {@link Hooks.TrafficCheck} names. It does not block. */
+    public Optional<String> trafficObstacle() {
+        return all(Hooks.TrafficCheck.class).stream().flatMap(check -> check.obstacle().stream()).findFirst();
+    }
+
     /** Runs short work that may wait. */
     public Executor blocking() {
         return system().dispatchers().lookup(DispatcherSelector.blocking());

@@ -11,6 +11,7 @@ import io.lazuli.api.Endpoint;
 import io.lazuli.api.RouteTable;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.net.listen.ClientAcceptor;
+import io.lazuli.net.listen.DescriptorBudget;
 import io.lazuli.net.listen.Listeners;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -67,7 +68,7 @@ public final class AdminApi {
                 .setMaxHeaderSize(MAX_HEADER_BYTES)
                 .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
                 .setIdleTimeout((int) settings.idleTimeoutMillis());
-        ClientAcceptor acceptor = settings.port().newAcceptor("admin");
+        ClientAcceptor acceptor = settings.port().newAcceptor("admin").withUse(DescriptorBudget.Use.MANAGEMENT);
         api.bind = number -> Listeners.http(vertx, new HostPort(host, number), options, acceptor, request -> {
             SecurityHeaders.add(request.response());
             api.router.handle(request);

@@ -21,6 +21,7 @@ final class CertificateWatch implements Runnable {
     private final NodeWarnings warnings;
     private final Clock clock;
     private List<String> shown = List.of();
+    private volatile Optional<String> obstacle = Optional.empty();
 
     CertificateWatch(CloudTls tls, TrustFiles trust, Optional<X509Certificate> loopbackRoot, NodeWarnings warnings, Clock clock) {
         this.tls = tls;
@@ -35,6 +36,7 @@ final class CertificateWatch implements Runnable {
         tls.reload();
         List<String> texts = new ArrayList<>(tls.problems());
         Instant now = Instant.ofEpochMilli(clock.epochMillis());
+        obstacle = tls.inUse().stream().flatMap(used -> Expiry.obstacle(used, now).stream()).findFirst();
         tls.inUse().forEach(used -> Expiry.warning(used, now).ifPresent(texts::add));
         try {
             updateTrust();
@@ -46,6 +48,11 @@ final class CertificateWatch implements Runnable {
         texts.forEach(text -> warnings.raise(text, text));
         shown.stream().filter(text -> !texts.contains(text)).forEach(warnings::clear);
         shown = texts;
+    }
+
+    /** As the last run has found it. Any thread. */
+    Optional<String> obstacle() {
+        return obstacle;
     }
 
     private void updateTrust() throws IOException {

@@ -22,6 +22,13 @@ final class Expiry {
         return end.minus(used.use() == CloudTls.Use.CLIENTS && part.compareTo(NOTICE) < 0 ? part : NOTICE);
     }
 
+    /** Why the node is not ready, if this certificate is the reason. */
+    static Optional<String> obstacle(CloudTls.InUse used, Instant now) {
+        Instant end = used.certificate().getNotAfter().toInstant();
+        return used.use() == CloudTls.Use.NODE && now.isAfter(end)
+                ? Optional.of("the certificate of this node has expired at " + end) : Optional.empty();
+    }
+
     static Optional<String> warning(CloudTls.InUse used, Instant now) {
         if (now.isBefore(noticeFrom(used))) {
             return Optional.empty();

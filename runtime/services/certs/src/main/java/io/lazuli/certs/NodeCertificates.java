@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 
@@ -51,6 +52,8 @@ public final class NodeCertificates implements Service {
             Optional<X509Certificate> loopbackRoot = loopbackRoot(node, tls);
             CertificateWatch watch = new CertificateWatch(tls, trust, loopbackRoot, node.warnings(), node.machineClock());
             watch.run();
+            node.provide(Hooks.TrafficCheck.class, watch::obstacle);
+            node.health(storeServes -> CompletableFuture.completedStage(watch.obstacle().stream().toList()));
             if ((settings.authorities().isPresent() || loopbackRoot.isPresent()) && trust.exist()) {
                 node.provide(TrustFiles.class, trust);
             }

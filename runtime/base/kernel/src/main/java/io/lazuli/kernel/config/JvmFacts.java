@@ -1,7 +1,6 @@
 package io.lazuli.kernel.config;
 
 import com.sun.management.OperatingSystemMXBean;
-import com.sun.management.UnixOperatingSystemMXBean;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryPoolMXBean;
@@ -26,12 +25,12 @@ public record JvmFacts(
 
     public static JvmFacts ofThisProcess() {
         Object system = ManagementFactory.getOperatingSystemMXBean();
-        long maxFiles = system instanceof UnixOperatingSystemMXBean unix ? unix.getMaxFileDescriptorCount() : 0;
-        long openFiles = system instanceof UnixOperatingSystemMXBean unix ? unix.getOpenFileDescriptorCount() : 0;
+        long maxFiles = FileDescriptors.limit();
+        long openFiles = FileDescriptors.countOpen();
         long memoryBytes = system instanceof OperatingSystemMXBean known ? known.getTotalMemorySize() : 0;
         return new JvmFacts(
                 Runtime.version().toString(), Runtime.version().feature(), System.getProperty("java.version.date", ""),
-                Math.max(0, maxFiles), openFiles, memoryBytes, readAvailableBytes(), Runtime.getRuntime().maxMemory(),
+                maxFiles, openFiles, memoryBytes, readAvailableBytes(), Runtime.getRuntime().maxMemory(),
                 readLiveHeapPercent());
     }
 

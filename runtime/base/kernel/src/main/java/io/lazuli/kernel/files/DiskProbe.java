@@ -1,6 +1,7 @@
 package io.lazuli.kernel.files;
 
 import io.lazuli.kernel.DataDisk;
+import io.lazuli.kernel.config.FileDescriptors;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -99,7 +100,7 @@ public final class DiskProbe {
                 } while (syncs < MAX_SYNCS && System.nanoTime() - beginNanos < MAX_SYNCING_NANOS);
             }
         } catch (IOException e) {
-            failure = reason(e);
+            failure = FileDescriptors.isShortage(e) ? FileDescriptors.SHORTAGE : reason(e);
         }
         Arrays.sort(micros, 0, syncs);
         return new Disk(place.toString(), freeBytes, totalBytes, reserveBytes, syncs, percentile(micros, syncs, 50),

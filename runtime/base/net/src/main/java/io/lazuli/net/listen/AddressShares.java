@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /**
  * A limited number of places, such as connections. While three quarters are taken, an address that has a sixteenth gets no
@@ -19,9 +20,9 @@ public final class AddressShares {
     /** One client of IPv6 has a whole network of this many bytes. */
     private static final int NETWORK_BYTES = 8;
 
-    private final int maxPlaces;
     private final List<AddressRange> proxies;
     private final Map<String, Integer> takenByClient = new HashMap<>();
+    private int maxPlaces;
     private int taken;
 
     /** @param proxies speak for many clients, so they have no share to keep to */
@@ -36,20 +37,33 @@ public final class AddressShares {
                 ? HexFormat.of().formatHex(address.getAddress(), 0, NETWORK_BYTES) : address.getHostAddress();
     }
 
-    public synchronized boolean tryAcquire(InetAddress address) {
+    /** Places that are taken stay so. */
+    synchronized void resize(int places) {
+        maxPlaces = places;
+    }
+
+    public boolean tryAcquire(InetAddress address) {
+        return tryAcquire(address, 1, this::isProxy);
+    }
+
+    synchronized boolean tryAcquire(InetAddress address, int places, Predicate<InetAddress> isProxy) {
         String client = clientOf(address);
         boolean hasShare = takenByClient.getOrDefault(client, 0) >= Math.max(1, maxPlaces / SHARE_PART);
-        if (taken >= maxPlaces || isNearlyFull() && hasShare && !isProxy(address)) {
+        if (taken > maxPlaces - places || (isNearlyFull() && hasShare && !isProxy.test(address))) {
             return false;
         }
-        taken++;
-        takenByClient.merge(client, 1, Integer::sum);
+        taken += places;
+        takenByClient.merge(client, places, Integer::sum);
         return true;
     }
 
-    public synchronized void release(InetAddress address) {
-        taken--;
-        takenByClient.compute(clientOf(address), (client, count) -> count == 1 ? null : count - 1);
+    public void release(InetAddress address) {
+        release(address, 1);
+    }
+
+    synchronized void release(InetAddress address, int places) {
+        taken -= places;
+        takenByClient.compute(clientOf(address), (client, count) -> count == places ? null : count - places);
     }
 
     public synchronized boolean isNearlyFull() {

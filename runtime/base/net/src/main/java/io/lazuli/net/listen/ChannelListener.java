@@ -3,6 +3,9 @@ package io.lazuli.net.listen;
 import io.lazuli.kernel.files.SystemErrors;
 import io.netty.bootstrap.ServerBootstrap;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.nio.NioChannelOption;
@@ -15,18 +18,22 @@ import java.net.StandardSocketOptions;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /** A port whose owner handles Netty's channels itself, and asks its {@link Acceptor}. Thread-safe. */
 public final class ChannelListener {
 
     private static final long STANDBY_RETRY_MILLIS = 250;
+    /** Connections that wait for their event loop have a file descriptor, and no acceptor has counted them yet. */
+    private static final int MAX_PENDING = 32;
 
     private final VertxInternal vertx;
     private final String owner;
     private final String host;
     private final int port;
     private final ServerBootstrap bootstrap;
+    private final AtomicInteger pending = new AtomicInteger();
     /** Whether the port is shared, but only one process at a time can have it. */
     private final boolean takesTurns;
     /** The newest attempt. Its result is null while this listener stands by. */
@@ -48,9 +55,13 @@ public final class ChannelListener {
                 .channelFactory(vertx.transport().serverChannelFactory(false))
                 .option(ChannelOption.SO_REUSEADDR, true)
                 .childOption(ChannelOption.TCP_NODELAY, true)
+                .handler(new AcceptPause())
                 .childHandler(new ChannelInitializer<>() {
                     @Override
                     protected void initChannel(Channel channel) {
+                        if (pending.decrementAndGet() == MAX_PENDING / 2) {
+                            channel.parent().eventLoop().execute(() -> channel.parent().config().setAutoRead(true));
+                        }
                         accept.accept(channel);
                     }
                 });
@@ -59,6 +70,19 @@ public final class ChannelListener {
         if (sharedWithOthers && !takesTurns) {
             bootstrap.option(
                     sharesByNio ? NioChannelOption.of(StandardSocketOptions.SO_REUSEPORT) : UnixChannelOption.SO_REUSEPORT, true);
+        }
+    }
+
+    /** Leaves further connections in the system's backlog while too many are pending. */
+    @ChannelHandler.Sharable
+    private final class AcceptPause extends ChannelInboundHandlerAdapter {
+
+        @Override
+        public void channelRead(ChannelHandlerContext context, Object accepted) {
+            if (pending.incrementAndGet() >= MAX_PENDING) {
+                context.channel().config().setAutoRead(false);
+            }
+            context.fireChannelRead(accepted);
         }
     }
 

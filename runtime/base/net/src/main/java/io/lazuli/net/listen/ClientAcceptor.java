@@ -1,6 +1,7 @@
 package io.lazuli.net.listen;
 
 import io.lazuli.kernel.AddressRange;
+import io.lazuli.kernel.config.FileDescriptors;
 import io.lazuli.net.tls.ServerCertificates;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufAllocator;
@@ -17,6 +18,7 @@ import io.netty.util.concurrent.Promise;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLException;
@@ -63,6 +65,7 @@ public final class ClientAcceptor implements Acceptor {
     private final BooleanSupplier busy;
     private final RefusalLog log;
     private volatile String protocol = "";
+    private volatile DescriptorBudget.Use use = DescriptorBudget.Use.DIRECT;
 
     /**
      * @param port its name, for the log
@@ -95,6 +98,12 @@ public final class ClientAcceptor implements Acceptor {
         return this;
     }
 
+    /** Its connections count so against the node's file descriptors from now on. */
+    public ClientAcceptor withUse(DescriptorBudget.Use other) {
+        use = other;
+        return this;
+    }
+
     /** For a protocol that asks for TLS in plain text. All further bytes pass TLS. The port must have certificates. */
     public void startTls(Channel channel) {
         new Handshake(channel).handlers().reversed().forEach(channel.pipeline()::addFirst);
@@ -114,11 +123,21 @@ public final class ClientAcceptor implements Acceptor {
             log.refused(remote, "the port is full, or this address has its share");
             return false;
         }
+        Optional<Runnable> release = security.descriptors().tryAcquire(client, use, connections::isProxy);
+        if (release.isEmpty()) {
+            connections.release(client);
+            log.refused(remote, "the node has " + FileDescriptors.SHORTAGE + " for more clients");
+            return false;
+        }
         Place place = new Place(connections, client);
         channel.attr(PLACE).set(place);
-        channel.closeFuture().addListener(closed -> place.leave());
+        channel.closeFuture().addListener(closed -> {
+            place.leave();
+            release.get().run();
+        });
         RequestPace pace = new RequestPace(security.limits(),
-                () -> (connections.isNearlyFull() || busy.getAsBoolean()) && !connections.isProxy(client),
+                () -> (connections.isNearlyFull() || security.descriptors().isNearlySpent() || busy.getAsBoolean())
+                        && !connections.isProxy(client),
                 () -> log.refused(remote, "its request is too slow while the port is nearly full"));
         channel.attr(PACE).set(pace);
         channel.pipeline().addLast(new FirstByte(pace));

@@ -14,11 +14,16 @@ public final class ClientPorts implements AutoCloseable {
 
     private final Config config;
     private final CloudTls tls;
+    private final DescriptorBudget descriptors = new DescriptorBudget();
     private final Map<String, PortSecurity> ports = new ConcurrentHashMap<>();
 
     public ClientPorts(Config config, CloudTls tls) {
         this.config = config;
         this.tls = tls;
+    }
+
+    public DescriptorBudget descriptors() {
+        return descriptors;
     }
 
     /** @param port the last part of its key {@code lazuli.ports.NAME} */
@@ -28,7 +33,7 @@ public final class ClientPorts implements AutoCloseable {
             boolean withLoopback = PortTable.named(name).filter(row -> row.has(Port.Trait.LOOPBACK)).isPresent();
             return new PortSecurity(mode, Optional.of(tls.certificates()).filter(any -> mode != TlsMode.OFF),
                     tls.settings().limits(),
-                    mode == TlsMode.REQUIRED && withLoopback ? Optional.of(new LoopbackPort()) : Optional.empty());
+                    mode == TlsMode.REQUIRED && withLoopback ? Optional.of(new LoopbackPort()) : Optional.empty(), descriptors);
         });
     }
 

@@ -11,27 +11,29 @@ import java.util.Optional;
  *
  * @param certificates empty if the mode is off
  * @param loopback where the same is served in plain to the node's own machine; present if TLS is required
+ * @param descriptors the same for all ports of a node
  */
 public record PortSecurity(
-        TlsMode mode, Optional<ServerCertificates> certificates, NetLimits limits, Optional<LoopbackPort> loopback) {
+        TlsMode mode, Optional<ServerCertificates> certificates, NetLimits limits, Optional<LoopbackPort> loopback,
+        DescriptorBudget descriptors) {
 
     /** Without TLS. */
     public static PortSecurity plain(Config config) {
-        return plain(NetLimits.of(config));
+        return plain(NetLimits.of(config), new DescriptorBudget());
     }
 
-    private static PortSecurity plain(NetLimits limits) {
-        return new PortSecurity(TlsMode.OFF, Optional.empty(), limits, Optional.empty());
+    private static PortSecurity plain(NetLimits limits, DescriptorBudget descriptors) {
+        return new PortSecurity(TlsMode.OFF, Optional.empty(), limits, Optional.empty(), descriptors);
     }
 
     /** That of {@link #loopback}. */
     public PortSecurity withoutTls() {
-        return plain(limits);
+        return plain(limits, descriptors);
     }
 
     /** That of {@link #loopback}, for a protocol whose clients may insist on TLS. */
     public PortSecurity withOptionalTls(ServerCertificates shown) {
-        return new PortSecurity(TlsMode.OPTIONAL, Optional.of(shown), limits, Optional.empty());
+        return new PortSecurity(TlsMode.OPTIONAL, Optional.of(shown), limits, Optional.empty(), descriptors);
     }
 
     public boolean requiresTls() {

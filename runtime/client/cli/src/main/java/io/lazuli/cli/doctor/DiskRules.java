@@ -7,6 +7,7 @@ import io.lazuli.cli.diagnosis.Check;
 import io.lazuli.cli.diagnosis.Diagnosis;
 import io.lazuli.cli.diagnosis.Words;
 import io.lazuli.cli.terminal.ByteCount;
+import io.lazuli.kernel.config.FileDescriptors;
 import io.lazuli.kernel.files.DiskProbe.Disk;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,6 +48,12 @@ final class DiskRules {
     }
 
     private static void speed(String node, String name, Disk disk, Diagnosis diagnosis) {
+        if (FileDescriptors.namesShortage(disk.failure())) {
+            diagnosis.add(FAILURE, Check.FILES, node, node + " has " + FileDescriptors.SHORTAGE,
+                    "the node takes no connections and cannot open its files", FileDescriptors.REMEDY);
+            diagnosis.unchecked(node, FileDescriptors.SHORTAGE, Check.DISK_SPEED);
+            return;
+        }
         if (!disk.failure().isEmpty()) {
             diagnosis.add(FAILURE, Check.DISK_SPEED, node, name + " takes no write: " + disk.failure(),
                     "the node keeps no new data, and does not start",

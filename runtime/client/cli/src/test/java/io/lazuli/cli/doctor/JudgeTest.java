@@ -113,6 +113,12 @@ class JudgeTest {
     }
 
     @Test
+    void tooFewFileDescriptorsAreNoFaultOfTheDisk() {
+        c.disk = disk(100 * GIB, 0, "Too many open files");
+        assertOnly("failure files c", "too few file descriptors");
+    }
+
+    @Test
     void slowAndDeadDisksAreFound() {
         c.disk = disk(100 * GIB, 250_000, "");
         assertOnly("warning disk-speed c", "p99 250.0 ms");

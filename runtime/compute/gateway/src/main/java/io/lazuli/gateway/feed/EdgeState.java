@@ -6,18 +6,22 @@ import io.lazuli.kernel.NodeId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /** Whether an edge node wants traffic: what {@code /ready} says. Written by its {@link GatewayFeed}, read by any thread. */
 public final class EdgeState {
 
     private final NodeId node;
+    private final Supplier<Optional<String>> ofServices;
     private volatile Set<NodeId> drainedNodes = Set.of();
     private volatile boolean hasInstances;
     private volatile boolean listening;
     private volatile boolean withdrawn;
     private volatile boolean leaving;
 
-    public EdgeState(NodeId node) {
+    /** @param ofServices the obstacle that the node's other services name */
+    public EdgeState(NodeId node, Supplier<Optional<String>> ofServices) {
+        this.ofServices = ofServices;
         this.node = node;
     }
 
@@ -29,7 +33,8 @@ public final class EdgeState {
         if (isDrained(node)) {
             return Optional.of("this node is drained");
         }
-        return listening ? Optional.empty() : Optional.of("the gateway of this node does not listen yet");
+        return ofServices.get()
+                .or(() -> listening ? Optional.empty() : Optional.of("the gateway of this node does not listen yet"));
     }
 
     public boolean isDrained(NodeId anyNode) {

@@ -70,13 +70,13 @@ public final class NodeGateway implements Service {
         GatewayLocation place =
                 new GatewayLocation(own.id().value(), process, own.host(), own.bindHost(), PORT.number(node.config()),
                 sharedPort, node.require(CloudDomain.class).name(), DevelopmentMode.isOpen(node.config()));
-        EdgeState state = new EdgeState(own.id());
+        EdgeState state = new EdgeState(own.id(), node::trafficObstacle);
         PortSecurity security = node.require(ClientPorts.class).of(PORT.name());
         Optional<GatewaySettings.Relays> relays = node.require(CloudTls.class).nodes()
                 .map(tls -> new GatewaySettings.Relays(tls, RelayPort.address(node).orElseThrow().toString()));
         GatewaySettings settings = GatewaySettings.of(node.config(), security, relays);
         Gateway gateway = node.own(Steps.await(
-                Gateway.start(settings, place, node.clock(), () -> state.obstacle().isEmpty()),
+                Gateway.start(settings, place, node.clock(), state::obstacle),
                 START_TIMEOUT_MILLIS, "the gateway"));
         node.onStop(StopStage.HAND_OVER, () -> {
             state.leave();

@@ -21,6 +21,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -111,7 +112,7 @@ class ForeignProcessTest {
                         .withFallback(ConfigFactory.defaultReference()));
                 GatewayLocation location = new GatewayLocation("node-1", "cloud", LOOPBACK, taken.getLocalPort(), 0, "", true);
                 try (Gateway gateway =
-                        Gateway.start(settings, location, new ManualClock(0), () -> true).toCompletableFuture().get()) {
+                        Gateway.start(settings, location, new ManualClock(0), Optional::empty).toCompletableFuture().get()) {
                     String said =
                             assertThrows(ExecutionException.class, gateway.listen().toCompletableFuture()::get).getMessage();
                     assertTrue(said.endsWith("the port is taken by another process"), said);

@@ -4,6 +4,7 @@ import io.lazuli.kernel.AddressRange;
 import io.lazuli.kernel.ports.Port;
 import io.lazuli.net.listen.AddressShares;
 import io.lazuli.net.listen.ClientAcceptor;
+import io.lazuli.net.listen.DescriptorBudget;
 import io.lazuli.net.listen.PortSecurity;
 import io.lazuli.net.listen.RefusalLog;
 import io.netty.channel.Channel;
@@ -25,7 +26,8 @@ record Entrance(Port port, String identity, ClientAcceptor acceptor, AddressShar
     static Entrance of(
             Port port, String identity, PortSecurity security, int maxSessions, List<AddressRange> unlimited) {
         ClientAcceptor acceptor =
-                new ClientAcceptor(port.name(), security, 2 * maxSessions + SPARE_CONNECTIONS, unlimited, () -> false);
+                new ClientAcceptor(port.name(), security, 2 * maxSessions + SPARE_CONNECTIONS, unlimited, () -> false)
+                        .withUse(DescriptorBudget.Use.PROXIED);
         return new Entrance(port, identity, acceptor.withProtocol(ALPN), new AddressShares(maxSessions, unlimited),
                 new RefusalLog(port.name()));
     }

@@ -4,16 +4,18 @@ import io.lazuli.api.keys.MasterKeyApi.KeyHolder;
 import io.lazuli.api.keys.MasterKeyApi.MasterKeyState;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.NodeWarnings;
+import io.lazuli.kernel.config.FileDescriptors;
 import io.lazuli.service.Hooks;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** Keeps a node's keyring up to date, and tells its state in warnings, in readiness and through the API. */
-final class KeyWatch implements Hooks.HealthCheck, MasterKeyRoutes.Operations {
+final class KeyWatch implements Hooks.HealthCheck, Hooks.TrafficCheck, MasterKeyRoutes.Operations {
 
     static final Duration INTERVAL = Duration.ofSeconds(1);
 
@@ -39,6 +41,14 @@ final class KeyWatch implements Hooks.HealthCheck, MasterKeyRoutes.Operations {
     /** Blocks. One thread at a time. */
     void run() {
         KeyState.OwnFile file = keyring.readFile();
+        if (file.problem().filter(FileDescriptors::namesShortage).isPresent()) {
+            // The file may be sound, and the node warns of the shortage.
+            return;
+        }
+        if (!hasRead && !members.get().isEmpty()) {
+            // A refresh also writes, which a full disk refuses.
+            show(Blocking.await(keyring.look()));
+        }
         boolean founding = keyring.generation() == 0 && !file.isAbsent();
         if (!members.get().isEmpty() && (runs++ % RUNS_PER_READING == 0 || founding || !file.equals(toldFile))) {
             toldFile = Blocking.await(keyring.refresh().thenApply(this::show)).file();
@@ -57,6 +67,14 @@ final class KeyWatch implements Hooks.HealthCheck, MasterKeyRoutes.Operations {
                 .thenCompose(serves -> hasRead || !serves ? CompletableFuture.completedStage(List.<String>of())
                         : Hooks.HealthCheck.probe("secrets and keys", keyring.look().thenApply(this::show)))
                 .thenApply(unread -> keyring.state().isLocked() ? List.of(keyring.state().lack(node)) : unread);
+    }
+
+    @Override
+    public Optional<String> obstacle() {
+        if (!hasRead) {
+            return Optional.of(STARTING);
+        }
+        return keyring.state().isLocked() ? Optional.of("this node lacks the cloud's master key") : Optional.empty();
     }
 
     @Override

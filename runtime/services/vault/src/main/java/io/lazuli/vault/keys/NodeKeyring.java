@@ -51,6 +51,7 @@ public final class NodeKeyring implements Service {
         node.provide(Hooks.ChangeMasterKey.class, to -> watch.change(to, false));
         node.repeat(new Periodic.OnEveryNode("master-key", KeyWatch.INTERVAL, watch::run));
         node.health(watch);
+        node.provide(Hooks.TrafficCheck.class, watch);
         node.routes(new MasterKeyRoutes(watch)::addTo);
         node.metrics("master-key", samples -> samples.flag("lazuli.master.key.missing",
                 "1 if the cloud has a master key that this node cannot use", keyring.state().isLocked()));

@@ -2,6 +2,7 @@ package io.lazuli.storage.chunk.disks;
 
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeWarnings;
+import io.lazuli.kernel.config.FileDescriptors;
 import io.lazuli.kernel.files.DiskDirectory;
 import io.lazuli.kernel.files.DiskMarker;
 import io.lazuli.kernel.files.DiskProbe;
@@ -38,7 +39,7 @@ final class FurtherDisk {
     private static final Logger LOG = LoggerFactory.getLogger(FurtherDisk.class);
     /** Longer than the default care interval, in which the chunks probe an idle disk themselves. */
     private static final int POLLS_PER_PROBE = 12;
-    /** Fewer failures in a row may be the process's own, such as too many open files. */
+    /** Fewer failures in a row may be the process's own. */
     private static final int MAX_FAILED_POLLS = 5;
     private static final String UNREAD_CAUSE = "unread-extent";
     private static final int MAX_RETRY_POLLS = 128;
@@ -227,7 +228,7 @@ final class FurtherDisk {
         } catch (DiskRefusedException e) {
             throw e;
         } catch (IOException e) {
-            failedPolls++;
+            failedPolls = FileDescriptors.isShortage(e) ? Math.max(1, failedPolls) : failedPolls + 1;
             if (serving == null || failedPolls >= MAX_FAILED_POLLS) {
                 throw e;
             }
@@ -309,6 +310,8 @@ final class FurtherDisk {
         LOG.debug("the disk {} cannot be used", directory.root(), cause);
         fail(switch (cause) {
             case DiskRefusedException refused -> refused.getMessage();
+            case Throwable any when FileDescriptors.isShortage(any) ->
+                    "cannot be opened with " + FileDescriptors.SHORTAGE + "; " + FileDescriptors.REMEDY;
             case AccessDeniedException denied -> "denies access to " + denied.getFile() + "; give it to the node's user";
             case IOException failure -> "fails: " + DiskProbe.reason(failure);
             default -> "fails: " + cause;

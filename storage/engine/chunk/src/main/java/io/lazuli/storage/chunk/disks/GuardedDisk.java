@@ -1,6 +1,7 @@
 package io.lazuli.storage.chunk.disks;
 
 import io.lazuli.kernel.Failures;
+import io.lazuli.kernel.config.FileDescriptors;
 import io.lazuli.storage.chunk.ChunkBuffer;
 import io.lazuli.storage.chunk.ChunkBuffers;
 import io.lazuli.storage.chunk.ChunkId;
@@ -195,7 +196,8 @@ final class GuardedDisk extends OpenDisk {
         CompletableFuture.completedFuture(work).thenCompose(Supplier::get).whenComplete((answer, failure) -> {
             if (failure != null) {
                 Throwable cause = Failures.cause(failure);
-                if (!offline && call.kind != Kind.APPEND && cause.getClass() == IllegalStateException.class) {
+                if (!offline && call.kind != Kind.APPEND && cause.getClass() == IllegalStateException.class
+                        && !FileDescriptors.isShortage(cause)) {
                     supervisor.indexFailed(cause);
                 }
                 call.result.completeExceptionally(cause);

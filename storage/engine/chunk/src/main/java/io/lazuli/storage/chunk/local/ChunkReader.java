@@ -1,5 +1,6 @@
 package io.lazuli.storage.chunk.local;
 
+import io.lazuli.kernel.config.FileDescriptors;
 import io.lazuli.storage.chunk.ChunkBuffer;
 import io.lazuli.storage.chunk.ChunkBuffers;
 import io.lazuli.storage.chunk.ChunkDamagedException;
@@ -115,6 +116,7 @@ final class ChunkReader implements AutoCloseable {
                     fault = "a checksum of its slices from " + from + " on is wrong";
                 }
             } catch (IOException e) {
+                refuseIfShortage(e);
                 fault = e.toString();
                 unreadable = true;
             }
@@ -147,12 +149,20 @@ final class ChunkReader implements AutoCloseable {
                 extents.release(entry.extent());
             }
         } catch (IOException e) {
+            refuseIfShortage(e);
             faults.damaged(id, entry, e.toString());
             return;
         }
         RecordFormat.Header header = RecordFormat.decodeHeader(scratch.flip(), extent.salt);
         if (header == null || !header.id().equals(id) || !Arrays.equals(header.checksums(), entry.checksums())) {
             faults.damaged(id, entry, "its header is not good");
+        }
+    }
+
+    /** A file that did not open for lack of a descriptor is not damaged. */
+    private static void refuseIfShortage(IOException failure) {
+        if (FileDescriptors.isShortage(failure)) {
+            throw new StorageException(StorageErrorCode.SERVER_BUSY);
         }
     }
 

@@ -1,6 +1,7 @@
 package io.lazuli.storage.chunk.local;
 
 import io.lazuli.kernel.NodeWarnings;
+import io.lazuli.kernel.config.FileDescriptors;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -67,7 +68,9 @@ final class ChunkWarnings {
             clear(INDEX_CAUSE);
         }
         Optional<String> failure = health.failure();
-        if (failure.isPresent()) {
+        if (failure.filter(FileDescriptors::namesShortage).isPresent()) {
+            raise(DISK_CAUSE, ofIndex + " has stopped for " + FileDescriptors.SHORTAGE + "; " + FileDescriptors.REMEDY);
+        } else if (failure.isPresent()) {
             raise(DISK_CAUSE, "the disk of " + directory + " keeps failing (" + failure.orElseThrow()
                     + "); it takes no bytes of blobs; check its mount and the system's log, or replace it");
         } else if (health.isSlow()) {

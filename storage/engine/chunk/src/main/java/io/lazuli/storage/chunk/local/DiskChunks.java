@@ -3,6 +3,7 @@ package io.lazuli.storage.chunk.local;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.DataDisk;
 import io.lazuli.kernel.NodeWarnings;
+import io.lazuli.kernel.config.FileDescriptors;
 import io.lazuli.storage.chunk.BucketDigest;
 import io.lazuli.storage.chunk.ChunkBuffers;
 import io.lazuli.storage.chunk.ChunkId;
@@ -229,7 +230,8 @@ public final class DiskChunks implements LocalChunks {
     }
 
     private Optional<String> failure() {
-        return index.damage().map(damage -> "its index is damaged").or(() -> health.failure().map(why -> "disk failing: " + why));
+        return index.damage().map(damage -> "its index is damaged")
+                .or(() -> health.failure().map(why -> FileDescriptors.namesShortage(why) ? why : "disk failing: " + why));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.lazuli.storage.chunk.local;
 
 import io.lazuli.kernel.DataDisk;
+import io.lazuli.kernel.config.FileDescriptors;
 import io.lazuli.kernel.files.SystemErrors;
 import io.lazuli.storage.model.StorageErrorCode;
 import java.io.IOException;
@@ -90,7 +91,7 @@ public final class DiskSpace {
             failure = "";
             full = freeBytes < reserveBytes ? "disk full: " + (freeBytes >> 20) + " MiB free" : "";
         } catch (IOException e) {
-            failure = "disk failing: " + e.getMessage();
+            failure = FileDescriptors.isShortage(e) ? "" : "disk failing: " + e.getMessage();
         }
     }
 
@@ -114,7 +115,7 @@ public final class DiskSpace {
         String message = String.valueOf(e.getMessage());
         if (meansFull(e)) {
             full = "disk full: " + message;
-        } else {
+        } else if (!FileDescriptors.isShortage(e)) {
             failure = "disk failing: " + message;
         }
     }

@@ -1,6 +1,7 @@
 package io.lazuli.storage.chunk.local;
 
 import io.lazuli.storage.store.files.RocksLibrary;
+import io.lazuli.storage.store.files.StoredFiles;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.rocksdb.BlockBasedTableConfig;
@@ -15,7 +16,6 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
-import org.rocksdb.Status;
 import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteOptions;
@@ -203,7 +203,7 @@ final class IndexDatabase implements AutoCloseable {
     }
 
     private IllegalStateException failed(RocksDBException e) {
-        if (damage == null && e.getStatus() != null && e.getStatus().getCode() == Status.Code.Corruption) {
+        if (damage == null && StoredFiles.isCorruption(e)) {
             damage = e.getMessage();
         }
         return new IllegalStateException("the chunk index fails", e);

@@ -1,5 +1,6 @@
 package io.lazuli.storage.chunk.local;
 
+import io.lazuli.kernel.config.FileDescriptors;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.storage.chunk.ChunkId;
 import io.lazuli.storage.chunk.Slices;
@@ -104,6 +105,9 @@ final class Recovery {
             if (rows != null) {
                 rows.close();
             }
+            if (FileDescriptors.isShortage(e)) {
+                throw new IOException(FileDescriptors.SHORTAGE + " to open " + directory + "; " + FileDescriptors.REMEDY, e);
+            }
             if (lacksRoom(e)) {
                 throw new IOException("the disk is too full to open the index in " + directory, e);
             }
@@ -195,6 +199,9 @@ final class Recovery {
                     extent.opened();
                 }
             } catch (IOException e) {
+                if (FileDescriptors.isShortage(e)) {
+                    throw new IllegalStateException("cannot open " + extent.path, e);
+                }
                 LOG.error("{} cannot be read", extent.path, e);
                 extent.unread();
                 toContinue.remove(extent);

@@ -1,9 +1,11 @@
 package io.lazuli.storage.chunk.local;
 
+import io.lazuli.kernel.config.FileDescriptors;
+import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
-/** Judges from a disk's syncs whether it is slow or keeps failing. It reads no clock and touches no file. Any thread. */
+/** Judges from a disk's syncs whether it is slow or keeps failing. It reads no clock and touches no disk. Any thread. */
 final class SyncHealth {
 
     /** A sync is slow if it takes this much longer than its bytes need. */
@@ -41,9 +43,15 @@ final class SyncHealth {
     }
 
     synchronized void failed(Throwable failure, long nowNanos) {
+        // The next file may open. An index that has met a shortage stays stopped, so its failures count.
+        boolean shortage = FileDescriptors.isShortage(failure);
+        if (shortage && failure instanceof IOException) {
+            return;
+        }
         // The text stays, because each new one would be logged and sent to all nodes.
         if (++failures <= MIN_FAILURES) {
-            lastFailure = failure.getMessage() == null ? failure.toString() : failure.getMessage();
+            lastFailure = shortage ? FileDescriptors.SHORTAGE
+                    : failure.getMessage() == null ? failure.toString() : failure.getMessage();
         }
         lastFailureNanos = nowNanos;
     }

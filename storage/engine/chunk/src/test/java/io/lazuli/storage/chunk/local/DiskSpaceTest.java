@@ -28,6 +28,19 @@ class DiskSpaceTest {
     }
 
     @Test
+    void tooFewFileDescriptorsMeanNoFailingDisk() throws IOException {
+        DiskSpace space = new DiskSpace(freeBytes::get, RESERVE_BYTES, 0);
+        SyncHealth health = new SyncHealth();
+        IOException shortage = new IOException("Too many open files in system");
+        for (int i = 0; i < 5; i++) {
+            space.failed(shortage);
+            health.failed(shortage, i);
+        }
+        assertEquals("", space.notWritable());
+        assertTrue(health.failure().isEmpty());
+    }
+
+    @Test
     void anotherErrorOnADiskWithRoomMeansAFailingDisk() throws IOException {
         DiskSpace space = new DiskSpace(freeBytes::get, RESERVE_BYTES, 0);
         space.failed(new IOException("Eingabe-/Ausgabefehler"));

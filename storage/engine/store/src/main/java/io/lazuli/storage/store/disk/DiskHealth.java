@@ -1,6 +1,7 @@
 package io.lazuli.storage.store.disk;
 
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.config.FileDescriptors;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -98,8 +99,8 @@ public final class DiskHealth implements AutoCloseable {
             }
         } catch (IOException | RuntimeException e) {
             synchronized (detector) {
-                // A full disk is not sick, and looked after by DiskSpaceMonitor.
-                if (capacity.level() == DiskCapacity.Level.FULL) {
+                // A full disk is not sick, and looked after by DiskSpaceMonitor. Without a descriptor the disk was not tried.
+                if (capacity.level() == DiskCapacity.Level.FULL || FileDescriptors.isShortage(e)) {
                     detector.ended();
                 } else {
                     detector.failed(reason(e), clock.epochMillis());

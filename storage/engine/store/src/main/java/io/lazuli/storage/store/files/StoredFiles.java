@@ -2,6 +2,7 @@ package io.lazuli.storage.store.files;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
+import io.lazuli.kernel.config.FileDescriptors;
 import io.lazuli.kernel.files.DamagedFileException;
 import java.io.IOException;
 import java.io.InputStream;
@@ -70,9 +71,10 @@ public final class StoredFiles {
         }
     }
 
-    /** Whether RocksDB says that a file's content is wrong. */
+    /** Whether RocksDB says that a file's content is wrong. It also says so of some files that it could not open. */
     public static boolean isCorruption(RocksDBException failure) {
-        return failure.getStatus() != null && failure.getStatus().getCode() == Status.Code.Corruption;
+        return failure.getStatus() != null && failure.getStatus().getCode() == Status.Code.Corruption
+                && !FileDescriptors.isShortage(failure);
     }
 
     /** What it means that RocksDB could not read one file. */
@@ -94,6 +96,9 @@ public final class StoredFiles {
 
     /** What it means that RocksDB could not read a database which it had opened read-only, so without a lock or a write. */
     public static IOException ofDatabase(Path directory, RocksDBException failure) {
+        if (FileDescriptors.isShortage(failure)) {
+            return new IOException("cannot read " + directory + ": " + failure.getMessage(), failure);
+        }
         try {
             for (Path file : list(directory)) {
                 if (Files.isRegularFile(file)) {

@@ -6,6 +6,7 @@ import com.alipay.sofa.jraft.entity.codec.v2.LogEntryV2CodecFactory;
 import com.alipay.sofa.jraft.option.LogStorageOptions;
 import com.alipay.sofa.jraft.option.RaftOptions;
 import com.alipay.sofa.jraft.storage.impl.RocksDBLogStorage;
+import io.lazuli.kernel.config.FileDescriptors;
 import io.lazuli.kernel.files.DamagedFileException;
 import io.lazuli.storage.store.raft.StoredLog.Position;
 import java.io.IOException;
@@ -137,6 +138,9 @@ final class MarkedLog extends RocksDBLogStorage {
                 pace.accept(entry.getData() == null ? 0 : entry.getData().remaining());
             } else if (index > getLastLogIndex()) {
                 return;
+            } else if (FileDescriptors.areExhausted()) {
+                // The library does not tell why it could not read.
+                throw new IllegalStateException("cannot verify " + directory + ": " + FileDescriptors.SHORTAGE);
             } else if (getEntry(index) == null && index >= getFirstLogIndex()) {
                 throw new DamagedFileException(directory, "entry " + index + " cannot be read");
             }

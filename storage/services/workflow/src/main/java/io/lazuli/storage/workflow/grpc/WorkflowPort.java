@@ -54,13 +54,16 @@ public final class WorkflowPort {
     private final PortSecurity security;
     private final String identity;
     private final Supplier<Gate> gate;
+    private final Supplier<Optional<String>> obstacle;
     private final ClientAcceptor acceptor;
     private final List<HttpServer> servers = new ArrayList<>();
     /** Null until the first call. */
     private TaskHubService service;
 
     /** @param identity the same on the nodes of this machine that may share a port, and on no others */
-    public WorkflowPort(Vertx vertx, PortSecurity security, String identity, Supplier<Gate> gate) {
+    public WorkflowPort(
+            Vertx vertx, PortSecurity security, String identity, Supplier<Gate> gate, Supplier<Optional<String>> obstacle) {
+        this.obstacle = obstacle;
         this.vertx = vertx;
         this.context = ((VertxInternal) vertx).createEventLoopContext();
         this.security = security;
@@ -136,7 +139,9 @@ public final class WorkflowPort {
         @Override
         public void request(HttpServerRequest request) {
             if (request.method() == HttpMethod.GET && request.path().equals(IDENTITY_PATH)) {
-                request.response().end(identity);
+                // Nodes look for the identity behind the last empty line, whatever the status is.
+                obstacle.get().ifPresentOrElse(cause -> request.response().setStatusCode(HttpURLConnection.HTTP_UNAVAILABLE)
+                        .end("not ready: " + cause + "\r\n\r\n" + identity), () -> request.response().end(identity));
             } else if (request.version() != HttpVersion.HTTP_2 || request.method() != HttpMethod.POST) {
                 request.response().setStatusCode(HttpURLConnection.HTTP_BAD_REQUEST).putHeader("Content-Type", "text/plain")
                         .end("This port speaks the Durable Task protocol, which is gRPC over HTTP/2.\n");

@@ -43,7 +43,8 @@ public final class NodeWorkflowPort implements Service {
         PortSecurity security = node.require(ClientPorts.class).of(PORT.name());
         OptionalPorts ports = new OptionalPorts(node, PORT, "workflows");
         String identity = ports.owner();
-        WorkflowPort port = new WorkflowPort(node.require(Vertx.class), security, identity, () -> gateOf(node));
+        WorkflowPort port =
+                new WorkflowPort(node.require(Vertx.class), security, identity, () -> gateOf(node), node::trafficObstacle);
         ports.open(WorkflowPort.IDENTITY_PATH, port::listen, port::stop);
         security.loopback().ifPresent(
                 loopback -> Steps.await(port.listenOnLoopback(loopback), TIMEOUT_MILLIS, "the workflow port on loopback"));
