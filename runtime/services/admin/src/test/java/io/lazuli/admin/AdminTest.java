@@ -97,7 +97,8 @@ abstract class AdminTest {
     }
 
     AdminSettings settings(Optional<String> token, long requestTimeoutMillis, long streamLifetimeMillis) {
-        return new AdminSettings(true, () -> token, uploads, MAX_PACKAGE, MAX_BODY, 1, MAX_REQUESTS, requestTimeoutMillis, 3_600_000, 60_000, 5_000,
+        return new AdminSettings(true, () -> token, uploads, MAX_PACKAGE, MAX_BODY, 1, MAX_REQUESTS, requestTimeoutMillis,
+                3_600_000, 60_000, 5_000,
                 MAX_STREAMS, streamLifetimeMillis, port());
     }
 
