@@ -1,6 +1,7 @@
 package io.lazuli.certs;
 
 import io.lazuli.api.certs.CertificateApi;
+import io.lazuli.certs.acme.NodeAcme;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.ports.PortTable;
 import io.lazuli.net.certificate.Certificates;
@@ -43,6 +44,7 @@ public final class NodeCertificates implements Service {
         Revocations revocations = new Revocations(node.documents(), tls.nodes(), node.place().directory());
         node.routes(revocations::addTo);
         node.provide(Hooks.RevokeCertificates.class, revocations::revoke);
+        node.provide(Hooks.ReplaceKeys.class, NodeAcme.keyReplacement(node));
         node.provide(Hooks.DiagnosisTopic.class, new Hooks.DiagnosisTopic(CertificateApi.TLS_TOPIC, () -> report(tls)));
         if (settings.isBetweenNodes()) {
             node.repeat(new Periodic.OnEveryNode("revocations", Revocations.INTERVAL, revocations::follow));

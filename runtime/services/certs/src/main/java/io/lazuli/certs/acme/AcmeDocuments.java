@@ -66,6 +66,14 @@ record AcmeDocuments(Documents documents, Keyring keyring) {
         }
     }
 
+    /** Gateways answer every challenge of the cloud's account, so its key would get a thief certificates for ever. */
+    void replaceKeys(long nowMillis) {
+        if (state().isPresent()) {
+            AcmeState.Account fresh = sealed(AcmeOrder.newAccount(nowMillis));
+            change(present -> present.afterTheft(fresh));
+        }
+    }
+
     private boolean isLost(String context, String stored) {
         try {
             Blocking.await(keyring.open(context, stored));

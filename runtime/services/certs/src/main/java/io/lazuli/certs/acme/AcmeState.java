@@ -121,6 +121,13 @@ record AcmeState(Account account, String runner, long leaseEndMillis, Map<String
         return new AcmeState(other, runner, leaseEndMillis, hosts);
     }
 
+    /** With another account, and with an order due for each host. The present certificates serve until then. */
+    AcmeState afterTheft(Account fresh) {
+        Map<String, Host> due = new TreeMap<>(hosts);
+        due.replaceAll((name, host) -> new Host(host.serial(), host.endMillis(), host.server(), host.askedMillis(), 0, 0, ""));
+        return new AcmeState(fresh, runner, leaseEndMillis, due);
+    }
+
     private Host of(String host) {
         return hosts.getOrDefault(host, Host.NEW);
     }

@@ -43,4 +43,9 @@ public final class NodeAcme implements Service {
                     new AcmeOrders(settings, documents, wanted, tls.trust(), node.clock())));
         });
     }
+
+    /** For every node, because one that is no edge node may lead a rotation. */
+    public static Hooks.ReplaceKeys keyReplacement(ServiceContext node) {
+        return () -> new AcmeDocuments(node.documents(), node.require(Keyring.class)).replaceKeys(node.clock().epochMillis());
+    }
 }

@@ -74,4 +74,15 @@ class AcmeStateTest {
         assertEquals(Set.of(), served.obsolete(Set.of(), NOW + 364 * day));
         assertEquals(SHOP, served.obsolete(Set.of(), NOW + 366 * day));
     }
+
+    @Test
+    void afterATheftEachHostIsOrderedAgainByANewAccountAndKeepsItsCertificateMeanwhile() {
+        AcmeState.Host host = new AcmeState.Host("ab", NOW + 90 * MINUTE, "ca", NOW, NOW + 60 * MINUTE, 0, "");
+        AcmeState.Account fresh = new AcmeState.Account("", "", "new", NOW);
+        AcmeState after = new AcmeState(empty.account(), "", 0, Map.of("shop.test", host)).afterTheft(fresh);
+
+        assertEquals(fresh, after.account());
+        assertEquals(Optional.of("shop.test"), after.due(SHOP, "ca", 0, NOW));
+        assertEquals("ab", after.hosts().get("shop.test").serial());
+    }
 }
