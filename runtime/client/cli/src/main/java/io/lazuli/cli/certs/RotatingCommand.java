@@ -6,6 +6,8 @@ import io.lazuli.api.fleet.AuthorityApi.EnrolledNode;
 import io.lazuli.api.fleet.AuthorityApi.Rotate;
 import io.lazuli.api.fleet.AuthorityApi.Rotated;
 import io.lazuli.api.fleet.AuthorityApi.RotationOrder;
+import io.lazuli.api.monitor.DiagnosisApi;
+import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.command.ServiceCall;
@@ -19,6 +21,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
@@ -38,7 +41,7 @@ abstract class RotatingCommand extends ServiceCall {
 
     /** @param advice printed last */
     final void rotate(List<String> revokedNodes, String advice) {
-        AdminClient before = StoredCaCommands.overHttps(adminOfCloud());
+        AdminClient before = oneRemainingNode(StoredCaCommands.overHttps(adminOfCloud()), revokedNodes);
         try {
             // The directory is made first, because a failure after the request would lose the new token.
             Path parent = options().contextFile().path().toAbsolutePath().getParent();
@@ -66,12 +69,31 @@ abstract class RotatingCommand extends ServiceCall {
         }
     }
 
+    /** A client that turns to further endpoints could bring the new token to the stolen node. */
+    private static AdminClient oneRemainingNode(AdminClient all, List<String> revokedNodes) {
+        Set<String> revoked = all.call(StatusApi.STATUS).nodes().stream().filter(node -> revokedNodes.contains(node.id()))
+                .flatMap(node -> node.endpoints().values().stream()).collect(Collectors.toSet());
+        String why = "all endpoints are those of revoked nodes";
+        for (String endpoint : all.endpoints()) {
+            AdminClient one = new AdminClient(List.of(endpoint), all.tokenText(), all.trust(), endpoint);
+            try {
+                if (!revoked.contains(endpoint) && !revokedNodes.contains(one.call(DiagnosisApi.MEMBERS).node())) {
+                    return one;
+                }
+            } catch (CliException silent) {
+                why = silent.getMessage();
+            }
+        }
+        throw new CliException("nothing was done: " + why + "; run this on another node");
+    }
+
     private static Rotated begin(AdminClient admin, List<String> revokedNodes, Path directory) throws IOException {
         try {
             return admin.call(AuthorityApi.ROTATE, new Rotate(new RotationOrder(UUID.randomUUID().toString(), revokedNodes)));
         } catch (AdminException | CliException e) {
             Files.delete(directory);
-            throw e;
+            throw e instanceof AdminException refused && refused.status() != 401 && refused.status() < 500 ? e
+                    : new CliException(e.getMessage() + ". If the rotation has begun, each node has the new admin.token and ca.pem");
         }
     }
 
@@ -84,8 +106,9 @@ abstract class RotatingCommand extends ServiceCall {
                     last = step.get();
                     sinceNanos = System.nanoTime();
                 } else if (System.nanoTime() - sinceNanos > MAX_STEP_TIME.toNanos()) {
-                    throw new CliException("the rotation has not ended: " + last + ". It goes on by itself. Start a node that"
-                            + " is down, or give it up with 'lazuli node revoke NAME'; 'lazuli certs status' shows the state");
+                    throw new CliException("the rotation has not ended: " + last + ". It goes on by itself. Give a node that"
+                            + " is down another node's admin.token, and start it. Or give it up with 'lazuli node revoke NAME',"
+                            + " with --keep-keys if it is wiped. 'lazuli certs status' shows the state");
                 }
                 console().progress(last);
                 Thread.sleep(POLL_INTERVAL);

@@ -110,6 +110,10 @@ record Admissions(ServiceContext node, RegistryStore store, RandomGenerator rand
         int postgresMajor = postgresMajor();
         List<JoinPeer> peers = known.running().all().stream().filter(one -> !one.id().equals(name))
                 .flatMap(one -> peerOf(one, registry, postgresMajor).stream()).toList();
+        if (peers.isEmpty()) {
+            // A node without seeds would found a second cloud.
+            throw ApiException.busy("no node is a member now");
+        }
         Map<String, String> unreachable = probe(applicant);
         return new JoinFacts(node.place().cloudName(), node.place().id().value(), node.machineClock().epochMillis(),
                 node.formatLevel().current(), invitation.duties(), invitation.faultDomain(), peers, unreachable);

@@ -10,7 +10,9 @@ import io.lazuli.net.certificate.KeyProof;
 import io.lazuli.net.certificate.Pem;
 import io.lazuli.service.Hooks;
 import io.lazuli.service.ServiceContext;
+import io.lazuli.service.keys.KeyringException;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
@@ -66,8 +68,8 @@ final class CredentialReconciler implements Runnable {
                 renewIfDue(registry);
             }
             node.warnings().clear(OWN_WARNING);
-        } catch (IOException e) {
-            problem = own.obstacle().orElse(e.toString());
+        } catch (IOException | KeyringException | IllegalArgumentException e) {
+            problem = own.obstacle().orElse(e instanceof FileSystemException ? e.toString() : e.getMessage());
             node.warnings().raise(OWN_WARNING, name + " cannot take new keys or certificates: " + problem);
         }
         if (store.isKept(registry)) {

@@ -79,7 +79,7 @@ final class NodeKeyFiles {
             return Optional.of("its key is no EC key; 'lazuli certs add' makes one");
         }
         return Stream.of(directory.get(), masterKey.getParent()).filter(place -> !Files.isWritable(place)).findFirst()
-                .map(place -> "it cannot write to " + place + "; give that directory to the node's user");
+                .map(place -> "it cannot write to " + place + "; keep its files in a directory of the node's user");
     }
 
     void useAdminToken(String token) throws IOException {

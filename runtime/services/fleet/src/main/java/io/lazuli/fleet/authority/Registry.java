@@ -159,7 +159,7 @@ record Registry(Registry.Ca ca, Map<String, Enrollment> nodes, List<Invitation> 
         Stream<String> serials = gone.stream().map(nodes::get).filter(Objects::nonNull).flatMap(node -> node.serials().stream());
         rest.keySet().removeAll(gone);
         return new Registry(ca, rest, invitations, Stream.concat(revoked.stream(), serials).toList(), lastNumber, rotation)
-                .changing(one -> gone.contains(one.node()), Invitation::revoke);
+                .changing(one -> gone.contains(one.node()), Invitation::revoke).advance(ca, rotation.without(gone));
     }
 
     /** It replaces a rotation that is under way, whose secrets a further stolen node would have. */

@@ -2,6 +2,7 @@ package io.lazuli.fleet.authority;
 
 import java.util.Comparator;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -45,6 +46,13 @@ record Rotation(String idHash, Map<String, String> envelopes, Map<String, Rotati
 
     boolean awaits(String node) {
         return step() != Step.DONE && nextSteps.get(node) == step();
+    }
+
+    Rotation without(Set<String> gone) {
+        Rotation rest = new Rotation(idHash, new TreeMap<>(envelopes), new TreeMap<>(nextSteps));
+        rest.envelopes.keySet().removeAll(gone);
+        rest.nextSteps.keySet().removeAll(gone);
+        return rest;
     }
 
     /** It is unchanged if the step was that of another rotation, or was counted before. */

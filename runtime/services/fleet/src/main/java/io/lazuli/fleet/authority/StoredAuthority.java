@@ -6,6 +6,7 @@ import io.lazuli.api.fleet.AuthorityApi.AuthorityState;
 import io.lazuli.api.fleet.AuthorityApi.EnrolledNode;
 import io.lazuli.api.fleet.AuthorityApi.Rotated;
 import io.lazuli.api.fleet.AuthorityApi.RotationOrder;
+import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.files.AdminTokenFile;
@@ -17,6 +18,7 @@ import io.lazuli.net.certificate.Issuer;
 import io.lazuli.net.certificate.JoinToken;
 import io.lazuli.net.certificate.Pem;
 import io.lazuli.net.tls.TlsMode;
+import io.lazuli.service.Hooks;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.StoreVoters;
 import java.io.IOException;
@@ -111,10 +113,7 @@ record StoredAuthority(ServiceContext node, RegistryStore store, RandomGenerator
             throw new ApiException(503, "NodeRuns", name + " still runs");
         }
         requireMajorityWithout(Set.of(name), known);
-        return describe(store.update(stored -> {
-            stored.requireNoRotation();
-            return stored.without(Set.of(name));
-        }));
+        return describe(store.update(stored -> stored.without(Set.of(name))));
     }
 
     @Override
@@ -143,6 +142,9 @@ record StoredAuthority(ServiceContext node, RegistryStore store, RandomGenerator
         if (revoked.contains(node.place().id().value())) {
             throw new ApiException(409, "NodeAnswers", node.place().id() + " would know the new keys; ask another node");
         }
+        if (before.rotation().nextSteps().get(node.place().id().value()) == Rotation.Step.TRUST_NEW) {
+            throw ApiException.busy(node.place().id() + " has not taken the admin token of the last rotation");
+        }
         KnownNodes known = KnownNodes.of(node);
         requireMajorityWithout(revoked, known);
         Issuer.Founded forNodes = successorOf(before.ca().root(), Stream.empty());
@@ -158,14 +160,30 @@ record StoredAuthority(ServiceContext node, RegistryStore store, RandomGenerator
         Set<String> needed = new TreeSet<>(known.running().names());
         needed.add(node.place().id().value());
         node.storeVoters().ifPresent(voters -> voters.nodes().forEach(voter -> needed.add(voter.value())));
+        node.all(Hooks.ChunkHolders.class)
+                .forEach(holders -> known.names().stream().filter(name -> holders.addressOf(name).isPresent()).forEach(needed::add));
+        revokeCertificates(before, revoked, known.names(), needed);
         return store.update(stored -> {
             if (stored.rotation().idHash().equals(idHash)) {
                 return stored;
             }
-            Registry rest = remaining(stored, revoked, known.names(), needed);
+            Registry rest = remaining(stored, revoked, needed);
             return rest.rotate(fresh, Rotation.begin(idHash, rest.nodes().entrySet().stream()
                     .collect(Collectors.toMap(Map.Entry::getKey, one -> secrets.envelopeFor(one.getValue().publicKey())))));
         });
+    }
+
+    /** This goes first, so that it holds also if some node cannot rotate. */
+    private void revokeCertificates(Registry before, Set<String> revoked, Set<String> known, Set<String> needed) {
+        for (String name : revoked) {
+            if (!before.nodes().containsKey(name) && !known.contains(name) && !needed.contains(name)) {
+                throw new ApiException(404, "NodeNotFound", "there is no node " + name + "; 'lazuli certs status' lists all");
+            }
+        }
+        List<String> serials = before.without(revoked).revoked();
+        if (!serials.isEmpty()) {
+            Blocking.await(node.require(Hooks.RevokeCertificates.class).revoke(serials));
+        }
     }
 
     private Issuer.Founded successorOf(String root, Stream<String> moreNames) throws IOException {
@@ -179,12 +197,7 @@ record StoredAuthority(ServiceContext node, RegistryStore store, RandomGenerator
      *
      * @param needed nodes that must not be locked out unless they are named
      */
-    static Registry remaining(Registry stored, Set<String> revoked, Set<String> known, Set<String> needed) {
-        for (String name : revoked) {
-            if (!stored.nodes().containsKey(name) && !known.contains(name) && !needed.contains(name)) {
-                throw new ApiException(404, "NodeNotFound", "there is no node " + name + "; 'lazuli certs status' lists all");
-            }
-        }
+    static Registry remaining(Registry stored, Set<String> revoked, Set<String> needed) {
         Registry rest = stored.without(Stream.concat(revoked.stream(), stored.nodes().keySet().stream()
                 .filter(name -> !stored.nodes().get(name).started() && !needed.contains(name))).collect(Collectors.toSet()));
         List<String> obstacles = new ArrayList<>();
@@ -196,7 +209,8 @@ record StoredAuthority(ServiceContext node, RegistryStore store, RandomGenerator
             }
         });
         if (!obstacles.isEmpty()) {
-            throw new ApiException(409, "NodesCannotRotate", "nothing was done. " + String.join(". ", obstacles));
+            throw new ApiException(409, "NodesCannotRotate", "no key was replaced; repeat this when all nodes can take new ones. "
+                    + String.join(". ", obstacles));
         }
         return rest;
     }

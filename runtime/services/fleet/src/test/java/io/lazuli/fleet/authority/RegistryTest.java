@@ -93,11 +93,10 @@ class RegistryTest {
 
     @Test
     void aRotationLeavesOutOnlyNamedNodesAndThoseThatHaveNeverRun() {
-        assertEquals(Set.of("key-1", "key-2"), StoredAuthority.remaining(admitted(), Set.of("node-3"), THREE, THREE).publicKeys());
-        assertRefused("no node", () -> StoredAuthority.remaining(invited, Set.of("node-9"), THREE, THREE));
-        assertRefused("node-7: its key", () -> StoredAuthority.remaining(invited, Set.of(), THREE, Set.of("node-7")));
+        assertEquals(Set.of("key-1", "key-2"), StoredAuthority.remaining(admitted(), Set.of("node-3"), THREE).publicKeys());
+        assertRefused("node-7: its key", () -> StoredAuthority.remaining(invited, Set.of(), Set.of("node-7")));
         Registry stuck = invited.enroll("node-2", new Enrollment("key-2", List.of("2"), true, "", "read-only"));
-        assertRefused("node-2: read-only", () -> StoredAuthority.remaining(stuck, Set.of(), THREE, THREE));
+        assertRefused("node-2: read-only", () -> StoredAuthority.remaining(stuck, Set.of(), THREE));
     }
 
     @Test
@@ -107,6 +106,13 @@ class RegistryTest {
         assertEquals(rotating, rotating.enroll("node-9", running("9")).enroll("node-1", running("9")));
         assertRefused("being replaced", () -> rotating.invite(Invitation.of("more", NOW, List.of(), "")));
         assertRefused("being replaced", () -> rotating.keeping(FRESH));
+    }
+
+    @Test
+    void aNodeThatLeavesIsNotAwaited() {
+        Registry waiting = invited.rotate(FRESH, rotation("a")).stepTaken("node-1", rotation("a")).stepTaken("node-2", rotation("a"));
+
+        assertEquals(Rotation.Step.REISSUE, waiting.without(Set.of("node-3")).rotation().step());
     }
 
     @Test
