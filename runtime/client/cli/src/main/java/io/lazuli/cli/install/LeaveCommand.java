@@ -9,7 +9,6 @@ import io.lazuli.api.fleet.AuthorityApi;
 import io.lazuli.api.monitor.StatusApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
-import io.lazuli.cli.command.Destroys;
 import io.lazuli.cli.local.InstalledNode;
 import io.lazuli.cli.node.DrainNodeCommand;
 import io.lazuli.cli.node.NodeRemoval;
@@ -32,7 +31,6 @@ import picocli.CommandLine.Option;
  * Undoes {@code join} or {@code init}. A removed node that starts again takes a share again. So a repeated command does all steps
  * anew until the node's certificate is revoked, and nothing is deleted before that.
  */
-@Destroys
 @Command(name = "leave", description = {
     "Takes this machine out of its cloud: moves its work and data to the other nodes, stops its node, and deletes it.",
     "It refuses if data would be lost. After a failure it can be repeated."})
