@@ -21,6 +21,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import io.lazuli.kernel.DevelopmentMode;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatRange;
+import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.SettingsException;
 import java.util.List;
@@ -105,7 +106,7 @@ class ArchitectureTest {
     void commandLineSpeaksOnlyTheAdminApiAndKnowsWhereANodeKeepsItsData() {
         check(noClasses().that().resideInAPackage("io.lazuli.cli..").should().dependOnClassesThat(resideInAPackage(OURS)
                 .and(not(belongToAnyOf(FormatLevel.class, FormatRange.class, NodeId.class, SettingsException.class,
-                        DevelopmentMode.class)))
+                        DevelopmentMode.class, HostPort.class)))
                 .and(not(resideInAnyPackage("io.lazuli.cli..", "io.lazuli.kernel.files..", "io.lazuli.kernel.config..",
                         "io.lazuli.kernel.pacing..", "io.lazuli.backup..", "io.lazuli.api..", "io.lazuli.packing..",
                         "io.lazuli.kernel.ports..", "io.lazuli.sync..", CLIENT, NET)))));

@@ -20,7 +20,7 @@ public interface Service {
     void start(ServiceContext node);
 
     /**
-     * Reads the service's {@link io.lazuli.kernel.config.SharedSetting}s as a start would, before the cloud keeps new values.
+     * Reads the service's {@link io.lazuli.kernel.files.SharedSetting}s as a start would, before the cloud keeps new values.
      *
      * @throws io.lazuli.kernel.SettingsException if one is wrong
      */

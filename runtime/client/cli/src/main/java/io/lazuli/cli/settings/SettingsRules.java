@@ -7,7 +7,7 @@ import io.lazuli.cli.diagnosis.Diagnosis;
 import io.lazuli.cli.diagnosis.Finding;
 import io.lazuli.cli.diagnosis.ServiceCheck;
 import io.lazuli.kernel.FormatLevel;
-import io.lazuli.kernel.config.SharedSetting;
+import io.lazuli.kernel.files.SharedSetting;
 
 /** Names nodes whose own file overrides a setting of the cloud. A node that needs a restart warns by itself. */
 final class SettingsRules implements ServiceCheck<SettingsSurvey> {

@@ -4,8 +4,8 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
 import io.lazuli.kernel.config.AgreedSetting;
-import io.lazuli.kernel.config.SharedSetting;
 import io.lazuli.kernel.files.SettingsFile;
+import io.lazuli.kernel.files.SharedSetting;
 import java.util.HashMap;
 import java.util.Map;
 

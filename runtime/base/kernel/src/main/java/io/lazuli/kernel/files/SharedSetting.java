@@ -1,5 +1,6 @@
-package io.lazuli.kernel.config;
+package io.lazuli.kernel.files;
 
+import io.lazuli.kernel.config.AgreedSetting;
 import io.lazuli.kernel.ports.Port;
 import io.lazuli.kernel.ports.PortTable;
 import java.util.List;
