@@ -15,6 +15,7 @@ import io.lazuli.cli.node.NodeRemoval;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Keyboard;
 import io.lazuli.cli.terminal.NumberOptions;
+import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.kernel.files.MembersFile;
 import io.lazuli.kernel.ports.PortTable;
@@ -97,7 +98,8 @@ public final class LeaveCommand extends InstallCommand {
             if (Keyboard.find().filter(person -> !person.confirms("Delete " + name + " with all its data?")).isPresent()) {
                 throw new CliException("nothing was changed");
             }
-            warn("if the cloud has other nodes, run 'lazuli node remove " + name + "' on one of them");
+            warn("if the cloud has other nodes, run 'lazuli node remove " + name + "' and 'lazuli node revoke " + name
+                    + " --keep-keys' on one of them");
             return;
         }
         if (hasNeverServed(layout, state)) {
@@ -109,12 +111,20 @@ public final class LeaveCommand extends InstallCommand {
         }
         AdminClient any = adminAt(knownEndpoints(layout, state), layout);
         LeaveRules rules = new LeaveRules(name, nodes(any));
+        if (rules.isSucceeded(new HostPort(state.node().host(), state.node().number(PortTable.CLUSTER)))) {
+            throw new CliException("the cloud's " + name + " has another address than this machine had, so nothing was changed."
+                    + " --force deletes only this machine's node");
+        }
         rules.refusal(false).or(() -> rules.refusal(!rules.drains() && runsInstances(any, name))).ifPresent(refusal -> {
             throw new CliException(refusal);
         });
         setup.save(state.knowing(rules.otherEndpoints()));
         AdminClient others = adminAt(rules.otherEndpoints(), layout);
         handOver(others, rules, state.node());
+        // The move may have taken hours.
+        new LeaveRules(name, nodes(others)).refusal(false).ifPresent(refusal -> {
+            throw new CliException(refusal);
+        });
         progress("stopping " + name);
         NodeService.of(layout).stop();
         patiently(() -> others.call(AuthorityApi.FORGET, new AuthorityApi.OfEnrolledNode(name)));

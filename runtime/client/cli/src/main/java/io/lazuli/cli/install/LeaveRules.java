@@ -1,6 +1,7 @@
 package io.lazuli.cli.install;
 
 import io.lazuli.api.monitor.StatusApi;
+import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.ports.PortTable;
 import java.util.List;
 import java.util.Optional;
@@ -11,6 +12,12 @@ record LeaveRules(String name, List<StatusApi.Node> nodes) {
 
     Optional<StatusApi.Node> own() {
         return nodes.stream().filter(node -> node.id().equals(name)).findFirst();
+    }
+
+    /** Whether another machine has the name by now. */
+    boolean isSucceeded(HostPort clusterAddress) {
+        return own().map(node -> node.endpoints().get(PortTable.CLUSTER.name()))
+                .filter(address -> !address.equals(clusterAddress.toString())).isPresent();
     }
 
     Optional<String> refusal(boolean runsInstances) {
