@@ -114,7 +114,8 @@ public final class Main implements Callable<Integer> {
     private void runSelectedVersion() throws IOException {
         Optional<Path> data = ConfiguredDirectory.of(configFile);
         process = data.isEmpty() ? Optional.empty() : LaunchedProcess.of(
-                data.get(), new LaunchedProcess.Hosted(this::newRunner, () -> node.isDevelopment(), () -> node.leave()));
+                data.get(),
+                new LaunchedProcess.Hosted(() -> newRunner().checkServices(), () -> node.isDevelopment(), () -> node.leave()));
         if (process.isPresent()) {
             process.get().runSelectedVersion(launcherArguments(order()));
         }

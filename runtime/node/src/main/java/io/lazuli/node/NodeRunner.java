@@ -91,6 +91,11 @@ public final class NodeRunner {
         return configuration.config();
     }
 
+    /** Throws what the services would throw for their settings at a start. */
+    void checkServices() {
+        configuration.check(configuration.config());
+    }
+
     Path dataDirectory() {
         return settings.dataDirectory();
     }

@@ -168,6 +168,15 @@ public final class LaunchedProcess implements NodeProcess {
     }
 
     @Override
+    public void checkUnchanged(String name) throws IOException {
+        Optional<VersionDirectory.Selection> selection = versions.selection();
+        if (name.equals(VersionDirectory.INSTALLED) && selection.isPresent() && !selection.get().version().equals(name)
+                && !selection.get().installedBuild().equals(installed().build())) {
+            throw new IOException("its installed version was replaced after the upgrade; install the former one again");
+        }
+    }
+
+    @Override
     public void checkRestart(Optional<String> next) throws IOException {
         if (onTrial()) {
             throw new IOException("its version is still on trial");

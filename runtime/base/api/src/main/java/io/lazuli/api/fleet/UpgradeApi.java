@@ -64,8 +64,9 @@ public final class UpgradeApi {
     /** @param force also finishes an upgrade that has stopped */
     public record FinishUpgrade(@InQuery(fallback = "false") Boolean force) {}
 
+    /** @param force does not wait until the cloud is whole, so requests may fail */
     public record RollBackUpgrade(
-            @InQuery String id,
+            @InQuery String id, @InQuery(fallback = "false") Boolean force,
             @InQuery(fallback = DEFAULT_TIMEOUT_SECONDS) @Range(min = MIN_TIMEOUT_SECONDS, max = MAX_TIMEOUT_SECONDS)
             Integer timeoutSeconds) {}
 

@@ -21,6 +21,7 @@ public final class NewerCloud {
         int own = FormatLevel.UNDERSTOOD.highest();
         return Optional.of(HIGHEST_LEVEL.get()).filter(level -> level > own)
                 .map(level -> "lazuli: note: this command line (format level " + own + ") is older than the nodes (" + level
-                        + "); use the new version for new commands, backups and restores");
+                        + "); use the new version for new commands, backups and restores, and install it after"
+                        + " 'lazuli upgrade finish'");
     }
 }

@@ -89,11 +89,12 @@ final class DetachedService implements NodeService {
         return line;
     }
 
-    /** The node's JVM and its launcher, whoever has started them. */
+    /** The node's JVM, its launcher and the watchdog of an upgrade, whoever has started them. */
     private List<ProcessHandle> processes() {
         List<String> ofLauncher = List.of("node", "--config", layout.conf().toString());
         try (Stream<ProcessHandle> all = ProcessHandle.allProcesses()) {
             return all.filter(process -> Collections.indexOfSubList(NodeCommandLine.arguments(process), ofLauncher) >= 0
+                            || NodeCommandLine.arguments(process).contains("--config=" + layout.conf())
                             || NodeCommandLine.confFileOf(process)
                                     .filter(file -> NodeCommandLine.isSameConfFile(file, layout.conf())).isPresent())
                     .filter(this::seesSameFiles).filter(Processes::isRunning).toList();

@@ -45,6 +45,9 @@ public final class CloudStopper {
             Map<LocalNode, ProcessHandle> running = new LinkedHashMap<>();
             cloud.nodes().reversed().forEach(node -> node.process().ifPresent(process -> running.put(node, process)));
             List<ProcessHandle> roleHosts = roleHosts(running);
+            // The watchdog of a version on trial would start its node again.
+            roleHosts.stream().filter(process -> NodeCommandLine.arguments(process).contains(TRIAL_WATCHDOG))
+                    .forEach(ProcessHandle::destroyForcibly);
             announce(List.copyOf(running.keySet()), Math.min(ANNOUNCE_MILLIS, timeoutMillis / 4));
             for (Map.Entry<LocalNode, ProcessHandle> entry : running.entrySet()) {
                 progress.accept("stopping " + entry.getKey().id());

@@ -135,9 +135,12 @@ public final class UpgradeCommand extends RolloutCall {
     @Command(name = "rollback", description = "Returns the nodes to the version that they had before the open upgrade.")
     static final class RollBack extends RolloutCall {
 
+        @Option(names = "--force", description = "Do not wait until the cloud is whole. Requests may fail.")
+        private boolean force;
+
         @Override
         Reply<UpgradeStatus> begin(AdminClient admin) {
-            return order(() -> admin.ask(UpgradeApi.ROLLBACK, new UpgradeApi.RollBackUpgrade(id, timeoutSeconds)));
+            return order(() -> admin.ask(UpgradeApi.ROLLBACK, new UpgradeApi.RollBackUpgrade(id, force, timeoutSeconds)));
         }
     }
 }

@@ -73,7 +73,8 @@ record CloudUpgrades(String node, Optional<NodeProcess> process, UpgradeStore st
     public UpgradeStatus rollBack(UpgradeApi.RollBackUpgrade request) {
         List<String> nodes = members();
         String id = idOf(request.id());
-        return order(state -> state.beginRollback(id, millis(request.timeoutSeconds()), nodes), () -> { });
+        return order(state -> state.beginRollback(id, millis(request.timeoutSeconds()), nodes).forceRollback(request.force()),
+                () -> { });
     }
 
     @Override

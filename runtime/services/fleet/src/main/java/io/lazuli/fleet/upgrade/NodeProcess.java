@@ -48,4 +48,7 @@ public interface NodeProcess {
 
     /** Deletes all unpacked versions but the running one. */
     void deleteOtherVersions() throws IOException;
+
+    /** @throws IOException if somebody has put another build in the place of this version */
+    default void checkUnchanged(String version) throws IOException {}
 }

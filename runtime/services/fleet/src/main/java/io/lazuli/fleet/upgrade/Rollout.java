@@ -7,8 +7,9 @@ import java.util.List;
  *
  * @param timeoutMillis for the checks, for each node to come back, and for each wait until the cloud is whole
  * @param detail what it waits for, or why it has stopped
+ * @param forced whether nodes restart although copies are missing
  */
-record Rollout(String id, Kind kind, long timeoutMillis, Phase phase, String detail, List<Step> steps) {
+record Rollout(String id, Kind kind, long timeoutMillis, Phase phase, String detail, List<Step> steps, boolean forced) {
 
     enum Kind { UPGRADE, ROLLBACK, RESTART }
 
@@ -21,7 +22,11 @@ record Rollout(String id, Kind kind, long timeoutMillis, Phase phase, String det
 
     static Rollout of(String id, Kind kind, long timeoutMillis, List<String> nodes) {
         return new Rollout(id, kind, timeoutMillis, nodes.isEmpty() ? Phase.DONE : Phase.CHECKING, "",
-                nodes.stream().map(node -> new Step(node, StepState.CHECKING, "")).toList());
+                nodes.stream().map(node -> new Step(node, StepState.CHECKING, "")).toList(), false);
+    }
+
+    Rollout force() {
+        return new Rollout(id, kind, timeoutMillis, phase, detail, steps, true);
     }
 
     boolean active() {
@@ -44,11 +49,11 @@ record Rollout(String id, Kind kind, long timeoutMillis, Phase phase, String det
     Rollout with(Step changed) {
         List<Step> next = steps.stream().map(step -> step.node().equals(changed.node()) ? changed : step).toList();
         boolean checking = next.stream().anyMatch(step -> step.state() == StepState.CHECKING);
-        return new Rollout(id, kind, timeoutMillis, checking ? Phase.CHECKING : Phase.RUNNING, "", next);
+        return new Rollout(id, kind, timeoutMillis, checking ? Phase.CHECKING : Phase.RUNNING, "", next, forced);
     }
 
     Rollout in(Phase next, String newDetail) {
-        return new Rollout(id, kind, timeoutMillis, next, newDetail, steps);
+        return new Rollout(id, kind, timeoutMillis, next, newDetail, steps, forced);
     }
 
     /** Whether nothing but the detail differs. */

@@ -115,10 +115,13 @@ final class RolloutAgent {
 
     private UnaryOperator<UpgradeState> outcomeOfChecks(UpgradeState state) {
         Optional<String> target = state.target(node);
-        if (target.equals(Optional.of(process.version())) && !process.onTrial()) {
-            return now -> now.checked(node, true, "");
-        }
         try {
+            if (target.isPresent()) {
+                process.checkUnchanged(target.get());
+            }
+            if (target.equals(Optional.of(process.version())) && !process.onTrial()) {
+                return now -> now.checked(node, true, "");
+            }
             String version = state.rollout().kind() == Kind.UPGRADE ? stage(state.upgrade().sha256()) : "";
             process.checkRestart(target);
             return now -> now.checked(node, false, version);
@@ -155,6 +158,9 @@ final class RolloutAgent {
 
     /** Stores what is missing, for the status. */
     private boolean isWhole(UpgradeState state, String except) {
+        if (state.rollout().forced()) {
+            return true;
+        }
         String obstacles = cloud.obstacles(state.rollout().nodes(), except).stream().limit(MAX_SHOWN_OBSTACLES)
                 .collect(Collectors.joining("; "));
         if (!obstacles.isEmpty() && !obstacles.equals(state.rollout().detail())) {

@@ -73,6 +73,10 @@ record UpgradeState(Upgrade upgrade, Rollout rollout) {
             throw new ApiException(409, "UpgradeOpen", "the upgrade to " + upgrade.version() + " is still open; first run "
                     + (upgrade.problem().isEmpty() ? "'lazuli upgrade finish' or " : "") + "'lazuli upgrade rollback'");
         }
+        if (upgrade != null && upgrade.finishAtMillis() != 0 && rollout.kind() == Kind.UPGRADE
+                && upgrade.previous().keySet().containsAll(nodes)) {
+            return this;
+        }
         return new UpgradeState(upgrade == null ? new Upgrade(sha256, "", Map.of(), 0, "") : upgrade.with(0, ""),
                 Rollout.of(id, Kind.UPGRADE, timeoutMillis, nodes));
     }
@@ -93,6 +97,11 @@ record UpgradeState(Upgrade upgrade, Rollout rollout) {
         List<String> switched = nodes.reversed().stream().filter(upgrade.previous()::containsKey).toList();
         UpgradeState begun = new UpgradeState(upgrade.with(0, ""), Rollout.of(id, Kind.ROLLBACK, timeoutMillis, switched));
         return switched.isEmpty() ? begun.completed(0) : begun;
+    }
+
+    /** The damage that a rollback is to undo may keep the cloud from becoming whole. */
+    UpgradeState forceRollback(boolean force) {
+        return force && runs(Kind.ROLLBACK) ? new UpgradeState(upgrade, rollout.force()) : this;
     }
 
     UpgradeState beginRestart(String id, long timeoutMillis, List<String> nodes) {
@@ -157,7 +166,8 @@ record UpgradeState(Upgrade upgrade, Rollout rollout) {
             case RESTART -> upgrade;
             case UPGRADE -> upgrade.previous().isEmpty() ? null : upgrade.with(0, "the upgrade has stopped: " + reason
                     + ". 'lazuli upgrade' with the same archive goes on, and 'lazuli upgrade rollback' goes back");
-            case ROLLBACK -> upgrade.with(0, "the rollback has stopped: " + reason + ". 'lazuli upgrade rollback' goes on");
+            case ROLLBACK -> upgrade.with(0, "the rollback has stopped: " + reason
+                    + ". 'lazuli upgrade rollback' goes on, with --force also in a cloud that is not whole");
         };
         return new UpgradeState(left, rollout.in(Phase.STOPPED, reason));
     }
@@ -172,7 +182,8 @@ record UpgradeState(Upgrade upgrade, Rollout rollout) {
                 Map<String, String> absent = new TreeMap<>(upgrade.previous());
                 rollout.nodes().forEach(absent::remove);
                 yield absent.isEmpty() ? new UpgradeState(null, done) : new UpgradeState(upgrade.with(absent), rollout)
-                        .stopped("start " + String.join(" and ", absent.keySet()) + ", which may still have the new version");
+                        .stopped("start " + String.join(" and ", absent.keySet()) + ", which may still have the new version;"
+                                + " for a node that is gone for good, run 'lazuli upgrade finish --force'");
             }
         };
     }

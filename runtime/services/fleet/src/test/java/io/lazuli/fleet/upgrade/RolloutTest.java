@@ -104,6 +104,22 @@ class RolloutTest {
     }
 
     @Test
+    void aForcedRollbackLeavesAVersionThatNeverBecomesWhole() {
+        upgrade();
+        cloud.settle();
+        UpgradeState done = cloud.read();
+        upgrade();
+        assertEquals(done, cloud.read());
+        cloud.missingCopies = List.of("the database shop is not ready");
+        rollBack();
+        assertEquals(Phase.STOPPED, cloud.settle().phase());
+        cloud.orders.rollBack(new UpgradeApi.RollBackUpgrade(null, true, TIMEOUT_SECONDS));
+        cloud.settle();
+
+        assertEquals(List.of(OLD, OLD, OLD), cloud.versions());
+    }
+
+    @Test
     void aRestartStopsAtTheFirstNodeThatStaysAwayAndIsNotRepeated() {
         second.staysOff = true;
         restart("one", null);
@@ -174,7 +190,7 @@ class RolloutTest {
     }
 
     private void rollBack() {
-        cloud.orders.rollBack(new UpgradeApi.RollBackUpgrade(null, TIMEOUT_SECONDS));
+        cloud.orders.rollBack(new UpgradeApi.RollBackUpgrade(null, false, TIMEOUT_SECONDS));
     }
 
     private void restart(String id, String node) {
