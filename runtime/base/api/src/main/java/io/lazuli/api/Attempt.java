@@ -45,4 +45,10 @@ public record Attempt(long request, int number) {
     public boolean mayReplace(long mark) {
         return mark - request >= 1 && mark - request <= number;
     }
+
+    /** The same for a mark of which only the lower 32 bits are stored. Those can be forged, so also compare who has made it. */
+    public boolean mayReplaceShort(int mark) {
+        int distance = mark - (int) request;
+        return distance >= 1 && distance <= number;
+    }
 }

@@ -42,7 +42,7 @@ public final class ClusterView implements CloudView {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterView.class);
     private static final Duration ROSTER_TIMEOUT = Duration.ofSeconds(1);
     /** For so long the status and the health wait for a survey of the links. Then its latest findings stand in. */
-    private static final Duration STATUS_SURVEY_TIMEOUT = Duration.ofSeconds(9);
+    private static final Duration STATUS_SURVEY_TIMEOUT = Duration.ofSeconds(7);
     private static final Duration HEALTH_SURVEY_TIMEOUT = Duration.ofMillis(500);
 
     /** As in the status of the cloud. */

@@ -4,6 +4,7 @@ import io.lazuli.kernel.wire.WireMessage;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import org.apache.pekko.actor.CoordinatedShutdown;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -45,7 +46,8 @@ public final class LinkWitness {
 
     private Behavior<Command> handle(Command command) {
         switch (command) {
-            case Ask ask when openQuestions >= MAX_OPEN_QUESTIONS -> ask.replyTo().tell(new Answer(Optional.empty()));
+            case Ask ask when openQuestions >= MAX_OPEN_QUESTIONS || isStopping() ->
+                    ask.replyTo().tell(new Answer(Optional.empty()));
             case Ask ask -> {
                 openQuestions++;
                 context.pipeToSelf(CompletableFuture.supplyAsync(
@@ -58,6 +60,11 @@ public final class LinkWitness {
             }
         }
         return Behaviors.same();
+    }
+
+    /** A node that stops closes its ports one by one, which is no broken link. */
+    private boolean isStopping() {
+        return CoordinatedShutdown.get(context.getSystem()).getShutdownReason().isPresent();
     }
 
     private static Done failed(Ask ask, Throwable failure) {

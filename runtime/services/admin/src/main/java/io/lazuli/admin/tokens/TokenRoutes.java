@@ -19,6 +19,8 @@ import java.util.random.RandomGenerator;
 /** The routes of named tokens. They admit every owner, and {@link Delegation} keeps each within its scopes. */
 public final class TokenRoutes {
 
+    private static final int MARK_CHARS = 8;
+
     private final AccessStore store;
     private final Projects projects;
     private final Clock clock;
@@ -58,11 +60,13 @@ public final class TokenRoutes {
         call.note("token/" + name + ", " + role.map(Role::word).orElse("no role") + " on " + resource);
         String secret = TokenText.random(random);
         Optional<Attempt> attempt = call.attempt();
-        String id = attempt.map(own -> HexFormat.of().toHexDigits(own.mark())).orElseGet(this::randomId);
+        // Half of the id stays random, or the sessions of a revoked token could come back with its id.
+        String id = attempt.map(own -> HexFormat.of().toHexDigits((int) own.mark()) + randomId().substring(MARK_CHARS))
+                .orElseGet(this::randomId);
         Delegation.Minted minted = new Delegation.Minted(id, TokenText.hash(secret), randomId());
         return SignedInCaller.newest(call.caller()).thenCompose(caller -> Place
                 .find(GrantScope.of(resource), projects, caller, call).thenCompose(place -> store
-                        .give(table -> rights(withoutLongEnded(withoutOwn(table, name, attempt)), caller)
+                        .give(table -> rights(withoutLongEnded(withoutOwn(table, name, attempt, caller)), caller)
                                 .create(name, place.scope(), role, seconds, minted))
                         .thenCompose(table -> isolation.addedTo(role.map(place::warnings).orElse(List.of()))
                                 .thenApply(warnings -> new AccessApi.Created(
@@ -70,9 +74,9 @@ public final class TokenRoutes {
     }
 
     /** The secret of an earlier attempt was lost with its answer. */
-    private static AccessTable withoutOwn(AccessTable table, String name, Optional<Attempt> attempt) {
-        return table.withoutTokens(token -> token.name().equals(name)
-                && attempt.filter(own -> own.mayReplace(HexFormat.fromHexDigitsToLong(token.id()))).isPresent());
+    private static AccessTable withoutOwn(AccessTable table, String name, Optional<Attempt> attempt, Caller caller) {
+        return table.withoutTokens(token -> token.name().equals(name) && token.createdBy().equals(caller.principal())
+                && attempt.filter(own -> own.mayReplaceShort(HexFormat.fromHexDigits(token.id(), 0, MARK_CHARS))).isPresent());
     }
 
     private AccessTable withoutLongEnded(AccessTable table) {

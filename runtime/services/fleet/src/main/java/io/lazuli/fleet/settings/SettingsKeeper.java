@@ -48,7 +48,7 @@ record SettingsKeeper(StoredSettings stored, NodeConfiguration configuration, Co
     private SettingsFile checked(SettingsChange change, SettingsFile kept) {
         SettingsFile next = kept;
         try {
-            next = SettingsEdit.apply(change, kept, running);
+            next = SettingsEdit.apply(change, kept, configuration.with(kept));
             configuration.check(configuration.overruledBy(next));
             return next;
         } catch (SettingsException | ConfigException | NodeStartException e) {
