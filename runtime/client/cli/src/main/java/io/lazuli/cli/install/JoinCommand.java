@@ -47,7 +47,7 @@ public final class JoinCommand extends NewNodeCommand {
             AdminClient admin = start(layout, setup, state);
             NodeSpec node = state.node();
             if (state.phase() == SetupState.Phase.STAGED) {
-                // A former node of this name was drained when it left.
+                // A former node of this name may still count as drained.
                 await(layout, () -> admin.call(NodeApi.RESUME, new NodeApi.OfNode(node.name())));
             }
             StatusApi.Status status = await(layout, () -> admin.call(StatusApi.STATUS));

@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -127,6 +128,8 @@ public final class LeaveCommand extends InstallCommand {
         });
         progress("stopping " + name);
         NodeService.of(layout).stop();
+        // Otherwise the status would go on warning of a drained node.
+        callIfKnown(() -> others.call(NodeApi.RESUME, new NodeApi.OfNode(name)));
         patiently(() -> others.call(AuthorityApi.FORGET, new AuthorityApi.OfEnrolledNode(name)));
         rules.dependents().forEach(other ->
                 warn("if node.conf of " + other + " names " + state.node().host() + " for its roles, name another edge node"));
@@ -145,7 +148,7 @@ public final class LeaveCommand extends InstallCommand {
         String holder = rules.own().isPresent() ? node.name() : node.host() + ":" + node.number(PortTable.RAFT);
         boolean stores = rules.own().map(StatusApi.Node::roles).orElse(node.duties()).contains(NodeSpec.STORAGE);
         if (stores) {
-            remove(others, holder);
+            callIfKnown(() -> others.call(NodeApi.REMOVE, new NodeApi.RemoveNode(holder, fewerCopies)));
         }
         if (rules.drains()) {
             patiently(() -> others.call(NodeApi.DRAIN, new NodeApi.OfNode(node.name())));
@@ -156,9 +159,10 @@ public final class LeaveCommand extends InstallCommand {
         }
     }
 
-    private void remove(AdminClient others, String holder) {
+    /** The cloud may have forgotten a node that an earlier run has stopped. */
+    private static void callIfKnown(Supplier<?> request) {
         try {
-            patiently(() -> others.call(NodeApi.REMOVE, new NodeApi.RemoveNode(holder, fewerCopies)));
+            patiently(request);
         } catch (AdminException e) {
             if (!e.code().equals("NodeNotFound")) {
                 throw e;
