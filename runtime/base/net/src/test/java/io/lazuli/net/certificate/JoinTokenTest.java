@@ -68,8 +68,8 @@ class JoinTokenTest {
         Identity foreign = Issuer.found(List.of(), now).issuer().issueToNode(node, List.of("a"), now);
 
         trust.checkServerTrusted(own.issueToNode(node, List.of("a"), now).chainArray(), "EC");
-        for (X509Certificate[] chain : List.of(
-                foreign.chainArray(), new X509Certificate[] {foreign.certificate(), ca}, own.issueToServer("a", now).chainArray())) {
+        for (X509Certificate[] chain : List.of(foreign.chainArray(),
+                new X509Certificate[] {foreign.certificate(), ca}, own.issueToServer("a", now).chainArray())) {
             assertThrows(CertificateException.class, () -> trust.checkServerTrusted(chain, "EC"));
         }
     }

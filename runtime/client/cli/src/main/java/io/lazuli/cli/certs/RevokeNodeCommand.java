@@ -14,7 +14,8 @@ import picocli.CommandLine.Parameters;
 
 /** {@code lazuli node revoke}. */
 @Destroys
-@Command(name = "revoke", description = "Locks stolen nodes out for good, and replaces the CA, the master key and the admin token.")
+@Command(name = "revoke",
+        description = "Locks stolen nodes out for good, and replaces the CA, the master key and the admin token.")
 public final class RevokeNodeCommand extends RotatingCommand {
 
     private static final String AFTER_THEFT = """

@@ -65,7 +65,8 @@ abstract class RotatingCommand extends ServiceCall {
                         + ".\n" + NEXT_STEPS + advice);
             }
         } catch (IOException e) {
-            throw new CliException("cannot save the new CA and token: " + e + "; 'lazuli certs status' on a node shows the state");
+            throw new CliException("cannot save the new CA and token: " + e
+                    + "; 'lazuli certs status' on a node shows the state");
         }
     }
 
@@ -93,7 +94,8 @@ abstract class RotatingCommand extends ServiceCall {
         } catch (AdminException | CliException e) {
             Files.delete(directory);
             throw e instanceof AdminException refused && refused.status() != 401 && refused.status() < 500 ? e
-                    : new CliException(e.getMessage() + ". If the rotation has begun, each node has the new admin.token and ca.pem");
+                    : new CliException(e.getMessage()
+                            + ". If the rotation has begun, each node has the new admin.token and ca.pem");
         }
     }
 

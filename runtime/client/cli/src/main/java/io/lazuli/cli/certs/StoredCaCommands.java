@@ -27,7 +27,8 @@ final class StoredCaCommands {
     static AdminClient overHttps(AdminClient admin) {
         for (String endpoint : admin.endpoints()) {
             if (!endpoint.matches("https://.*|http://(localhost|127[.\\d]+|\\[::1])(:\\d+)?/?")) {
-                throw new CliException("the cloud's keys travel only over HTTPS, not to " + endpoint + "; use --endpoint https://…");
+                throw new CliException("the cloud's keys travel only over HTTPS, not to " + endpoint
+                        + "; use --endpoint https://…");
             }
         }
         return admin;

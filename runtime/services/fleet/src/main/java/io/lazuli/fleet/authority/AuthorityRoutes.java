@@ -115,7 +115,8 @@ public final class AuthorityRoutes {
 
     private static void requireConfidential(Call call) {
         if (!call.isConfidential()) {
-            throw new ApiException(403, "HttpsRequired", "the cloud's keys travel only over HTTPS: begin its address with https://");
+            throw new ApiException(403, "HttpsRequired",
+                    "the cloud's keys travel only over HTTPS: begin its address with https://");
         }
     }
 

@@ -21,8 +21,8 @@ record NewSecrets(Issuers issuers, MasterKey masterKey, String adminToken) {
 
     String envelopeFor(String publicKey) {
         try {
-            JWEObject envelope =
-                    new JWEObject(new JWEHeader(JWEAlgorithm.ECDH_ES, EncryptionMethod.A256GCM), new Payload(ApiJson.write(this)));
+            JWEObject envelope = new JWEObject(
+                    new JWEHeader(JWEAlgorithm.ECDH_ES, EncryptionMethod.A256GCM), new Payload(ApiJson.write(this)));
             envelope.encrypt(new ECDHEncrypter(KeyProof.parse(publicKey)));
             return envelope.serialize();
         } catch (JOSEException e) {

@@ -69,7 +69,8 @@ record StoredAuthority(ServiceContext node, RegistryStore store, RandomGenerator
             throw ApiException.invalid("this CA has not made the certificate of " + node.place().id() + " by 'lazuli certs'");
         }
         if (TlsMode.ofPort(node.config(), PortTable.ADMIN.name()) == TlsMode.OFF) {
-            throw new ApiException(409, "HttpsRequired", "machines join over HTTPS; set lazuli.tls.admin to optional or required");
+            throw new ApiException(409, "HttpsRequired",
+                    "machines join over HTTPS; set lazuli.tls.admin to optional or required");
         }
         Registry before = store.read();
         if (!keys.browserIssuer().isEmpty() || !keys.browserRoot().isEmpty()) {
@@ -160,8 +161,8 @@ record StoredAuthority(ServiceContext node, RegistryStore store, RandomGenerator
         Set<String> needed = new TreeSet<>(known.running().names());
         needed.add(node.place().id().value());
         node.storeVoters().ifPresent(voters -> voters.nodes().forEach(voter -> needed.add(voter.value())));
-        node.all(Hooks.ChunkHolders.class)
-                .forEach(holders -> known.names().stream().filter(name -> holders.addressOf(name).isPresent()).forEach(needed::add));
+        node.all(Hooks.ChunkHolders.class).forEach(holders ->
+                known.names().stream().filter(name -> holders.addressOf(name).isPresent()).forEach(needed::add));
         revokeCertificates(before, revoked, known.names(), needed);
         return store.update(stored -> {
             if (stored.rotation().idHash().equals(idHash)) {

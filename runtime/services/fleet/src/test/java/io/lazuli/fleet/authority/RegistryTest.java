@@ -110,7 +110,8 @@ class RegistryTest {
 
     @Test
     void aNodeThatLeavesIsNotAwaited() {
-        Registry waiting = invited.rotate(FRESH, rotation("a")).stepTaken("node-1", rotation("a")).stepTaken("node-2", rotation("a"));
+        Registry waiting =
+                invited.rotate(FRESH, rotation("a")).stepTaken("node-1", rotation("a")).stepTaken("node-2", rotation("a"));
 
         assertEquals(Rotation.Step.REISSUE, waiting.without(Set.of("node-3")).rotation().step());
     }
@@ -137,7 +138,8 @@ class RegistryTest {
         KeyPair keys = PrivateKeys.generate();
         String issuer = Issuer.found(List.of("cloud.example.org"), Instant.ofEpochMilli(NOW)).issuer().identity().pem();
         SecureRandom random = new SecureRandom();
-        NewSecrets secrets = new NewSecrets(new Issuers(issuer, issuer), MasterKey.random(random), AdminTokenFile.generate(random));
+        NewSecrets secrets =
+                new NewSecrets(new Issuers(issuer, issuer), MasterKey.random(random), AdminTokenFile.generate(random));
         String envelope = secrets.envelopeFor(KeyProof.text(keys.getPublic()));
 
         assertEquals(secrets, NewSecrets.open(envelope, keys.getPrivate()));
