@@ -100,7 +100,8 @@ class ContextTest {
                 "client disable", "client roll-secret", "client rm", "provider rm",
                 "issuer roll-keys --revoke", "issuer revoke-delegations",
                 "secret rm", "key change --lost",
-                "prices rm", "budget rm", "restore", "certs revoke", "node remove", "node replace"),
+                "prices rm", "budget rm", "restore", "certs revoke", "certs rotate",
+                "node revoke", "node remove", "node replace", "upgrade", "upgrade finish", "upgrade rollback"),
                 destroying(new Main(CliServices.ALL, null, Map.of()).commandLine()).toList());
     }
 

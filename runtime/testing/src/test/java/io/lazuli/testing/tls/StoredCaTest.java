@@ -189,8 +189,8 @@ class StoredCaTest {
             assertEquals(Set.of(forged), disconnected);
             Await.until("the status names the node", () -> SecureCloud.warnings(cloud).contains("waits for node-2;"));
             assertFails(cloud.run("node", "invite"), "being replaced");
-            cloud.start("node-2");
-            Await.until("the rotation has ended", () -> cloud.admin().call(AuthorityApi.STATE).rotation().isEmpty());
+            cloud.launch("node-2");
+            Await.until("the rotation has ended", () -> cloud.admin("node-1").call(AuthorityApi.STATE).rotation().isEmpty());
             cloud.awaitWhole();
 
             Identity stolen = secure.identityOf("node-3");

@@ -34,6 +34,7 @@ public record Check(String label) {
         // The released output has the isolation right after the access, among the checks of services.
         order.add(order.contains(ACCESS) ? order.indexOf(ACCESS) + 1 : order.size(), ISOLATION);
         order.addAll(List.of(WARNINGS, WORK));
-        return order;
+        // A service may add its findings to a central check.
+        return order.stream().distinct().toList();
     }
 }
