@@ -169,7 +169,8 @@ class DeclarationsTest {
             }
         }
         assertEquals(List.of("DELETE /api/v1/session", "GET /", "GET /api/v1/issuer", "GET /api/v1/session",
-                "GET /console/{file}", "GET /ready", "HEAD /ready", "POST /api/v1/session", "POST /api/v1/session/issuer",
+                "GET /console/{file}", "GET /ready", "HEAD /ready", "POST /api/v1/join", "POST /api/v1/join/check",
+                "POST /api/v1/session", "POST /api/v1/session/issuer",
                 "POST /api/v1/session/link", "POST /api/v1/session/ticket", "PUT /api/v1/session/issuer"), List.copyOf(open));
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.net.client.PinnedTrust;
+import io.lazuli.testsupport.TestSeed;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.time.Instant;
@@ -14,18 +15,11 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 class JoinTokenTest {
 
-    private final long seed = Long.getLong("lazuli.seed", System.nanoTime());
-    private final SplittableRandom random = new SplittableRandom(seed);
-
-    @BeforeEach
-    void printSeed() {
-        System.out.println("JoinTokenTest: -Dlazuli.seed=" + seed);
-    }
+    private final SplittableRandom random = new SplittableRandom(TestSeed.get());
 
     private JoinToken anyToken() {
         byte[] bytes = new byte[32];
