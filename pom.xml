@@ -37,6 +37,7 @@
     <module>runtime/compute/servlet-jakarta</module>
     <module>runtime/compute/host</module>
     <module>runtime/compute/gateway</module>
+    <module>runtime/compute/network</module>
     <module>runtime/compute/fabric</module>
     <module>runtime/compute/entity</module>
 
@@ -134,6 +135,7 @@
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-audit</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-certs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-fleet</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-network</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-security</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-model</artifactId><version>${project.version}</version></dependency>
