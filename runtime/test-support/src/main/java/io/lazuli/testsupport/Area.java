@@ -15,6 +15,7 @@ public final class Area {
     public static final String CONSOLE = "console";
     public static final String DATABASES = "databases";
     public static final String DOCUMENTS = "documents";
+    public static final String NETWORKS = "networks";
     public static final String OFFICE = "office";
     public static final String OPERATIONS = "operations";
     public static final String POSTGRES = "postgres";

@@ -66,6 +66,31 @@ public record AddressRange(int addressBytes, BigInteger prefix, int hostBits) {
         return equals(around(address.getAddress(), hostBits));
     }
 
+    /** The range that has only this address. */
+    public static AddressRange of(InetAddress address) {
+        return around(address.getAddress(), 0);
+    }
+
+    /** The address so far behind the range's first. */
+    public InetAddress addressAt(int offset) {
+        BigInteger value = prefix.shiftLeft(hostBits).add(BigInteger.valueOf(offset));
+        byte[] bytes = new byte[addressBytes];
+        for (int i = 0; i < addressBytes; i++) {
+            bytes[i] = value.shiftRight(Byte.SIZE * (addressBytes - 1 - i)).byteValue();
+        }
+        try {
+            return InetAddress.getByAddress(bytes);
+        } catch (UnknownHostException e) {
+            throw new IllegalStateException("an address has 4 or 16 bytes", e);
+        }
+    }
+
+    /** The form that {@link #parse} reads. A single address has no length. */
+    public String text() {
+        return addressAt(0).getHostAddress().replaceFirst("(^|:)0(:0)+(:|$)", "::")
+                + (hostBits == 0 ? "" : "/" + (Byte.SIZE * addressBytes - hostBits));
+    }
+
     private static AddressRange around(byte[] address, int hostBits) {
         return new AddressRange(address.length, new BigInteger(1, address).shiftRight(hostBits), hostBits);
     }

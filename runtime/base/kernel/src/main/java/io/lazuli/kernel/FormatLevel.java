@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class FormatLevel {
 
     /** What this version of Lazuli can take part in. */
-    public static final FormatRange UNDERSTOOD = new FormatRange(2, 23);
+    public static final FormatRange UNDERSTOOD = new FormatRange(2, 24);
     /** Of data beside which no level is kept. */
     public static final int FIRST = 2;
     /**
@@ -108,6 +108,9 @@ public final class FormatLevel {
 
     /** From here on a cloud may keep its CA and its settings, invite machines, and restart or upgrade its own nodes. */
     public static final int FLEET = 23;
+
+    /** From here on projects may have networks of their own, and their roles private and public ports. */
+    public static final int NETWORKS = 24;
 
     private final AtomicInteger current = new AtomicInteger(UNDERSTOOD.lowest());
 

@@ -50,8 +50,8 @@ public record InstanceSpec(
     /** The same code, run once. */
     public InstanceSpec asJob() {
         return new InstanceSpec(
-                key, generation, packageDigest, RoleKind.JOB, roleClass, isolation, settings, stopTimeoutMillis, memoryMib, options,
-                0, tenancy, secrets, tenure, deploymentCreatedAtMillis, roleSecret);
+                key, generation, packageDigest, RoleKind.JOB, roleClass, isolation, settings, stopTimeoutMillis, memoryMib,
+                options.withNetwork(NetworkOptions.NONE), 0, tenancy, secrets, tenure, deploymentCreatedAtMillis, roleSecret);
     }
 
     public InstanceSpec withTenancy(Tenancy other) {
@@ -80,6 +80,14 @@ public record InstanceSpec(
 
     public boolean servesHttp() {
         return options.servesHttp(kind);
+    }
+
+    public boolean listens() {
+        return options.listens(kind);
+    }
+
+    public boolean overlaps() {
+        return options.overlaps(kind);
     }
 
     public CopyId copy() {

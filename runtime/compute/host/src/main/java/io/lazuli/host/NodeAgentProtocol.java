@@ -14,7 +14,7 @@ public final class NodeAgentProtocol {
 
     public sealed interface Command extends WireMessage
             permits Assign, Report, ReadLog, Suspend, TrySandbox, Purge, ReadUse, JobProtocol.Request, ProgramSearch.Request,
-                    LocalCommand {}
+                    TryNetwork, ApplyNetworkPolicy, LocalCommand {}
 
     /**
      * The whole list of what this node shall run from now on: what is missing is started, what is not listed is stopped.
@@ -67,6 +67,12 @@ public final class NodeAgentProtocol {
 
     /** Makes the node start a sandbox, and is answered with a report that has the result. From format level 11 on. */
     public record TrySandbox(ActorRef<NodeReport> replyTo) implements Command {}
+
+    /** Makes the node set up a sandbox's network, and is answered with a report of the result. From format level 24 on. */
+    public record TryNetwork(ActorRef<NodeReport> replyTo) implements Command {}
+
+    /** Is answered when the stored rules of all networks hold for the node's running code. From format level 24 on. */
+    public record ApplyNetworkPolicy(ActorRef<NodeReport> replyTo) implements Command {}
 
     /** Deletes the logs and files that a name has from before this tenure. Answered on success. From format level 11 on. */
     public record Purge(String deployment, long tenure, ActorRef<Done> replyTo) implements Command {}

@@ -13,10 +13,12 @@ import java.util.List;
  * @param sandboxProblem why the node cannot run a sandbox; empty if it can, or has not needed one yet
  * @param capacity what the node offers to roles, whatever runs on it now
  * @param catalogId of the catalog that the agent has
+ * @param networkProblem why the node cannot give a sandbox its own network; empty if it can, or has not tried yet
  */
 public record NodeReport(
         NodeId node, String faultDomain, long controllerEpoch, int maxInstances, List<InstanceStatus> instances,
-        boolean drained, boolean leaving, String sandboxProblem, NodeCapacity capacity, CatalogId catalogId)
+        boolean drained, boolean leaving, String sandboxProblem, NodeCapacity capacity, CatalogId catalogId,
+        String networkProblem)
         implements WireMessage {
 
     public NodeReport {
@@ -25,6 +27,14 @@ public record NodeReport(
         sandboxProblem = sandboxProblem == null ? "it runs a version of Lazuli without sandboxes" : sandboxProblem;
         capacity = capacity == null ? NodeCapacity.UNKNOWN : capacity;
         catalogId = catalogId == null ? CatalogId.UNKNOWN : catalogId;
+        networkProblem = networkProblem == null ? "it runs a version of Lazuli without such networks" : networkProblem;
+    }
+
+    public NodeReport(
+            NodeId node, String faultDomain, long controllerEpoch, int maxInstances, List<InstanceStatus> instances,
+            boolean drained, boolean leaving, String sandboxProblem, NodeCapacity capacity, CatalogId catalogId) {
+        this(node, faultDomain, controllerEpoch, maxInstances, instances, drained, leaving, sandboxProblem, capacity, catalogId,
+                "");
     }
 
     public NodeReport(

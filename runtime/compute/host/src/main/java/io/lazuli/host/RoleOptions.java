@@ -22,7 +22,7 @@ public record RoleOptions(
         List<String> command, String healthPath, long startTimeoutMillis, long heartbeatTimeoutMillis, List<Route> routes,
         boolean ownHeap, int maxUnavailable, int beforeUpdate, JobOptions job, QueueOptions queue, EntityOptions entity,
         int maxSteps, WebOptions web, Sizing sizing, List<DatabaseRef> databases, IdentityOptions identity,
-        boolean holdsOnException) {
+        boolean holdsOnException, NetworkOptions network) {
 
     /** Of all roles of a package that uses none of this. Nodes of earlier versions can run those. */
     public static final RoleOptions NONE = new RoleOptions(List.of(), "", 0, 0, List.of(), false);
@@ -38,6 +38,7 @@ public record RoleOptions(
         sizing = sizing == null ? Sizing.NONE : sizing;
         databases = databases == null ? List.of() : List.copyOf(databases);
         identity = identity == null ? IdentityOptions.NONE : identity;
+        network = network == null ? NetworkOptions.NONE : network;
     }
 
     public RoleOptions(
@@ -45,7 +46,7 @@ public record RoleOptions(
             boolean ownHeap, int maxUnavailable, int beforeUpdate, JobOptions job) {
         this(command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate, job,
                 QueueOptions.NONE, EntityOptions.DEFAULT, 0, WebOptions.NONE, Sizing.NONE, List.of(), IdentityOptions.NONE,
-                false);
+                false, NetworkOptions.NONE);
     }
 
     public RoleOptions(
@@ -62,67 +63,73 @@ public record RoleOptions(
     public RoleOptions withRoutes(List<Route> others) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, others, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException);
+                job, queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network);
     }
 
     public RoleOptions withOwnHeap() {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, true, maxUnavailable, beforeUpdate, job,
-                queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException);
+                queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network);
     }
 
     public RoleOptions withBeforeUpdate(int position) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, position, job,
-                queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException);
+                queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network);
     }
 
     public RoleOptions withQueue(QueueOptions other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, other, entity, maxSteps, web, sizing, databases, identity, holdsOnException);
+                job, other, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network);
     }
 
     public RoleOptions withEntity(EntityOptions other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, other, maxSteps, web, sizing, databases, identity, holdsOnException);
+                job, queue, other, maxSteps, web, sizing, databases, identity, holdsOnException, network);
     }
 
     public RoleOptions withMaxSteps(int steps) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, steps, web, sizing, databases, identity, holdsOnException);
+                job, queue, entity, steps, web, sizing, databases, identity, holdsOnException, network);
     }
 
     public RoleOptions withWeb(WebOptions other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, other, sizing, databases, identity, holdsOnException);
+                job, queue, entity, maxSteps, other, sizing, databases, identity, holdsOnException, network);
     }
 
     public RoleOptions withSizing(Sizing other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, other, databases, identity, holdsOnException);
+                job, queue, entity, maxSteps, web, other, databases, identity, holdsOnException, network);
     }
 
     public RoleOptions withDatabases(List<DatabaseRef> others) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, sizing, others, identity, holdsOnException);
+                job, queue, entity, maxSteps, web, sizing, others, identity, holdsOnException, network);
     }
 
     public RoleOptions withIdentity(IdentityOptions other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, sizing, databases, other, holdsOnException);
+                job, queue, entity, maxSteps, web, sizing, databases, other, holdsOnException, network);
     }
 
     public RoleOptions withHoldOnException(boolean holds) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, sizing, databases, identity, holds);
+                job, queue, entity, maxSteps, web, sizing, databases, identity, holds, network);
+    }
+
+    public RoleOptions withNetwork(NetworkOptions other) {
+        return new RoleOptions(
+                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
+                job, queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, other);
     }
 
     public boolean hasSignIn() {
@@ -132,5 +139,15 @@ public record RoleOptions(
     /** Whether the instances of a role of this kind listen behind the gateway. */
     public boolean servesHttp(RoleKind kind) {
         return kind == RoleKind.WEB || !entity.httpCommands().isEmpty();
+    }
+
+    /** Whether gateways bring its instances requests or connections. */
+    public boolean listens(RoleKind kind) {
+        return servesHttp(kind) || network.hasPorts();
+    }
+
+    /** Whether an instance serves until its successor is Ready. */
+    public boolean overlaps(RoleKind kind) {
+        return kind.overlaps() || network.hasPorts();
     }
 }

@@ -12,13 +12,23 @@ package io.lazuli.host;
  * @param handler whether it runs on the JDK's server, which answers some requests before any code of the role sees them
  * @param site whether that handler serves a static site
  * @param signIn of its version. It gets no request that has not passed this rule, whatever its {@link WebRoleInfo} says
+ * @param exposure of its version. In a network of its own, {@code port} names the instance and is no port of the machine
  */
 public record WebInstance(
         InstanceKey key, String host, int port, InstanceState state, String lastError, long roleGeneration,
-        boolean cookieAffinity, boolean rawTarget, boolean handler, boolean site, SignInRule signIn) {
+        boolean cookieAffinity, boolean rawTarget, boolean handler, boolean site, SignInRule signIn, Exposure exposure) {
 
     public WebInstance {
         signIn = SignInRule.orOff(signIn);
+        exposure = Exposure.orShared(exposure);
+    }
+
+    /** On the shared network. */
+    public WebInstance(
+            InstanceKey key, String host, int port, InstanceState state, String lastError, long roleGeneration,
+            boolean cookieAffinity, boolean rawTarget, boolean handler, boolean site, SignInRule signIn) {
+        this(key, host, port, state, lastError, roleGeneration, cookieAffinity, rawTarget, handler, site, signIn,
+                Exposure.SHARED);
     }
 
     public WebInstance(
@@ -30,7 +40,7 @@ public record WebInstance(
     public WebInstance(InstanceSpec spec, String host, int port, InstanceState state, String lastError) {
         this(spec.key(), host, port, state, lastError, spec.roleGeneration(), spec.options().web().cookieAffinity(),
                 spec.options().web().rawTarget(), spec.isolation() != Isolation.PROCESS, spec.options().web().servesSite(),
-                spec.signIn());
+                spec.signIn(), Exposure.of(spec.tenancy(), spec.kind(), spec.options()));
     }
 
     public WebInstance(InstanceKey key, String host, int port, InstanceState state, String lastError, long roleGeneration) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A web role as gateways know it, whether it has instances or not.
+ * A role with HTTP or TCP ports as gateways know it, whether it has instances or not.
  *
  * @param routes its own, beside the default names
  * @param problem why no instance of it has a node, for people; empty if one has
@@ -20,7 +20,7 @@ import java.util.Set;
  */
 public record WebRoleInfo(
         String deployment, String role, List<Route> routes, String problem, boolean staged, List<Long> roleGenerations,
-        boolean entities, List<String> commands, boolean onDemand, SignInRule signIn) {
+        boolean entities, List<String> commands, boolean onDemand, SignInRule signIn, Exposure exposure) {
 
     /** The role that has the deployment's name for itself. */
     public static final String MAIN_ROLE = "web";
@@ -33,6 +33,7 @@ public record WebRoleInfo(
         roleGenerations = List.copyOf(roleGenerations);
         commands = List.copyOf(commands);
         signIn = SignInRule.orOff(signIn);
+        exposure = Exposure.orShared(exposure);
     }
 
     public WebRoleInfo(String deployment, String role, List<Route> routes, String problem) {
@@ -47,26 +48,36 @@ public record WebRoleInfo(
     public WebRoleInfo(
             String deployment, String role, List<Route> routes, String problem, boolean staged, List<Long> roleGenerations,
             boolean entities, List<String> commands) {
-        this(deployment, role, routes, problem, staged, roleGenerations, entities, commands, false, SignInRule.OFF);
+        this(deployment, role, routes, problem, staged, roleGenerations, entities, commands, false, SignInRule.OFF,
+                Exposure.SHARED);
+    }
+
+    public WebRoleInfo withExposure(Exposure other) {
+        return new WebRoleInfo(
+                deployment, role, routes, problem, staged, roleGenerations, entities, commands, onDemand, signIn, other);
     }
 
     public WebRoleInfo withSignIn(SignInRule rule) {
-        return new WebRoleInfo(deployment, role, routes, problem, staged, roleGenerations, entities, commands, onDemand, rule);
+        return new WebRoleInfo(
+                deployment, role, routes, problem, staged, roleGenerations, entities, commands, onDemand, rule, exposure);
     }
 
     /** The same role, with or without a rule that sets its count. */
     public WebRoleInfo withOnDemand(boolean ruled) {
-        return new WebRoleInfo(deployment, role, routes, problem, staged, roleGenerations, entities, commands, ruled, signIn);
+        return new WebRoleInfo(
+                deployment, role, routes, problem, staged, roleGenerations, entities, commands, ruled, signIn, exposure);
     }
 
     /** The same role as a part of the staged version, which is never on demand. */
     public WebRoleInfo asStaged() {
-        return new WebRoleInfo(deployment, role, routes, problem, true, roleGenerations, entities, List.of(), false, signIn);
+        return new WebRoleInfo(
+                deployment, role, routes, problem, true, roleGenerations, entities, List.of(), false, signIn, exposure);
     }
 
     /** The same role, of whose commands a gateway passes none on by itself. */
     public WebRoleInfo withoutCommands() {
-        return new WebRoleInfo(deployment, role, routes, problem, staged, roleGenerations, entities, List.of(), onDemand, signIn);
+        return new WebRoleInfo(
+                deployment, role, routes, problem, staged, roleGenerations, entities, List.of(), onDemand, signIn, exposure);
     }
 
     private String site() {
@@ -84,6 +95,9 @@ public record WebRoleInfo(
      * @param cloudDomain empty if the cloud has none
      */
     public List<Route> allRoutes(String cloudDomain) {
+        if (!exposure.isRouted()) {
+            return List.of();
+        }
         List<String> domains = cloudDomain.isEmpty() ? List.of(LOCAL_DOMAIN) : List.of(cloudDomain, LOCAL_DOMAIN);
         Set<Route> all = new LinkedHashSet<>();
         domains.forEach(domain -> all.add(new Route(label() + "." + domain, Route.ALL_PATHS)));

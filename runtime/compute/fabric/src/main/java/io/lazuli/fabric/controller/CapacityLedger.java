@@ -52,7 +52,7 @@ final class CapacityLedger {
     record Need(CopyId copy, boolean overlaps, Amount amount) {
 
         static Need of(InstanceSpec spec) {
-            return new Need(spec.copy(), spec.kind().overlaps(), Amount.of(spec.options().sizing().resources()));
+            return new Need(spec.copy(), spec.overlaps(), Amount.of(spec.options().sizing().resources()));
         }
 
         static List<Need> of(List<InstanceSpec> specs) {

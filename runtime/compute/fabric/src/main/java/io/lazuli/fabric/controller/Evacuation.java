@@ -51,7 +51,7 @@ final class Evacuation {
         Set<NodeId> answering = nodes.stream().filter(node -> node.presence() == Presence.AVAILABLE).map(ComputeNode::node)
                 .collect(Collectors.toSet());
         // A staged copy must not cost a running one its sessions.
-        Set<InstanceKey> bound = desired.stream().filter(spec -> spec.kind().overlaps() && Balance.whyItStays(spec).isPresent())
+        Set<InstanceKey> bound = desired.stream().filter(spec -> spec.overlaps() && Balance.whyItStays(spec).isPresent())
                 .map(InstanceSpec::key).collect(Collectors.toSet());
         Set<InstanceKey> outgrown = plan.cramped().keySet().stream().map(CopyId::key)
                 .filter(key -> !bound.contains(key) && answering.contains(plan.placement().get(key))).collect(Collectors.toSet());
@@ -87,7 +87,7 @@ final class Evacuation {
             if (from == null || to == null || from.equals(to)) {
                 continue;
             }
-            if (!spec.kind().overlaps() && ledger.mayRun(from, spec.key())) {
+            if (!spec.overlaps() && ledger.mayRun(from, spec.key())) {
                 stopping.add(spec.copy());
             } else {
                 current.put(spec.key(), to);
@@ -97,7 +97,7 @@ final class Evacuation {
         kept.values().removeAll(emptying);
         Plan moved = Reconciler.plan(desired, kept, nodes, ledger);
 
-        Set<CopyId> web = desired.stream().filter(spec -> spec.kind().overlaps()).map(InstanceSpec::copy)
+        Set<CopyId> web = desired.stream().filter(spec -> spec.overlaps()).map(InstanceSpec::copy)
                 .collect(Collectors.toSet());
         Map<InstanceKey, String> stuck = new HashMap<>();
         for (InstanceSpec spec : desired) {
@@ -109,7 +109,7 @@ final class Evacuation {
             if (moved.unplaced().containsKey(spec.key()) && !report.leaving()) {
                 kept.put(spec.key(), node);
                 stuck.put(spec.key(), moved.unplaced().get(spec.key()));
-            } else if (!spec.kind().overlaps() && report.instances().stream()
+            } else if (!spec.overlaps() && report.instances().stream()
                     .anyMatch(one -> one.key().equals(spec.key()) && !web.contains(one.copy()))) {
                 kept.put(spec.key(), node);
                 stopping.add(spec.copy());
@@ -136,7 +136,7 @@ final class Evacuation {
     private static Map<CopyId, InstanceSpec> awaitedWebInstances(
             List<InstanceSpec> desired, Map<InstanceKey, NodeId> placement, Map<NodeId, NodeReport> reports) {
         Map<CopyId, InstanceSpec> awaited = new HashMap<>();
-        desired.stream().filter(spec -> spec.kind().overlaps() && placement.containsKey(spec.key()))
+        desired.stream().filter(spec -> spec.overlaps() && placement.containsKey(spec.key()))
                 .forEach(spec -> awaited.put(spec.copy(), spec));
         reports.forEach((node, report) -> readyAmong(awaited, report).map(InstanceSpec::copy)
                 .filter(copy -> placement.get(copy.key()).equals(node)).toList().forEach(awaited::remove));

@@ -238,7 +238,7 @@ final class Fleet {
             NodeId node = next.placement().get(waiting.key());
             Stream<InstanceSpec> old = statuses.getOrDefault(node, Map.of()).getOrDefault(waiting.key(), List.of()).stream()
                     .filter(status -> status.state() != InstanceState.STOPPING && status.state() != InstanceState.STOPPED)
-                    .flatMap(status -> bookings.spec(status.copy()).stream()).filter(spec -> !spec.kind().overlaps());
+                    .flatMap(status -> bookings.spec(status.copy()).stream()).filter(spec -> !spec.overlaps());
             if (deployment(waiting.key().deployment()).update().isPresent()) {
                 assignments.put(node, Stream.concat(assignments.get(node).stream(), old).distinct()
                         .sorted(Comparator.comparing(InstanceSpec::key)).toList());
@@ -330,7 +330,7 @@ final class Fleet {
         List<DesiredCopy> copies = state.desiredCopies();
         return WebRoles.served(state).stream().map(role -> new WebRoleInfo(
                 role.deployment(), role.role(), role.routes(), problem(role, copies), role.staged(), role.roleGenerations(),
-                role.entities(), role.commands(), role.onDemand(), role.signIn()));
+                role.entities(), role.commands(), role.onDemand(), role.signIn(), role.exposure()));
     }
 
     /** Those of older deployments first. */

@@ -78,7 +78,7 @@ final class Relocation {
             return true;
         }
         // What stops first stays where it may be running, unless it fails there.
-        return !atTarget || (!spec.kind().overlaps() && (!failed || !isAvailable(fleet, left) || !isUnchanged(fleet)));
+        return !atTarget || (!spec.overlaps() && (!failed || !isAvailable(fleet, left) || !isUnchanged(fleet)));
     }
 
     private Optional<String> interruption(Fleet fleet, boolean atTarget) {

@@ -61,7 +61,7 @@ final class Rollout {
 
     private static int stepOf(DesiredCopy copy) {
         int index = copy.spec().key().index();
-        int batch = copy.spec().kind().overlaps() ? 0
+        int batch = copy.spec().overlaps() ? 0
                 : index / UpdatePolicy.UPDATE_DOMAINS / Math.max(1, copy.spec().options().maxUnavailable());
         return index % UpdatePolicy.UPDATE_DOMAINS * STEPS_PER_DOMAIN + batch;
     }
@@ -102,7 +102,7 @@ final class Rollout {
             }
         }
         return Stream.concat(primary.values().stream(),
-                outgoing.stream().filter(copy -> copy.spec().kind().overlaps()).map(copy -> copy.as(Use.OUTGOING, false)));
+                outgoing.stream().filter(copy -> copy.spec().overlaps()).map(copy -> copy.as(Use.OUTGOING, false)));
     }
 
     /** The update at its first step. */

@@ -43,6 +43,6 @@ record AssignmentPlan(List<InstanceSpec> toStart, List<CopyId> toStop) {
     }
 
     private static boolean mayOverlap(InstanceSpec one, InstanceSpec other) {
-        return one.roleGeneration() != other.roleGeneration() && (one.kind().overlaps() || other.kind().overlaps());
+        return one.roleGeneration() != other.roleGeneration() && (one.overlaps() || other.overlaps());
     }
 }

@@ -4,6 +4,7 @@ import io.lazuli.host.CallableRole;
 import io.lazuli.host.CatalogId;
 import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.EntityOptions;
+import io.lazuli.host.Exposure;
 import io.lazuli.host.GatewayDemand;
 import io.lazuli.host.IdentityOptions;
 import io.lazuli.host.InstanceKey;
@@ -11,11 +12,13 @@ import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
 import io.lazuli.host.Isolation;
+import io.lazuli.host.NetworkOptions;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.NodeCapacity;
 import io.lazuli.host.NodeReport;
 import io.lazuli.host.NodeUse;
 import io.lazuli.host.ProgramSearch;
+import io.lazuli.host.PublicPort;
 import io.lazuli.host.Resources;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
@@ -76,6 +79,11 @@ public final class HostWireCatalog implements WireCatalog {
                 .message(1336, NodeAgentProtocol.Purge.class)
                 .message(1337, WebOptions.class)
                 .message(1338, DatabaseRef.class)
+                .message(2190, NetworkOptions.class)
+                .message(2191, PublicPort.class)
+                .message(2192, Exposure.class)
+                .message(2193, NodeAgentProtocol.TryNetwork.class)
+                .message(2194, NodeAgentProtocol.ApplyNetworkPolicy.class)
                 .message(2180, Sizing.class)
                 .message(2181, ScaleRule.class)
                 .message(2182, Resources.class)

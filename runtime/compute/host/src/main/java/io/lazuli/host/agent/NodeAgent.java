@@ -294,12 +294,12 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     }
 
     private void onHandOver(HandOver handOver) {
-        workload.leave(spec -> spec.kind().overlaps() && instances.has(spec.copy()));
+        workload.leave(spec -> spec.overlaps() && instances.has(spec.copy()));
         timers.startSingleTimer(Timeout.CONTROLLER, CONTROLLER_TIMEOUT);
         answerWhenStopped(
                 jobs.close(Optional.empty(), handOver.replyTo()),
                 spec -> spec.kind() == RoleKind.QUEUE || spec.kind() == RoleKind.WORKFLOW
-                        || (spec.kind().overlaps() && !workload.isSuspended()));
+                        || (spec.overlaps() && !workload.isSuspended()));
     }
 
     private void onSuspend(NodeAgentProtocol.Suspend suspend) {
@@ -369,7 +369,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
 
     private void publish() {
         publisher.tell(new WebPublisher.Publish(catalog, instances.all()
-                .filter(instance -> instance.spec().servesHttp()).map(instance -> instance.published(host)).toList()));
+                .filter(instance -> instance.spec().listens()).map(instance -> instance.published(host)).toList()));
     }
 
     private void reconcile() {

@@ -1,0 +1,20 @@
+package io.lazuli.net.relay;
+
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
+import io.netty.util.concurrent.Future;
+
+/** The way into the sandboxes of this node that have their own network. They have no port on the machine. Any thread. */
+public interface SandboxConnector {
+
+    /**
+     * Connects to an instance. HTTP comes from the sandbox's loopback, and a declared port is called from another address.
+     *
+     * @param loop of the epoll transport; listeners of the result run on it
+     * @param instancePort the port under which the node lists the instance
+     * @param port {@code instancePort} for its HTTP, or one that it declares
+     * @return a connected channel without handlers that does not read yet. It fails with an {@link java.io.IOException} if there
+     *     is no such instance or port, or after 2 s
+     */
+    Future<Channel> connect(EventLoop loop, int instancePort, int port);
+}

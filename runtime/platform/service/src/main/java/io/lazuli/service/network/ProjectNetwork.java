@@ -1,0 +1,28 @@
+package io.lazuli.service.network;
+
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * What the code of one project may reach, and who else may reach it.
+ *
+ * @param egress the only outside destinations that it may reach, which may be none; empty if it is not limited
+ * @param opened are reached even if they are closed or beyond {@code egress}. One on the node's loopback is a single TCP port of
+ *     a single IPv4 address
+ */
+public record ProjectNetwork(Optional<List<Destination>> egress, List<Destination> opened, List<SharedPort> shared) {
+
+    /** Of a new project. */
+    public static final ProjectNetwork DEFAULT = new ProjectNetwork(Optional.empty(), List.of(), List.of());
+    /** It reaches only its own roles and the cloud's services. */
+    public static final ProjectNetwork OFFLINE = new ProjectNetwork(Optional.of(List.of()), List.of(), List.of());
+
+    /** A private port that the code of another project may reach. Port 80 of a web role is its HTTP. */
+    public record SharedPort(String deployment, String role, int port, String withProject) {}
+
+    public ProjectNetwork {
+        egress = egress.map(List::copyOf);
+        opened = List.copyOf(opened);
+        shared = List.copyOf(shared);
+    }
+}
