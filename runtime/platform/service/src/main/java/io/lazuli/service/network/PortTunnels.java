@@ -1,0 +1,49 @@
+package io.lazuli.service.network;
+
+import java.net.InetAddress;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Opens byte streams to private ports, which count as private connections of the port's project. Every edge node has one.
+ * Any thread may call it, and nothing blocks. Stages may complete on an event loop of the gateway.
+ */
+public interface PortTunnels {
+
+    /**
+     * A private port of the running version.
+     *
+     * @param project the tunnel reaches no role or instance of another one
+     * @param index of the one instance that is meant
+     * @param port a number or a declared name. Port 80 of a web role is its HTTP, with the gateway's rules
+     */
+    record Target(String project, String deployment, String role, OptionalInt index, String port) {}
+
+    /** One connection. The caller has at most one read and one write under way, which gives backpressure. */
+    interface Tunnel {
+
+        /** The next bytes, or none if the instance has ended its output. It fails if the connection was cut. */
+        CompletionStage<Optional<byte[]>> read();
+
+        /** Completes when more may be written. It fails if the connection was cut. */
+        CompletionStage<Void> write(byte[] bytes);
+
+        /** Tells the instance that nothing follows what was written. Reading goes on. */
+        void shutdownOutput();
+
+        /** Must be called in the end, and may be called again. It cuts the connection unless both directions have ended. */
+        void close();
+    }
+
+    /** Returns why there is no such port, for people; empty if there is one. It wakes no role. */
+    Optional<String> problem(Target target);
+
+    /**
+     * Completes when an instance has accepted, or at once for HTTP. Meanwhile a role at zero is woken, for at most
+     * {@code lazuli.gateway.hold.timeout}. It fails with an {@link java.io.IOException} whose message is for people.
+     *
+     * @param client the operator's address, for the headers of HTTP
+     */
+    CompletionStage<Tunnel> open(Target target, InetAddress client);
+}
