@@ -2,6 +2,7 @@ package io.lazuli.service;
 
 import io.lazuli.kernel.FormatRange;
 import io.lazuli.kernel.MemberFacts;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
@@ -25,6 +26,12 @@ public record ClusterMembers(ActorSystem<?> system) {
     private static List<String> ofRoot(Stream<Member> members) {
         return members.filter(member -> member.hasRole(MemberFacts.AS_ROOT))
                 .map(member -> MemberFacts.ofClusterRoles(member.getRoles()).node().value()).distinct().sorted().toList();
+    }
+
+    /** Sorted by name. A node that has restarted counts once. */
+    public List<MemberFacts> facts() {
+        return all().map(member -> MemberFacts.ofClusterRoles(member.getRoles())).distinct()
+                .sorted(Comparator.comparing(MemberFacts::node)).toList();
     }
 
     /** Their values of {@code lazuli.node.host}. */

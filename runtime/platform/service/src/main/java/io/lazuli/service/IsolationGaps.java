@@ -23,6 +23,11 @@ public record IsolationGaps(Config config, Supplier<List<String>> nodesOfRoot) i
         return new IsolationGaps(node.config(), new ClusterMembers(node.system())::computeNodesOfRoot);
     }
 
+    /** How this cloud gets TLS between its nodes. */
+    public static String tlsRemedy(Config config) {
+        return DevelopmentMode.isOn(config) ? SECURE : "set lazuli.tls.nodes = required; see the page \"TLS\" of the manual";
+    }
+
     @Override
     public IsolationApi.Findings get() {
         boolean development = DevelopmentMode.isOn(config);
@@ -34,7 +39,7 @@ public record IsolationGaps(Config config, Supplier<List<String>> nodesOfRoot) i
         }
         if (!TlsSettings.isBetweenNodes(config)) {
             gaps.add(new Finding("there is no TLS between the nodes", "every role can join as a node, and then owns the cloud",
-                    development ? SECURE : "set lazuli.tls.nodes = required; see the page \"TLS\" of the manual"));
+                    tlsRemedy(config)));
         }
         if (DevelopmentMode.isOpen(config)) {
             gaps.add(new Finding("workflows, copies and webhooks are open to all",

@@ -25,7 +25,7 @@ public final class ProjectApi {
             "Makes a project and its storage account").answering(201);
     public static final Endpoint<Change, Changed> CHANGE = Endpoint.post(
             "/projects/{project}/settings", Permission.OWN, Change.class, Changed.class,
-            "Changes the sandbox and the quotas that the query names");
+            "Changes the sandbox, the network and the quotas that the query names");
     public static final Endpoint<Remove, Empty> REMOVE = Endpoint.delete(
             "/projects/{project}", Permission.OWN, Remove.class, Empty.class,
             "Removes a project that owns nothing else, with its storage account, secrets and grants").on(Target.PROJECT);
@@ -45,14 +45,16 @@ public final class ProjectApi {
             @InQuery("Its storage account; by default the project's name without hyphens") @Named(Name.ACCOUNT) String account,
             @InQuery(value = "Whether its code runs in a sandbox", fallback = "true") Boolean sandbox,
             @InQuery(fallback = "0") @Range Integer maxInstances,
-            @InQuery(fallback = "0") @Range Long maxMemoryMib) {}
+            @InQuery(fallback = "0") @Range Long maxMemoryMib,
+            @InQuery("Whether it has its own network; by default it has where the cloud can") Boolean network) {}
 
     /** What is null stays as it is. */
     public record Change(
             @InPath @Named(Name.PROJECT) String project,
             @InQuery("A change restarts all instances of the project") Boolean sandbox,
             @InQuery("0 removes the quota") @Range Integer maxInstances,
-            @InQuery("0 removes the quota") @Range Long maxMemoryMib) {}
+            @InQuery("0 removes the quota") @Range Long maxMemoryMib,
+            @InQuery("Its own network, which brings the sandbox; a change restarts all its instances") Boolean network) {}
 
     public record Remove(
             @InPath @Named(Name.PROJECT) String project,
@@ -74,11 +76,12 @@ public final class ProjectApi {
      * @param createdAtMillis 0 for the default project
      * @param removedDeployments whose names it keeps until they are purged; those of the default project are not listed
      * @param instances null for a caller who sees only single resources of the project; so is {@code memoryMib}
+     * @param network whether it has its own
      */
     public record Project(
             String name, String account, boolean sandbox, long createdAtMillis, List<String> deployments,
             List<String> removedDeployments, List<String> accounts, List<String> databases, @Omittable Quota instances,
-            @Omittable Quota memoryMib) {}
+            @Omittable Quota memoryMib, boolean network) {}
 
     /** @param limit 0 for none */
     public record Quota(long used, long limit) {}

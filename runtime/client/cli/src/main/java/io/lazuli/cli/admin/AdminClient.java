@@ -70,6 +70,8 @@ public final class AdminClient {
     public static final Duration HANDSHAKE_TIMEOUT = Duration.ofSeconds(10);
     /** Longer than a cloud that is getting over the death of a node lets its clients wait. */
     private static final Duration QUICK_TIMEOUT = Duration.ofSeconds(15);
+    /** Longer than the default of {@code lazuli.admin.request-timeout}. */
+    private static final Duration SLOW_TIMEOUT = Duration.ofSeconds(35);
     /** For the largest package on a slow line. {@link FileBody} ends an upload that stands still. */
     private static final Duration UPLOAD_TIMEOUT = Duration.ofHours(2);
     private static final Pattern NAMES_PROJECT = Pattern.compile("[?&](project|deployment)=");
@@ -153,6 +155,11 @@ public final class AdminClient {
     /** The same client, which waits only so long for each answer (uploads excepted). */
     public AdminClient impatient(Duration timeout) {
         return new AdminClient(endpoints, token, trust, whoseCloud, timeout, project, guard, http);
+    }
+
+    /** The same client for a request that may take all the time that a node gives it. */
+    public AdminClient patient() {
+        return impatient(SLOW_TIMEOUT);
     }
 
     /** The same client with another token. */

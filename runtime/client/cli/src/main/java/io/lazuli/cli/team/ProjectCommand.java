@@ -33,7 +33,9 @@ final class ProjectCommand extends CloudCommand {
         return options().execute("project", "list");
     }
 
-    @Command(name = "create", description = "Makes a project and its storage account. Its code runs in a sandbox.")
+    @Command(name = "create", description = {
+        "Makes a project and its storage account. Its code runs in a sandbox.",
+        "It gets its own network where the cloud can provide one."})
     static final class Create extends TeamCall {
 
         @Parameters(paramLabel = "NAME", description = "The project: a-z, 0-9 and hyphens.")
@@ -47,15 +49,20 @@ final class ProjectCommand extends CloudCommand {
                 description = "Run its code as the node's user. Whoever operates the project can then take over the cloud.")
         private boolean noSandbox;
 
+        @Option(names = "--no-network", description = "Let its code share the network of the nodes, in place of its own.")
+        private boolean noNetwork;
+
         @Mixin
         private QuotaOptions quotas;
 
         @Override
         protected void run() {
-            Reply<ProjectApi.Changed> made = adminOfCloud().ask(ProjectApi.CREATE, new ProjectApi.Create(
-                    Contexts.checkedProject(name), account, !noSandbox, quotas.maxInstances(), quotas.maxMemoryMib()));
+            Reply<ProjectApi.Changed> made = adminOfCloud().patient().ask(ProjectApi.CREATE, new ProjectApi.Create(
+                    Contexts.checkedProject(name), account, !noSandbox, quotas.maxInstances(), quotas.maxMemoryMib(),
+                    noNetwork ? Boolean.FALSE : null));
             print(made, json, answer -> "Created the project " + name + ", with the account " + answer.project().account()
-                    + (answer.project().sandbox() ? " and a sandbox" : " and without a sandbox") + ".\n"
+                    + (answer.project().sandbox() ? " and a sandbox" : " and without a sandbox") + "."
+                    + (answer.project().network() ? " It has its own network.\n" : "\n")
                     + "  Deploy into it:    lazuli deploy PACKAGE --project " + name + "\n"
                     + "  Let its team in:   lazuli token create NAME --role operator --project " + name);
             warn(made.value().warnings());
@@ -71,7 +78,7 @@ final class ProjectCommand extends CloudCommand {
         }
     }
 
-    @Command(name = "show", description = "Shows what a project owns, its sandbox and its quotas.")
+    @Command(name = "show", description = "Shows what a project owns, its sandbox, its network and its quotas.")
     static final class Show extends TeamCall {
 
         @Parameters(paramLabel = "NAME", arity = "0..1", description = "The project (default: the one that commands work in).")
@@ -86,7 +93,8 @@ final class ProjectCommand extends CloudCommand {
         }
     }
 
-    @Command(name = "set", description = "Changes the sandbox and the quotas of a project. What is left out stays as it is.")
+    @Command(name = "set",
+            description = "Changes the sandbox, the network and the quotas of a project. What is left out stays as it is.")
     static final class Change extends TeamCall {
 
         @Spec
@@ -103,6 +111,14 @@ final class ProjectCommand extends CloudCommand {
         @Option(names = "--no-sandbox", description = "Run its code as the node's user. This restarts all its instances.")
         private boolean noSandbox;
 
+        @Destroys
+        @Option(names = "--network", description = "Give it its own network, and a sandbox. This restarts all its instances.")
+        private boolean network;
+
+        @Destroys
+        @Option(names = "--no-network", description = "Let it share the network of the nodes. This restarts all its instances.")
+        private boolean noNetwork;
+
         @Mixin
         private QuotaOptions quotas;
 
@@ -111,13 +127,22 @@ final class ProjectCommand extends CloudCommand {
             if (sandbox && noSandbox) {
                 throw new ParameterException(command.commandLine(), "give either --sandbox or --no-sandbox");
             }
-            ProjectApi.Change change = new ProjectApi.Change(Contexts.checkedProject(name),
-                    sandbox || noSandbox ? Boolean.valueOf(sandbox) : null, quotas.maxInstances(), quotas.maxMemoryMib());
-            if (change.equals(new ProjectApi.Change(name, null, null, null))) {
-                throw new ParameterException(command.commandLine(),
-                        "nothing to change: give --sandbox, --no-sandbox, --max-instances or --max-memory");
+            if (network && (noNetwork || noSandbox)) {
+                throw new ParameterException(command.commandLine(), noNetwork ? "give either --network or --no-network"
+                        : "a network needs the sandbox: give either --network or --no-sandbox");
             }
-            Reply<ProjectApi.Changed> changed = adminOfCloud().ask(ProjectApi.CHANGE, change);
+            ProjectApi.Change change = new ProjectApi.Change(Contexts.checkedProject(name),
+                    sandbox || noSandbox ? Boolean.valueOf(sandbox) : null, quotas.maxInstances(), quotas.maxMemoryMib(),
+                    network || noNetwork ? Boolean.valueOf(network) : null);
+            if (change.equals(new ProjectApi.Change(name, null, null, null, null))) {
+                throw new ParameterException(command.commandLine(), "nothing to change: "
+                        + "give --sandbox, --no-sandbox, --network, --no-network, --max-instances or --max-memory");
+            }
+            Reply<ProjectApi.Changed> changed = adminOfCloud().patient().ask(ProjectApi.CHANGE, change);
+            // A node of an earlier version ignores the parameter.
+            if (network && !changed.value().project().network()) {
+                throw new CliException("the node that has answered knows no networks of projects; upgrade all nodes first");
+            }
             print(changed, json, answer -> ProjectText.of(answer.project()));
             warn(changed.value().warnings());
         }

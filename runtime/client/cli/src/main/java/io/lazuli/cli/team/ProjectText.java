@@ -14,14 +14,14 @@ final class ProjectText {
     private ProjectText() {}
 
     static String table(ProjectApi.Projects answer) {
-        Table table = new Table("PROJECT", "SANDBOX", "DEPLOYMENTS", "INSTANCES", "MEMORY", "OWN ACCOUNT");
+        Table table = new Table("PROJECT", "SANDBOX", "DEPLOYMENTS", "INSTANCES", "MEMORY", "OWN ACCOUNT", "NETWORK");
         answer.projects().forEach(project -> table.row(project.name(), sandbox(project), project.deployments().size(),
-                instances(project), memory(project), project.account()));
+                instances(project), memory(project), project.account(), network(project)));
         return answer.projects().isEmpty() ? "You see no project. 'lazuli whoami' shows your grants." : table.toString();
     }
 
     static String of(ProjectApi.Project project) {
-        Table table = new Table("Project", project.name()).row("Sandbox", sandbox(project))
+        Table table = new Table("Project", project.name()).row("Sandbox", sandbox(project)).row("Network", network(project))
                 .row("Instances", instances(project)).row("Memory", memory(project)).row("Own account", project.account())
                 .row("Accounts", names(project.accounts())).row("Deployments", names(project.deployments()));
         if (!project.databases().isEmpty()) {
@@ -35,6 +35,10 @@ final class ProjectText {
 
     private static String sandbox(ProjectApi.Project project) {
         return project.sandbox() ? "on" : "off";
+    }
+
+    private static String network(ProjectApi.Project project) {
+        return project.network() ? "own" : "shared";
     }
 
     private static String instances(ProjectApi.Project project) {

@@ -46,5 +46,7 @@ public enum FabricErrorCode {
     MOVE_REFUSED,
     SECRET_NOT_FOUND,
     DATABASE_NOT_FOUND,
-    DATABASE_NOT_CREATED
+    DATABASE_NOT_CREATED,
+    /** A network or its rules cannot be changed so. */
+    NETWORK_REFUSED
 }

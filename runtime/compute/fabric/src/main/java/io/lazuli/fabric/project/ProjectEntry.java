@@ -3,6 +3,7 @@ package io.lazuli.fabric.project;
 import io.lazuli.api.Resource;
 import io.lazuli.fabric.api.Quotas;
 import io.lazuli.host.Tenancy;
+import io.lazuli.service.network.ProjectNetwork;
 
 /**
  * What is stored of one project.
@@ -15,10 +16,12 @@ import io.lazuli.host.Tenancy;
  * @param account empty for the default project, whose roles get the account that the nodes' settings name
  * @param removal names the request that is closing it; otherwise empty
  * @param creation names the request that has created it; empty if that is not known
+ * @param network whether each of its sandboxes has a network of its own
+ * @param rules of that network; they are kept while it is off
  */
 public record ProjectEntry(
         String name, String account, boolean sandbox, Quotas quotas, long createdAtMillis, Phase phase, String removal,
-        String creation) {
+        String creation, boolean network, ProjectNetwork rules) {
 
     /** The default project until somebody changes it. */
     public static final ProjectEntry DEFAULT = open(Resource.DEFAULT_PROJECT, "", false, Quotas.NONE, 0);
@@ -27,22 +30,39 @@ public record ProjectEntry(
     public enum Phase { OPEN, CLOSING, REMOVED }
 
     public static ProjectEntry open(String name, String account, boolean sandbox, Quotas quotas, long createdAtMillis) {
-        return new ProjectEntry(name, account, sandbox, quotas, createdAtMillis, Phase.OPEN, "", "");
+        return new ProjectEntry(name, account, sandbox, quotas, createdAtMillis, Phase.OPEN, "", "", false,
+                ProjectNetwork.DEFAULT);
     }
 
     public Tenancy tenancy() {
-        return new Tenancy(name, account, sandbox);
+        return new Tenancy(name, account, sandbox, network);
     }
 
     public ProjectEntry createdBy(String request) {
-        return new ProjectEntry(name, account, sandbox, quotas, createdAtMillis, phase, removal, request);
+        return new ProjectEntry(name, account, sandbox, quotas, createdAtMillis, phase, removal, request, network, rules);
     }
 
     ProjectEntry in(Phase other, String byRemoval) {
-        return new ProjectEntry(name, account, sandbox, quotas, createdAtMillis, other, byRemoval, creation);
+        return new ProjectEntry(name, account, sandbox, quotas, createdAtMillis, other, byRemoval, creation, network, rules);
     }
 
+    /** The network ends with the sandbox. */
     public ProjectEntry with(boolean otherSandbox, Quotas otherQuotas) {
-        return new ProjectEntry(name, account, otherSandbox, otherQuotas, createdAtMillis, phase, removal, creation);
+        return new ProjectEntry(name, account, otherSandbox, otherQuotas, createdAtMillis, phase, removal, creation,
+                network && otherSandbox, rules);
+    }
+
+    /** A network brings the sandbox. */
+    public ProjectEntry withNetwork(boolean on) {
+        return new ProjectEntry(name, account, sandbox || on, quotas, createdAtMillis, phase, removal, creation, on, rules);
+    }
+
+    public ProjectEntry withRules(ProjectNetwork others) {
+        return new ProjectEntry(name, account, sandbox, quotas, createdAtMillis, phase, removal, creation, network, others);
+    }
+
+    /** Whether storing it needs the format level {@code NETWORKS}. */
+    public boolean hasNetworkSettings() {
+        return network || !rules.equals(ProjectNetwork.DEFAULT);
     }
 }

@@ -9,15 +9,19 @@ import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.Quotas;
 import io.lazuli.fabric.project.ProjectEntry.Phase;
+import io.lazuli.service.network.NetworkPolicy;
+import io.lazuli.service.network.ProjectNetwork.SharedPort;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 
 /** All projects, as their one document holds them. Pure. A refusal is a {@link FabricException}. */
-public record ProjectTable(SortedMap<String, ProjectEntry> entries) {
+public record ProjectTable(SortedMap<String, ProjectEntry> entries, CloudNetwork network) {
 
     /** The name of the document. */
     public static final String DOCUMENT = "projects";
@@ -30,18 +34,23 @@ public record ProjectTable(SortedMap<String, ProjectEntry> entries) {
         entries = Collections.unmodifiableSortedMap(new TreeMap<>(entries));
     }
 
+    public ProjectTable(SortedMap<String, ProjectEntry> entries) {
+        this(entries, CloudNetwork.INITIAL);
+    }
+
     public static ProjectTable of(Optional<String> document) {
         if (document.isEmpty()) {
             return INITIAL;
         }
         SortedMap<String, ProjectEntry> entries = new TreeMap<>();
-        for (JsonNode json : StoredJson.parse(document.get()).required("projects")) {
+        JsonNode root = StoredJson.parse(document.get());
+        for (JsonNode json : root.required("projects")) {
             ProjectEntry entry = entry(json.required("name").asText(), json)
                     .in(Phase.valueOf(json.required("phase").asText()), json.required("removal").asText())
                     .createdBy(json.path("creation").asText());
             entries.put(entry.name(), entry);
         }
-        return new ProjectTable(entries);
+        return new ProjectTable(entries, NetworkJson.cloud(root.path("network")));
     }
 
     String text() {
@@ -52,20 +61,49 @@ public record ProjectTable(SortedMap<String, ProjectEntry> entries) {
                     json(entry).put("name", entry.name()).put("phase", entry.phase().name()).put("removal", entry.removal());
             projects.add(entry.creation().isEmpty() ? json : json.put("creation", entry.creation()));
         });
+        if (!network.equals(CloudNetwork.INITIAL)) {
+            root.set("network", NetworkJson.json(network));
+        }
         return root.toString();
     }
 
     /** The fields that backups hold too. */
     public static ObjectNode json(ProjectEntry entry) {
-        return JsonNodeFactory.instance.objectNode().put("account", entry.account()).put("sandbox", entry.sandbox())
+        ObjectNode json = JsonNodeFactory.instance.objectNode().put("account", entry.account()).put("sandbox", entry.sandbox())
                 .put("maxInstances", entry.quotas().maxInstances()).put("maxMemoryMib", entry.quotas().maxMemoryMib())
                 .put("createdAtMillis", entry.createdAtMillis());
+        if (entry.hasNetworkSettings()) {
+            json.set("network", NetworkJson.json(entry.rules()).put("on", entry.network()));
+        }
+        return json;
     }
 
     public static ProjectEntry entry(String name, JsonNode json) {
         return ProjectEntry.open(name, json.required("account").asText(), json.required("sandbox").asBoolean(),
                 new Quotas(json.required("maxInstances").asInt(), json.required("maxMemoryMib").asLong()),
-                json.required("createdAtMillis").asLong());
+                json.required("createdAtMillis").asLong())
+                .withNetwork(json.path("network").path("on").asBoolean()).withRules(NetworkJson.rules(json.path("network")));
+    }
+
+    public NetworkPolicy networkPolicy() {
+        return new NetworkPolicy(network.publicPorts(), network.closed(), listed().stream().filter(ProjectEntry::network)
+                .collect(Collectors.toMap(ProjectEntry::name, ProjectEntry::rules)));
+    }
+
+    /** Whether storing it needs the format level {@code NETWORKS}. */
+    boolean hasNetworkSettings() {
+        return !network.equals(CloudNetwork.INITIAL) || entries.values().stream().anyMatch(ProjectEntry::hasNetworkSettings);
+    }
+
+    public ProjectTable withNetwork(CloudNetwork other) {
+        return new ProjectTable(entries, other);
+    }
+
+    public ProjectTable withoutShared(Predicate<SharedPort> ended) {
+        SortedMap<String, ProjectEntry> changed = new TreeMap<>(entries);
+        changed.replaceAll((name, entry) ->
+                entry.withRules(entry.rules().withShared(entry.rules().shared().stream().filter(ended.negate()).toList())));
+        return new ProjectTable(changed, network);
     }
 
     /** Those that are not removed, sorted by name. */
@@ -124,21 +162,22 @@ public record ProjectTable(SortedMap<String, ProjectEntry> entries) {
         return changed(name, entry -> entry.in(Phase.CLOSING, removal));
     }
 
-    /** Ends the closing, unless it has been ended or taken over since. */
+    /** Ends the closing, unless it has been ended or taken over since. No port stays shared with a removed project. */
     public ProjectTable closed(String name, String removal, Phase next) {
-        return find(name).filter(entry -> entry.removal().equals(removal)).map(entry -> with(entry.in(next, ""))).orElse(this);
+        return find(name).filter(entry -> entry.removal().equals(removal)).map(entry -> with(entry.in(next, ""))
+                .withoutShared(port -> next == Phase.REMOVED && port.withProject().equals(name))).orElse(this);
     }
 
     /** Frees the name of a removed project. */
     public ProjectTable without(ProjectEntry removed) {
         SortedMap<String, ProjectEntry> changed = new TreeMap<>(entries);
         changed.remove(removed.name(), removed);
-        return new ProjectTable(changed);
+        return new ProjectTable(changed, network);
     }
 
     private ProjectTable with(ProjectEntry entry) {
         SortedMap<String, ProjectEntry> changed = new TreeMap<>(entries);
         changed.put(entry.name(), entry);
-        return new ProjectTable(changed);
+        return new ProjectTable(changed, network);
     }
 }

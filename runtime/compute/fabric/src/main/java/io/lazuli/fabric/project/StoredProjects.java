@@ -29,6 +29,8 @@ public record StoredProjects(Documents documents, FormatLevel level, Clock clock
 
     /** The name of the document that notes who has sent which package. */
     public static final String UPLOADS = "package-uploads";
+    public static final String NODES_LACK_NETWORKS =
+            "not every node of the cloud is known to support the networks of projects; upgrade and start all nodes first";
 
     private static final Logger LOG = LoggerFactory.getLogger(StoredProjects.class);
 
@@ -39,8 +41,20 @@ public record StoredProjects(Documents documents, FormatLevel level, Clock clock
 
     /** @param change free of side effects */
     public CompletionStage<ProjectTable> change(UnaryOperator<ProjectTable> change) {
-        return update(ProjectTable.DOCUMENT, text -> change.apply(ProjectTable.of(text)).text())
-                .thenApply(text -> ProjectTable.of(Optional.of(text)));
+        return update(ProjectTable.DOCUMENT, text -> {
+            ProjectTable changed = change.apply(ProjectTable.of(text));
+            if (changed.hasNetworkSettings() && !level.hasReached(FormatLevel.NETWORKS)) {
+                throw new FabricException(FabricErrorCode.UNAVAILABLE, NODES_LACK_NETWORKS);
+            }
+            return changed.text();
+        }).thenApply(text -> ProjectTable.of(Optional.of(text)));
+    }
+
+    /** Ends the sharing of a deployment's ports, so that the next deployment of its name inherits none. */
+    public CompletionStage<?> endSharing(String deployment) {
+        UnaryOperator<ProjectTable> end = table -> table.withoutShared(port -> port.deployment().equals(deployment));
+        return !level.hasReached(FormatLevel.NETWORKS) ? CompletableFuture.completedStage(null) : read()
+                .thenCompose(table -> end.apply(table).equals(table) ? CompletableFuture.completedStage(table) : change(end));
     }
 
     /** @throws FabricException while not all nodes know projects */

@@ -17,12 +17,13 @@ public record ProjectRoutes(ProjectService projects) {
         routes.serve(ProjectApi.LIST, (request, call) -> projects.on(call).list().thenApply(ProjectApi.Projects::new));
         routes.serve(ProjectApi.SHOW, request -> projects.show(request.project()));
         routes.serve(ProjectApi.CREATE, (request, call) -> {
-            call.note("sandbox " + request.sandbox());
+            call.note("sandbox " + request.sandbox() + network(request.sandbox(), request.network()));
             return changed(request.project(),
                     call.attempt().map(attempt -> projects.create(request, attempt)).orElseGet(() -> projects.create(request)));
         });
         routes.serve(ProjectApi.CHANGE, (request, call) -> {
             call.note(((request.sandbox() == null ? "" : "sandbox " + request.sandbox())
+                    + network(request.sandbox(), request.network())
                     + (request.maxInstances() == null ? "" : " instances " + request.maxInstances())
                     + (request.maxMemoryMib() == null ? "" : " MiB " + request.maxMemoryMib())).strip());
             return changed(request.project(), projects.change(request));
@@ -39,6 +40,14 @@ public record ProjectRoutes(ProjectService projects) {
 
     private CompletionStage<ProjectApi.Changed> changed(String project, CompletionStage<List<String>> change) {
         return change.thenCompose(warnings -> projects.show(project).thenApply(shown -> new ProjectApi.Changed(shown, warnings)));
+    }
+
+    /** The words for the audit log. It refuses a network without a sandbox. */
+    private static String network(Boolean sandbox, Boolean network) {
+        if (Boolean.FALSE.equals(sandbox) && Boolean.TRUE.equals(network)) {
+            throw ApiException.invalid("a project needs the sandbox to have its own network");
+        }
+        return network == null ? "" : " network " + network;
     }
 
     private static String target(String to, Call call) {

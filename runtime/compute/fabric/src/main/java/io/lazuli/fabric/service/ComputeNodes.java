@@ -4,19 +4,27 @@ import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.NodeReport;
 import io.lazuli.kernel.Asking;
+import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.NodeId;
+import io.lazuli.service.ClusterMembers;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.apache.pekko.Done;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 
 /** Asks all compute nodes that can be reached. Any node may use it, from format level 11 on. */
 public record ComputeNodes(ActorSystem<?> system) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
+    /** A node starts a small JVM for it. The management API waits 30 s for a whole request. */
+    private static final Duration NETWORK_TRIAL_TIMEOUT = Duration.ofSeconds(25);
+    private static final Duration POLICY_TIMEOUT = Duration.ofSeconds(10);
 
     /** Tells the {@link InstanceSpec#tenure} of a name, also while it has no deployment. */
     public interface Tenures {
@@ -25,12 +33,33 @@ public record ComputeNodes(ActorSystem<?> system) {
 
     /** Makes each node try a sandbox. Gives for each that answers in time why it has failed, or an empty text. */
     public CompletionStage<SortedMap<NodeId, String>> sandboxProblems() {
-        return Asking.<NodeAgentProtocol.Command, NodeReport>askAll(
-                NodeAgentProtocol.SERVICE_KEY, NodeAgentProtocol.TrySandbox::new, TIMEOUT, system).thenApply(reports -> {
-                    SortedMap<NodeId, String> problems = new TreeMap<>();
-                    reports.stream().flatMap(Optional::stream).forEach(sent -> problems.put(sent.node(), sent.sandboxProblem()));
-                    return problems;
-                });
+        return problems(NodeAgentProtocol.TrySandbox::new, TIMEOUT, NodeReport::sandboxProblem);
+    }
+
+    /** The same for the network of a sandbox, from format level 24 on. */
+    public CompletionStage<SortedMap<NodeId, String>> networkProblems() {
+        return problems(NodeAgentProtocol.TryNetwork::new, NETWORK_TRIAL_TIMEOUT, NodeReport::networkProblem);
+    }
+
+    /** Makes each node apply the stored rules of networks. The result is as that of {@link #networkProblems}. */
+    public CompletionStage<SortedMap<NodeId, String>> applyNetworkPolicy() {
+        return problems(NodeAgentProtocol.ApplyNetworkPolicy::new, POLICY_TIMEOUT, NodeReport::networkProblem);
+    }
+
+    /** The compute nodes that are members of the cluster, whether they answer or not. */
+    public List<NodeId> members() {
+        return new ClusterMembers(system).facts().stream().filter(facts -> facts.nodeRoles().contains(MemberFacts.COMPUTE))
+                .map(MemberFacts::node).toList();
+    }
+
+    private CompletionStage<SortedMap<NodeId, String>> problems(
+            Function<ActorRef<NodeReport>, NodeAgentProtocol.Command> request, Duration timeout,
+            Function<NodeReport, String> problem) {
+        return Asking.askAll(NodeAgentProtocol.SERVICE_KEY, request, timeout, system).thenApply(reports -> {
+            SortedMap<NodeId, String> problems = new TreeMap<>();
+            reports.stream().flatMap(Optional::stream).forEach(sent -> problems.put(sent.node(), problem.apply(sent)));
+            return problems;
+        });
     }
 
     /**

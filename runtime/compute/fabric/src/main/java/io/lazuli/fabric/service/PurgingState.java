@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 
 /**
  * Adds to a purge what is not stored state: the logs on the nodes, and the grants and budgets that name the deployment. Adds
- * the end of its identity to every removal.
+ * the end of its identity and of its shared ports to every removal.
  */
 record PurgingState(StoredState state, StoredProjects projects, ComputeNodes nodes, FormatLevel level,
         Supplier<ManagedIdentities> identities) implements StoredState {
@@ -31,7 +31,8 @@ record PurgingState(StoredState state, StoredProjects projects, ComputeNodes nod
     /** The revision of the removal is the number of the name's next tenure. */
     @Override
     public CompletionStage<Void> dispose(String deployment, long revision, Disposal disposal) {
-        CompletionStage<Void> disposed = state.dispose(deployment, revision, disposal);
+        CompletionStage<Void> disposed =
+                projects.endSharing(deployment).thenCompose(ended -> state.dispose(deployment, revision, disposal));
         return disposal != Disposal.PURGE ? disposed : disposed
                 .thenCompose(deleted -> projects.forget(Resource.deployment(deployment)))
                 .thenCompose(forgotten -> nodes.purge(deployment, revision)).thenApply(purged -> null);

@@ -25,4 +25,16 @@ public record ProjectNetwork(Optional<List<Destination>> egress, List<Destinatio
         opened = List.copyOf(opened);
         shared = List.copyOf(shared);
     }
+
+    public ProjectNetwork withEgress(Optional<List<Destination>> other) {
+        return new ProjectNetwork(other, opened, shared);
+    }
+
+    public ProjectNetwork withOpened(List<Destination> others) {
+        return new ProjectNetwork(egress, others, shared);
+    }
+
+    public ProjectNetwork withShared(List<SharedPort> others) {
+        return new ProjectNetwork(egress, opened, others);
+    }
 }

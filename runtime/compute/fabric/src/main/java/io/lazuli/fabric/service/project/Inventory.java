@@ -52,7 +52,7 @@ record Inventory(ProjectTable table, List<Holding> holdings, Map<String, String>
         ProjectApi.Quota memoryMib =
                 new ProjectApi.Quota(holdingsOf(name).mapToLong(Holding::memoryMib).sum(), entry.quotas().maxMemoryMib());
         return Optional.of(new ProjectApi.Project(name, account, entry.sandbox(), entry.createdAtMillis(), deployments, removed,
-                ownAccounts, ownDatabases, whole ? instances : null, whole ? memoryMib : null));
+                ownAccounts, ownDatabases, whole ? instances : null, whole ? memoryMib : null, entry.network()));
     }
 
     /** Why the project cannot be removed, if it owns anything beside its own account. */

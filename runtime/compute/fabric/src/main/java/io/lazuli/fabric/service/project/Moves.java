@@ -50,6 +50,9 @@ record Moves(CloudProjects projects, Supplier<List<Departure>> departures) {
         if (!to.sandbox() && deployed.filter(holding -> holding.tenancy().sandbox()).isPresent()) {
             warnings.add("project '" + to.name() + "' has no sandbox");
         }
+        if (!to.network() && deployed.filter(holding -> holding.tenancy().network()).isPresent()) {
+            warnings.add("project '" + to.name() + "' shares the network of the nodes");
+        }
         return ready.thenCompose(possible -> projects.stored().forget(Resource.deployment(name)))
                 .thenCompose(forgotten -> fabric.setTenancy(name, to.tenancy()))
                 .thenApply(moved -> new Moved(from, to.name(), warnings));

@@ -17,6 +17,7 @@ import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.service.databases.DatabaseOwners;
 import io.lazuli.service.identity.LivingDeployments;
+import io.lazuli.service.network.NetworkPolicy;
 import io.lazuli.service.periodic.Periodic;
 import io.lazuli.service.projects.Departure;
 import io.lazuli.service.projects.DeploymentAccounts;
@@ -42,10 +43,12 @@ public final class NodeProjects implements Service {
         FabricService fabric = node.require(FabricService.class);
         CloudProjects projects = new CloudProjects(node.require(StoredProjects.class), fabric, node.require(AccountOwners.class),
                 node.require(DatabaseOwners.class), node.require(ConfiguredAccounts.class).home().account());
-        ProjectChanges changes = new ProjectChanges(projects, new ComputeNodes(node.system()), new AccountContents(node),
-                IsolationGaps.of(node));
+        ComputeNodes nodes = new ComputeNodes(node.system());
+        NetworkSupport networks = new NetworkSupport(node, nodes);
+        ProjectChanges changes = new ProjectChanges(projects, nodes, new AccountContents(node), IsolationGaps.of(node), networks);
         ProjectReconciler reconciler = new ProjectReconciler(changes);
         node.provide(Projects.class, projects);
+        node.provide(NetworkPolicy.Source.class, () -> projects.stored().read().thenApply(ProjectTable::networkPolicy));
         node.provide(DeploymentAccounts.class, new EntityAccounts(fabric));
         node.provide(LivingDeployments.class, fabric::living);
         node.repeat(

@@ -13,6 +13,7 @@ import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectEntry.Phase;
 import io.lazuli.fabric.project.StoredProjects;
 import io.lazuli.fabric.service.ComputeNodes;
+import io.lazuli.fabric.service.project.NetworkSupport.Verdict;
 import io.lazuli.service.IsolationGaps;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,6 +21,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,11 +31,12 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>
  * create   make the account ▶ store the project
- * change   store it ▶ tell each deployment of a new sandbox
+ * change   store it ▶ tell each deployment of a new sandbox or network
  * remove   close it ▶ look at what it owns ▶ store that it is removed ▶ forget its data, delete its account ▶ free the name
  * </pre>
  */
-record ProjectChanges(CloudProjects projects, ComputeNodes nodes, AccountContents contents, IsolationGaps gaps) {
+record ProjectChanges(
+        CloudProjects projects, ComputeNodes nodes, AccountContents contents, IsolationGaps gaps, NetworkSupport networks) {
 
     private static final Logger LOG = LoggerFactory.getLogger(ProjectChanges.class);
     private static final int MIN_ACCOUNT_CHARS = 3;
@@ -56,9 +59,33 @@ record ProjectChanges(CloudProjects projects, ComputeNodes nodes, AccountContent
                     }
                     return checkNodes(entry.sandbox(), "; or create the project with --no-sandbox");
                 })
-                .thenCompose(warnings -> projects.accounts().create(entry.account(), entry.name())
-                        .thenCompose(made -> stored.change(table -> table.added(entry)))
-                        .thenApply(table -> withWarningsOf(entry, warnings)));
+                .thenCompose(warnings -> examine(entry.sandbox() && !Boolean.FALSE.equals(request.network()))
+                        .thenCompose(verdict -> add(entry, request, verdict))
+                        .thenApply(ofNetwork -> withWarningsOf(entry, both(warnings, ofNetwork))));
+    }
+
+    private CompletionStage<List<String>> add(ProjectEntry entry, ProjectApi.Create request, Verdict verdict) {
+        String name = entry.name();
+        boolean network = Objects.requireNonNullElse(request.network(), entry.sandbox() && verdict.obstacle().isEmpty());
+        List<String> warnings = network ? verdict.required(name).warnings() : verdict.obstacle().stream()
+                .map(cause -> "project '" + name + "' shares the network of the nodes, because " + cause
+                        + "; then run 'lazuli project set " + name + " --network'").toList();
+        return projects.accounts().create(entry.account(), name)
+                .thenCompose(made -> projects.stored().change(table -> table.added(entry.withNetwork(network))))
+                .thenCompose(table -> applied(network, warnings));
+    }
+
+    private CompletionStage<Verdict> examine(boolean wantsNetwork) {
+        return wantsNetwork ? networks.examine() : CompletableFuture.completedStage(Verdict.NO_OBJECTION);
+    }
+
+    /** Lets the nodes know a new network before code starts in it. One that misses this reads the rules by itself. */
+    private CompletionStage<List<String>> applied(boolean network, List<String> warnings) {
+        return network ? networks.apply().thenApply(told -> warnings) : CompletableFuture.completedStage(warnings);
+    }
+
+    private static List<String> both(List<String> first, List<String> second) {
+        return Stream.concat(first.stream(), second.stream()).toList();
     }
 
     /** The project's name, as far as an account can have it. */
@@ -96,25 +123,38 @@ record ProjectChanges(CloudProjects projects, ComputeNodes nodes, AccountContent
     CompletionStage<List<String>> change(ProjectApi.Change request) {
         projects.stored().requireLevel();
         String name = request.project();
-        return projects.inventory().thenCompose(inventory -> {
-            boolean turnsOn = !inventory.table().get(name).sandbox() && Boolean.TRUE.equals(request.sandbox());
-            if (turnsOn) {
-                inventory.requireSandboxable(name);
-            }
-            return checkNodes(turnsOn, "");
-        }).thenCompose(warnings -> projects.stored().change(table -> table.changed(name, entry -> changed(entry, request)))
-                .thenCompose(table -> request.sandbox() == null ? CompletableFuture.completedStage(warnings)
-                        : projects.inventory().thenCompose(this::align)
-                                .thenApply(aligned -> withWarningsOf(table.get(name), warnings))));
+        boolean restarts = request.sandbox() != null || request.network() != null;
+        return projects.inventory().thenCompose(inventory -> check(inventory, request)).thenCompose(warnings -> projects.stored()
+                .change(table -> table.changed(name, entry -> changed(entry, request)))
+                .thenCompose(table -> !restarts ? CompletableFuture.completedStage(warnings)
+                        : applied(table.get(name).network(), warnings).thenCompose(told -> projects.inventory())
+                                .thenCompose(this::align).thenApply(aligned -> withWarningsOf(table.get(name), warnings))));
+    }
+
+    private CompletionStage<List<String>> check(Inventory inventory, ProjectApi.Change request) {
+        String name = request.project();
+        ProjectEntry before = inventory.table().get(name);
+        ProjectEntry after = changed(before, request);
+        boolean getsSandbox = after.sandbox() && !before.sandbox();
+        if (getsSandbox) {
+            inventory.requireSandboxable(name);
+        }
+        if (before.network() && !after.network()) {
+            return CompletableFuture.completedStage(List.of("project '" + name + "' now shares the network of the nodes"
+                    + (after.sandbox() ? "" : ", because its own needs the sandbox") + "; no network rule holds for its code"));
+        }
+        return checkNodes(getsSandbox, "").thenCompose(warnings -> examine(after.network() && !before.network())
+                .thenApply(verdict -> both(warnings, verdict.required(name).warnings())));
     }
 
     private static ProjectEntry changed(ProjectEntry entry, ProjectApi.Change request) {
-        return entry.with(Objects.requireNonNullElse(request.sandbox(), entry.sandbox()), new Quotas(
+        ProjectEntry changed = entry.with(Objects.requireNonNullElse(request.sandbox(), entry.sandbox()), new Quotas(
                 Objects.requireNonNullElse(request.maxInstances(), entry.quotas().maxInstances()),
                 Objects.requireNonNullElse(request.maxMemoryMib(), entry.quotas().maxMemoryMib())));
+        return request.network() == null ? changed : changed.withNetwork(request.network());
     }
 
-    /** Gives each deployment the sandbox and the account that its project has now. One that fails stops no other. */
+    /** Gives each deployment the sandbox, the network and the account that its project has now. One that fails stops no other. */
     CompletionStage<Void> align(Inventory inventory) {
         return CompletableFuture.allOf(inventory.table().listed().stream().flatMap(entry -> inventory.holdingsOf(entry.name())
                         .filter(one -> one.standing() == Holding.ClaimState.DEPLOYED && !one.tenancy().equals(entry.tenancy()))

@@ -67,6 +67,7 @@ final class ProjectReconciler {
             samples.gauge("lazuli.project.memory.limit.bytes", "The quota of memory; 0 for none",
                     (double) entry.quotas().maxMemoryMib() * BYTES_PER_MIB, labels);
             samples.flag("lazuli.project.sandbox", "Whether the code of a project runs in a sandbox", entry.sandbox(), labels);
+            samples.flag("lazuli.project.network", "Whether a project has its own network", entry.network(), labels);
         }));
     }
 }

@@ -1,0 +1,105 @@
+package io.lazuli.fabric.service.project;
+
+import io.lazuli.fabric.api.FabricErrorCode;
+import io.lazuli.fabric.api.FabricException;
+import io.lazuli.fabric.project.StoredProjects;
+import io.lazuli.fabric.service.ComputeNodes;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.NodeId;
+import io.lazuli.net.tls.TlsSettings;
+import io.lazuli.service.ClusterMembers;
+import io.lazuli.service.IsolationGaps;
+import io.lazuli.service.ServiceContext;
+import java.util.List;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** Finds out whether the cloud can give a project its own network, and has the nodes apply changed rules. */
+record NetworkSupport(ServiceContext node, ComputeNodes nodes) {
+
+    private static final long LEVEL_POLL_MILLIS = 100;
+    private static final int MAX_LEVEL_POLLS = 100;
+
+    /**
+     * @param obstacle what the cloud lacks, with the remedy
+     * @param warnings name the nodes that cannot do what others can
+     */
+    record Verdict(Optional<String> obstacle, List<String> warnings) {
+
+        static final Verdict NO_OBJECTION = new Verdict(Optional.empty(), List.of());
+
+        static Verdict lacking(String what) {
+            return new Verdict(Optional.of(what), List.of());
+        }
+
+        /** @throws FabricException if only a node that has not answered may be able to */
+        static Verdict of(List<NodeId> members, SortedMap<NodeId, String> answers) {
+            List<String> problems = problems(answers).toList();
+            if (problems.size() < answers.size()) {
+                return new Verdict(Optional.empty(),
+                        problems.stream().map(problem -> problem + "; it gets no instances of this project").toList());
+            }
+            silent(members, answers).findFirst().ifPresent(silent -> {
+                throw new FabricException(FabricErrorCode.UNAVAILABLE,
+                        silent + " has not told in time whether it can give a sandbox its own network; try again");
+            });
+            return lacking(problems.isEmpty() ? "the cloud has no compute node; start one" : problems.getFirst());
+        }
+
+        /** @throws FabricException if there is an obstacle */
+        Verdict required(String project) {
+            obstacle.ifPresent(cause -> {
+                throw new FabricException(
+                        FabricErrorCode.NETWORK_REFUSED, "project '" + project + "' cannot have its own network: " + cause);
+            });
+            return this;
+        }
+    }
+
+    CompletionStage<Verdict> examine() {
+        if (lacksTls()) {
+            return CompletableFuture.completedStage(Verdict.lacking("the cloud has several nodes and no TLS between them; "
+                    + IsolationGaps.tlsRemedy(node.config())));
+        }
+        return reachesLevel().thenCompose(reached -> reached
+                ? nodes.networkProblems().thenApply(answers -> Verdict.of(nodes.members(), answers))
+                : CompletableFuture.completedStage(Verdict.lacking(StoredProjects.NODES_LACK_NETWORKS)));
+    }
+
+    private boolean lacksTls() {
+        return !TlsSettings.isBetweenNodes(node.config()) && new ClusterMembers(node.system()).facts().size() > 1;
+    }
+
+    /** A new or upgraded cloud reaches the level some seconds after all its nodes understand it. This waits for that. */
+    CompletionStage<Boolean> reachesLevel() {
+        return reachesLevel(MAX_LEVEL_POLLS);
+    }
+
+    private CompletionStage<Boolean> reachesLevel(int pollsLeft) {
+        boolean reached = node.formatLevel().hasReached(FormatLevel.NETWORKS);
+        if (reached || pollsLeft == 0 || !new ClusterMembers(node.system()).allUnderstand(FormatLevel.NETWORKS)) {
+            return CompletableFuture.completedStage(reached);
+        }
+        return CompletableFuture.completedStage(pollsLeft - 1).thenComposeAsync(this::reachesLevel,
+                CompletableFuture.delayedExecutor(LEVEL_POLL_MILLIS, TimeUnit.MILLISECONDS, node.blocking()));
+    }
+
+    /** Completes when the stored rules hold for running code, with a warning for each node on which they may not. */
+    CompletionStage<List<String>> apply() {
+        return nodes.applyNetworkPolicy().thenApply(answers -> Stream.concat(problems(answers), silent(nodes.members(), answers)
+                .map(silent -> silent + " has not answered; its code has the former rules until it reaches the store")).toList());
+    }
+
+    private static Stream<String> problems(SortedMap<NodeId, String> answers) {
+        return answers.entrySet().stream().filter(answer -> !answer.getValue().isEmpty())
+                .map(answer -> answer.getKey().value() + " cannot give a sandbox its own network: " + answer.getValue());
+    }
+
+    private static Stream<String> silent(List<NodeId> members, SortedMap<NodeId, String> answers) {
+        return members.stream().filter(member -> !answers.containsKey(member)).map(NodeId::value);
+    }
+}
