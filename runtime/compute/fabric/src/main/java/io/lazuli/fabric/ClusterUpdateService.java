@@ -34,6 +34,7 @@ import io.lazuli.fabric.deployment.Version;
 import io.lazuli.fabric.deployment.VersionSpec;
 import io.lazuli.fabric.deployment.WebRoles;
 import io.lazuli.host.CallableRole;
+import io.lazuli.host.RoleKind;
 import io.lazuli.host.SecretRef;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.PackageManifest;
@@ -439,7 +440,7 @@ final class ClusterUpdateService implements UpdateService {
 
     private CompletionStage<?> claimRoutes(DeploymentState state, DeployablePackage checked, boolean staging) {
         List<WebRoleInfo> own = checked.webRoles(state.name());
-        if (staging && own.stream().allMatch(WebRoleInfo::entities)) {
+        if (staging && checked.roles().stream().noneMatch(role -> role.kind() == RoleKind.WEB)) {
             throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "the package has no web role, so nothing can be staged");
         }
         List<WebRoleInfo> wanted = staging ? WebRoles.beside(own, own) : own;

@@ -12,16 +12,19 @@ import io.lazuli.fabric.deployment.Scaling;
 import io.lazuli.fabric.deployment.VersionSpec;
 import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.DatabaseVariables;
+import io.lazuli.host.Exposure;
 import io.lazuli.host.IdentityOptions;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.Route;
 import io.lazuli.host.SecretRef;
 import io.lazuli.host.Sizing;
+import io.lazuli.host.Tenancy;
 import io.lazuli.host.WebOptions;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.IdentityConf;
 import io.lazuli.host.packages.InvalidPackageException;
+import io.lazuli.host.packages.NetworkConf;
 import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.ProgramCommand;
 import io.lazuli.host.packages.RolePackage;
@@ -70,7 +73,8 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
             DeployablePackage checked =
                     new DeployablePackage(digest, AutoCounts.first(new VersionSpec(digest, roles, overrides)).roles(), overrides);
             checkRoutes(checked.webRoles(name), overrides.routes().keySet());
-            return checked;
+            return new DeployablePackage(
+                    digest, TlsHosts.resolved(checked.roles(), checked.webRoles(name), settings.cloudDomain()), overrides);
         } catch (InvalidPackageException e) {
             throw unreadable(e);
         }
@@ -107,14 +111,20 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
         return new DeployablePackage(digest, roles.stream().map(role -> role.withDatabases(pinned)).toList(), overrides);
     }
 
+    /** The roles that listen, with what they claim. That does not depend on their project. */
     List<WebRoleInfo> webRoles(String deployment) {
-        return roles.stream().filter(role -> role.options().servesHttp(role.kind()))
+        return roles.stream().filter(role -> role.options().listens(role.kind()))
                 .map(role -> new WebRoleInfo(deployment, role.name(), role.options().routes(), "", false, List.of(),
-                        role.kind() == RoleKind.ENTITY, List.of())).toList();
+                        role.kind() == RoleKind.ENTITY, List.of())
+                        .withExposure(Exposure.of(Tenancy.DEFAULT, role.kind(), role.options()))).toList();
     }
 
     /** The lowest at which every node can run it. */
     int formatLevel() {
+        if (roles.stream().anyMatch(RoleSpec::needsNetwork) || overrides.keys().values().stream()
+                .flatMap(keys -> keys.keySet().stream()).anyMatch(key -> NetworkConf.KEYS.stream().anyMatch(key::startsWith))) {
+            return FormatLevel.NETWORKS;
+        }
         if (roles.stream().anyMatch(role -> role.options().holdsOnException())
                 || overrides.keys().values().stream().anyMatch(keys -> keys.containsKey(WorkflowConf.HOLD_ON_EXCEPTION))) {
             return FormatLevel.REWIND;
@@ -166,6 +176,9 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     /** What needs that level, for people. */
     String feature() {
+        if (formatLevel() == FormatLevel.NETWORKS) {
+            return "the keys ports, publish, private and client-networks, which need format level " + FormatLevel.NETWORKS;
+        }
         if (formatLevel() == FormatLevel.REWIND) {
             return "the key hold-on-exception, which needs format level " + FormatLevel.REWIND;
         }
@@ -202,7 +215,7 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     static void checkRoutes(List<WebRoleInfo> webRoles, Set<String> routedRoles) {
         for (String routed : routedRoles) {
-            if (webRoles.stream().noneMatch(role -> role.role().equals(routed) && !role.entities())) {
+            if (webRoles.stream().noneMatch(role -> role.role().equals(routed) && !role.entities() && role.exposure().http())) {
                 throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "the package has no web role '" + routed + "' to route to");
             }
         }
@@ -211,7 +224,11 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
                 throw new FabricException(FabricErrorCode.INVALID_PACKAGE,
                         "role '" + role.role() + "' can have at most " + Route.MAX_PER_ROLE + " routes, not " + role.routes().size());
             }
-            if (role.label().length() > MAX_LABEL_CHARS) {
+            if (role.exposure().options().isPrivate() && !role.entities() && !role.routes().isEmpty()) {
+                throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "role '" + role.role() + "' is private, so it cannot"
+                        + " have the route " + role.routes().getFirst() + "; take its routes away, or set private = false");
+            }
+            if (role.exposure().isRouted() && role.label().length() > MAX_LABEL_CHARS) {
                 throw new FabricException(FabricErrorCode.INVALID_NAME, "'" + role.label() + "' has more than the " + MAX_LABEL_CHARS
                         + " characters that a part of a host name may have; choose a shorter --name");
             }

@@ -44,6 +44,10 @@ public enum FabricErrorCode {
     /** The caller lacks a grant that the router could not know to be needed. */
     FORBIDDEN,
     MOVE_REFUSED,
+    /** A role has a key that needs a project with its own network. */
+    NETWORK_REQUIRED,
+    /** A public port is outside the cloud's range, or belongs to the nodes or to another deployment. */
+    PORT_REFUSED,
     SECRET_NOT_FOUND,
     DATABASE_NOT_FOUND,
     DATABASE_NOT_CREATED,

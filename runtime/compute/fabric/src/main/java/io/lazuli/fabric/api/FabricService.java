@@ -3,8 +3,10 @@ package io.lazuli.fabric.api;
 import io.lazuli.api.Call;
 import io.lazuli.api.Resource;
 import io.lazuli.host.ExitCall;
+import io.lazuli.host.Exposure;
 import io.lazuli.host.FilledDisk;
 import io.lazuli.host.InstanceKey;
+import io.lazuli.host.NetworkOptions;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.Route;
 import io.lazuli.host.Tenancy;
@@ -65,7 +67,7 @@ public interface FabricService {
     /** What the projects have, as the controller knows it. The removed deployments of the default project are left out. */
     CompletionStage<List<Holding>> holdings();
 
-    /** Moves a deployment, also a removed one, or changes its sandbox. Its instances start anew. */
+    /** Moves a deployment, also a removed one, or changes its sandbox or network. Its instances start anew. */
     CompletionStage<Void> setTenancy(String name, Tenancy tenancy);
 
     /** Fails as {@link #setTenancy} would now, and changes nothing. */
@@ -201,19 +203,22 @@ public interface FabricService {
      * @param runs {@code site}, {@code war} or {@code program}; empty for a class of the role API
      * @param scaling empty if it has no scale rule
      * @param blobs empty unless it takes the changes of blobs
+     * @param exposure its ports, and who reaches it
      */
     record RoleInfo(String name, RoleKind kind, int instances, int ready, List<Route> routes, String runs,
-            Optional<RoleScaling> scaling, Optional<BlobFeed> blobs) {
+            Optional<RoleScaling> scaling, Optional<BlobFeed> blobs, Exposure exposure) {
         public RoleInfo {
             // A node of an earlier version sends none.
             runs = runs == null ? "" : runs;
             scaling = Objects.requireNonNullElse(scaling, Optional.empty());
             blobs = Objects.requireNonNullElse(blobs, Optional.empty());
+            exposure = exposure != null ? exposure
+                    : new Exposure("", kind == RoleKind.WEB || !routes.isEmpty(), NetworkOptions.NONE);
         }
 
         public RoleInfo(String name, RoleKind kind, int instances, int ready, List<Route> routes, String runs,
                 Optional<RoleScaling> scaling) {
-            this(name, kind, instances, ready, routes, runs, scaling, Optional.empty());
+            this(name, kind, instances, ready, routes, runs, scaling, Optional.empty(), null);
         }
 
         public RoleInfo(String name, RoleKind kind, int instances, int ready, List<Route> routes, String runs) {

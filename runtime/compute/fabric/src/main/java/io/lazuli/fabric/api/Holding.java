@@ -1,14 +1,29 @@
 package io.lazuli.fabric.api;
 
 import io.lazuli.host.Tenancy;
+import java.util.List;
 
 /**
  * A deployment as its project's.
  *
  * @param instances that count towards the quota, as does {@code memoryMib}
  * @param runsInNode whether a role has {@code isolation = node}
+ * @param needsNetwork whether its current, next or staged version has {@code ports}, {@code private} or
+ *     {@code client-networks}. Its project must keep its own network then
+ * @param publicPorts what these versions publish, in ascending order. The cloud's range must keep them
  */
-public record Holding(String name, Tenancy tenancy, ClaimState standing, int instances, long memoryMib, boolean runsInNode) {
+public record Holding(
+        String name, Tenancy tenancy, ClaimState standing, int instances, long memoryMib, boolean runsInNode,
+        boolean needsNetwork, List<Integer> publicPorts) {
+
+    public Holding {
+        // A node of an earlier version sends none.
+        publicPorts = publicPorts == null ? List.of() : List.copyOf(publicPorts);
+    }
+
+    public Holding(String name, Tenancy tenancy, ClaimState standing, int instances, long memoryMib, boolean runsInNode) {
+        this(name, tenancy, standing, instances, memoryMib, runsInNode, false, List.of());
+    }
 
     /** The state of the project's claim on the name. */
     public enum ClaimState {

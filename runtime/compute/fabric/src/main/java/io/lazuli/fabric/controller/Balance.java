@@ -72,6 +72,9 @@ final class Balance {
         if (spec.options().sizing().pinned()) {
             return Optional.of("it has 'rebalance = false'");
         }
+        if (spec.options().network().hasPorts()) {
+            return Optional.of("a move would end the connections to its ports");
+        }
         if (web.storedSessions()) {
             return Optional.empty();
         }
@@ -109,7 +112,7 @@ final class Balance {
         Colocation itself = new Colocation(from.faultDomain().equals(to.faultDomain()) ? 0 : 1, 1, 1);
         Colocation gain = here.minus(there).minus(itself);
         if (gain.compareTo(Colocation.NONE) <= 0 || !spread.hasFreePlace(to)
-                || (spec.tenancy().sandbox() && !to.sandboxProblem().isEmpty())
+                || !to.suits(spec.tenancy())
                 || !ledger.fits(to.node(), List.of(Need.of(spec)))) {
             return Optional.empty();
         }

@@ -12,6 +12,7 @@ import io.lazuli.host.InstanceState;
 import io.lazuli.host.NodeCapacity;
 import io.lazuli.host.NodeReport;
 import io.lazuli.host.RoleKind;
+import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.NodeId;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -96,7 +97,7 @@ final class CapacityReservations {
     /** A copy that stops since before this controller counts as one of the current version. @param state may be null */
     private static Need guess(CopyId copy, DeploymentState state) {
         return Optional.ofNullable(state).flatMap(known -> known.current().role(copy.key().role()))
-                .map(role -> new Need(copy, role.kind().overlaps(), Amount.of(role.options().sizing().resources())))
+                .map(role -> new Need(copy, role.options().overlaps(role.kind()), Amount.of(role.options().sizing().resources())))
                 .orElse(new Need(copy, true, Amount.ZERO));
     }
 
@@ -108,8 +109,8 @@ final class CapacityReservations {
         List<ComputeNode> open = nodes.stream().filter(node -> node.presence() == Presence.AVAILABLE && node.maxInstances() > 0)
                 .toList();
         claims.values().stream().flatMap(List::stream).filter(claim -> claim.node().isEmpty()).forEach(claim -> {
-            boolean sandboxed = deployments.get(claim.run().deployment()).tenancy().sandbox();
-            List<ComputeNode> able = open.stream().filter(node -> !sandboxed || node.sandboxProblem().isEmpty()).toList();
+            Tenancy tenancy = deployments.get(claim.run().deployment()).tenancy();
+            List<ComputeNode> able = open.stream().filter(node -> node.suits(tenancy)).toList();
             List<NodeId> choice = (able.isEmpty() ? open : able).stream().map(ComputeNode::node).toList();
             Optional<NodeId> node = Optional.ofNullable(before.get(claim.run())).filter(choice::contains).or(() -> choice.stream()
                     .filter(one -> ledger.fits(one, needs(claim))).max(Comparator.comparingLong(ledger::freeMemoryMib)));

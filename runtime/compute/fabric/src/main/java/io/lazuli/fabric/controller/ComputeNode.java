@@ -1,5 +1,6 @@
 package io.lazuli.fabric.controller;
 
+import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.NodeId;
 
 /**
@@ -7,11 +8,22 @@ import io.lazuli.kernel.NodeId;
  *
  * @param maxInstances 0 until its agent has reported
  * @param sandboxProblem why it cannot run a sandbox; empty unless it has reported that
+ * @param networkProblem the same for a sandbox's own network
  */
-public record ComputeNode(NodeId node, String faultDomain, Presence presence, int maxInstances, String sandboxProblem) {
+public record ComputeNode(
+        NodeId node, String faultDomain, Presence presence, int maxInstances, String sandboxProblem, String networkProblem) {
+
+    public ComputeNode(NodeId node, String faultDomain, Presence presence, int maxInstances, String sandboxProblem) {
+        this(node, faultDomain, presence, maxInstances, sandboxProblem, "");
+    }
 
     public ComputeNode(NodeId node, String faultDomain, Presence presence, int maxInstances) {
         this(node, faultDomain, presence, maxInstances, "");
+    }
+
+    /** Whether it can isolate code as its project demands. */
+    boolean suits(Tenancy tenancy) {
+        return (!tenancy.sandbox() || sandboxProblem.isEmpty()) && (!tenancy.network() || networkProblem.isEmpty());
     }
 
     public enum Presence {

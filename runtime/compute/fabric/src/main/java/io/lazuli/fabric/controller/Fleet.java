@@ -37,6 +37,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -252,7 +253,8 @@ final class Fleet {
         return nodes.values().stream()
                 .map(node -> new ComputeNode(node.node(), node.faultDomain(), presence(node),
                         Optional.ofNullable(reports.get(node.node())).map(NodeReport::maxInstances).orElse(0),
-                        Optional.ofNullable(reports.get(node.node())).map(NodeReport::sandboxProblem).orElse("")))
+                        Optional.ofNullable(reports.get(node.node())).map(NodeReport::sandboxProblem).orElse(""),
+                        Optional.ofNullable(reports.get(node.node())).map(NodeReport::networkProblem).orElse("")))
                 .toList();
     }
 
@@ -268,11 +270,12 @@ final class Fleet {
         return room;
     }
 
-    /** Whether the node has a free place for the instance, and a sandbox if that needs one. */
+    /** Whether the node has a free place for the instance, and the sandbox and network that it needs. */
     boolean takes(NodeId node, InstanceSpec spec) {
         NodeReport report = reports.get(node);
         return report != null && Collections.frequency(plan.placement().values(), node) < report.maxInstances()
-                && (!spec.tenancy().sandbox() || report.sandboxProblem().isEmpty());
+                && (!spec.tenancy().sandbox() || report.sandboxProblem().isEmpty())
+                && (!spec.tenancy().network() || report.networkProblem().isEmpty());
     }
 
     /** Whether the node runs no instance and is not about to stop. */
@@ -301,8 +304,12 @@ final class Fleet {
     JobCoordinators.Cloud forJobs(long epoch, Map<NodeId, ActorRef<NodeAgentProtocol.Command>> agents) {
         return new JobCoordinators.Cloud(epoch, Set.copyOf(nodes.keySet()), Map.copyOf(agents),
                 nodes.values().stream().filter(node -> presence(node) == Presence.AVAILABLE).map(ComputeNode::node).toList(),
-                reports.values().stream().filter(report -> !report.sandboxProblem().isEmpty()).map(NodeReport::node)
-                        .collect(Collectors.toSet()), bookings.grants());
+                nodesWith(NodeReport::sandboxProblem), nodesWith(NodeReport::networkProblem), bookings.grants());
+    }
+
+    private Set<NodeId> nodesWith(Function<NodeReport, String> problem) {
+        return reports.values().stream().filter(report -> !problem.apply(report).isEmpty()).map(NodeReport::node)
+                .collect(Collectors.toSet());
     }
 
     void drained(Set<NodeId> all) {

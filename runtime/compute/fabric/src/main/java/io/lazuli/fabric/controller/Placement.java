@@ -4,6 +4,7 @@ import io.lazuli.fabric.api.FabricService.InstanceInfo;
 import io.lazuli.fabric.controller.CapacityLedger.Need;
 import io.lazuli.fabric.controller.ComputeNode.Presence;
 import io.lazuli.host.InstanceKey;
+import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.NodeId;
 import java.util.Collection;
 import java.util.Comparator;
@@ -43,14 +44,15 @@ public final class Placement {
     public static Result place(
             SortedSet<InstanceKey> desired, Set<InstanceKey> sandboxed, Map<InstanceKey, NodeId> kept,
             Collection<ComputeNode> nodes) {
-        return place(desired, sandboxed, kept, nodes, CapacityLedger.unlimited(), key -> List.of());
+        return place(desired, key -> new Tenancy("", "", sandboxed.contains(key)), kept, nodes, CapacityLedger.unlimited(),
+                key -> List.of());
     }
 
     /** @param ledger has what is kept, and is given what is placed */
     static Result place(
-            SortedSet<InstanceKey> desired, Set<InstanceKey> sandboxed, Map<InstanceKey, NodeId> kept,
+            SortedSet<InstanceKey> desired, Function<InstanceKey, Tenancy> tenancies, Map<InstanceKey, NodeId> kept,
             Collection<ComputeNode> nodes, CapacityLedger ledger, Function<InstanceKey, List<Need>> needs) {
-        BiPredicate<InstanceKey, ComputeNode> suits = (key, node) -> node.sandboxProblem().isEmpty() || !sandboxed.contains(key);
+        BiPredicate<InstanceKey, ComputeNode> suits = (key, node) -> node.suits(tenancies.apply(key));
         Spread spread = new Spread();
         Map<InstanceKey, NodeId> placed = new TreeMap<>();
         Map<InstanceKey, String> unplaced = new TreeMap<>();
@@ -83,7 +85,7 @@ public final class Placement {
                     unplaced.put(key, ledger.lack(open.stream().map(ComputeNode::node).toList(), copies));
                 } else {
                     unplaced.put(key, suitable.size() == candidates.size()
-                            ? reason(candidates, nodes) : withoutSandbox(candidates, suitable.isEmpty()));
+                            ? reason(candidates, nodes) : unsuited(candidates, tenancies.apply(key), suitable.isEmpty()));
                 }
             }
         }
@@ -91,10 +93,11 @@ public final class Placement {
     }
 
     /** Names one node, because {@code ps} has little room. */
-    private static String withoutSandbox(List<ComputeNode> candidates, boolean none) {
-        ComputeNode first = candidates.stream().filter(node -> !node.sandboxProblem().isEmpty()).findFirst().orElseThrow();
-        return (none ? "no node can run a sandbox; " : "the nodes that can run a sandbox are full; ") + first.node().value()
-                + ": " + first.sandboxProblem();
+    private static String unsuited(List<ComputeNode> candidates, Tenancy tenancy, boolean none) {
+        ComputeNode first = candidates.stream().filter(node -> !node.suits(tenancy)).findFirst().orElseThrow();
+        String ability = tenancy.network() ? "can run a sandbox with its own network" : "can run a sandbox";
+        return (none ? "no node " + ability : "the nodes that " + ability + " are full") + "; " + first.node().value() + ": "
+                + (first.sandboxProblem().isEmpty() ? first.networkProblem() : first.sandboxProblem());
     }
 
     private static String reason(List<ComputeNode> candidates, Collection<ComputeNode> nodes) {

@@ -8,6 +8,7 @@ import io.lazuli.fabric.api.Quotas;
 import io.lazuli.fabric.controller.ControllerReply.Refused;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.Footprint;
+import io.lazuli.fabric.deployment.RoleSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -119,7 +120,8 @@ final class ProjectAdmission {
     static Holding holding(DeploymentState state) {
         return new Holding(state.name(), state.tenancy(),
                 state.phase() == DeploymentState.Phase.ABSENT ? ClaimState.REMOVED : ClaimState.DEPLOYED,
-                Footprint.instances(state), Footprint.memoryMib(state), state.runsInNode());
+                Footprint.instances(state), Footprint.memoryMib(state), state.runsInNode(),
+                state.rolesOfAllVersions().stream().anyMatch(RoleSpec::needsNetwork), state.publicPorts());
     }
 
     private void expire(long nowNanos) {

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /** From what shall run, where it runs now, and the nodes there are, to what each node shall run: a pure function. */
 public final class Reconciler {
@@ -65,8 +64,7 @@ public final class Reconciler {
                 }
             }
         });
-        Placement.Result result = Placement.place(new TreeSet<>(byKey.keySet()),
-                desired.stream().filter(spec -> spec.tenancy().sandbox()).map(InstanceSpec::key).collect(Collectors.toSet()),
+        Placement.Result result = Placement.place(new TreeSet<>(byKey.keySet()), key -> byKey.get(key).getFirst().tenancy(),
                 kept, nodes, room, key -> Need.of(byKey.get(key)));
         cramped.keySet().removeIf(copy -> !kept.get(copy.key()).equals(result.placed().get(copy.key())));
         SortedMap<NodeId, List<InstanceSpec>> assignments = new TreeMap<>();

@@ -2,6 +2,7 @@ package io.lazuli.fabric.controller;
 
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.controller.ControllerReply.Refused;
+import io.lazuli.host.NetworkOptions;
 import io.lazuli.host.Route;
 import io.lazuli.host.WebRoleInfo;
 import java.time.Duration;
@@ -12,13 +13,15 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Sees to it that a route has one owner: a deployment that exists, or one that is being deployed. Claims of the latter are
- * kept in memory only. If two get the same route because the controller moved between them, gateways give it to the older.
+ * Sees to it that a route or a public port has one owner: a deployment that exists, or one that is being deployed. Claims of the
+ * latter are kept in memory only. If two get the same because the controller moved between them, gateways give it to the older.
  */
 final class RouteClaims {
 
-    /** Web roles and their own routes together. All of them have to fit into each assignment. */
+    /** Roles that listen, their own routes and their ports together. All of them have to fit into each assignment. */
     static final int MAX_ROUTES = 2_000;
+    /** So many client networks take the room of one route. */
+    private static final int NETWORKS_PER_ROUTE = 8;
 
     private record Claim(List<WebRoleInfo> roles, long atNanos) {}
 
@@ -41,7 +44,7 @@ final class RouteClaims {
         List<WebRoleInfo> others =
                 Stream.concat(deployed.stream(), claims.values().stream().flatMap(claim -> claim.roles().stream()))
                         .filter(role -> !role.deployment().equals(deployment)).toList();
-        if (Stream.concat(others.stream(), wanted.stream()).mapToInt(role -> 1 + role.routes().size()).sum() > MAX_ROUTES) {
+        if (Stream.concat(others.stream(), wanted.stream()).mapToInt(RouteClaims::size).sum() > MAX_ROUTES) {
             return Optional.of(new Refused(FabricErrorCode.TOO_MANY_DEPLOYMENTS,
                     "a cloud can have " + MAX_ROUTES + " web roles and routes together; remove some first"));
         }
@@ -57,8 +60,28 @@ final class RouteClaims {
                 }
             }
         }
-        claims.put(deployment, new Claim(wanted, nowNanos));
-        return Optional.empty();
+        Optional<Refused> refusal = takenPort(wanted, others);
+        if (refusal.isEmpty()) {
+            claims.put(deployment, new Claim(wanted, nowNanos));
+        }
+        return refusal;
+    }
+
+    private static int size(WebRoleInfo role) {
+        NetworkOptions network = role.exposure().options();
+        int clientNetworks = network.clientNetworks().size()
+                + network.published().stream().mapToInt(port -> port.clientNetworks().size()).sum();
+        return 1 + role.routes().size() + network.ports().size() + clientNetworks / NETWORKS_PER_ROUTE;
+    }
+
+    private static Optional<Refused> takenPort(List<WebRoleInfo> wanted, List<WebRoleInfo> others) {
+        Map<Integer, String> owners = new HashMap<>();
+        others.forEach(role -> role.exposure().options().published().forEach(port -> owners.put(port.port(), role.deployment())));
+        return wanted.stream().flatMap(role -> role.exposure().options().published().stream()
+                .filter(port -> owners.containsKey(port.port()))
+                .map(port -> new Refused(FabricErrorCode.PORT_REFUSED, "role '" + role.role() + "' cannot publish port "
+                        + port.port() + ": deployment '" + owners.get(port.port()) + "' has it; choose another with --key "
+                        + role.role() + ".publish." + port.name() + "=PORT"))).findFirst();
     }
 
     /** The deployment exists now, or never will. */

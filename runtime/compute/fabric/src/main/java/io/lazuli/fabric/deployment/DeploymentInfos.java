@@ -7,6 +7,7 @@ import io.lazuli.fabric.api.FabricService.InstancePhase;
 import io.lazuli.fabric.api.FabricService.RoleInfo;
 import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
+import io.lazuli.host.Exposure;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.WebRoleInfo;
 import java.util.Collection;
@@ -26,7 +27,8 @@ public final class DeploymentInfos {
             return new RoleInfo(
                     role.name(), role.kind(), role.instances(), (int) ready, role.options().routes(), runs(role.options()),
                     AutoCounts.scaling(state, role.name()),
-                    feeds.stream().filter(feed -> feed.role().equals(role.name())).findAny());
+                    feeds.stream().filter(feed -> feed.role().equals(role.name())).findAny(),
+                    Exposure.of(state.tenancy(), role.kind(), role.options()));
         }).toList();
         return new DeploymentInfo(
                 state.name(), state.packageDigest(), state.createdAtMillis(), state.phase() == Phase.REMOVING, roles,

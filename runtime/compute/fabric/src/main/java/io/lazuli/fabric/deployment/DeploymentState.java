@@ -16,6 +16,7 @@ import io.lazuli.fabric.deployment.DeploymentReply.Refused;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.Isolation;
+import io.lazuli.host.PublicPort;
 import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.wire.WireMessage;
 import java.util.LinkedHashMap;
@@ -262,6 +263,17 @@ public record DeploymentState(
 
     public Tenancy tenancy() {
         return tenure.tenancy();
+    }
+
+    /** The roles of all versions. A name can occur twice. */
+    public List<RoleSpec> rolesOfAllVersions() {
+        return allVersions().flatMap(version -> version.roles().stream()).toList();
+    }
+
+    /** What any version publishes, in ascending order. */
+    public List<Integer> publicPorts() {
+        return rolesOfAllVersions().stream().flatMap(role -> role.options().network().published().stream())
+                .map(PublicPort::port).distinct().sorted().toList();
     }
 
     /** Whether a role of any version has {@code isolation = node}. */

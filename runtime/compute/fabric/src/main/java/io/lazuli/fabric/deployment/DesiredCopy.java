@@ -20,7 +20,7 @@ public record DesiredCopy(InstanceSpec spec, int version, Use use, boolean watch
     public enum Use {
         /** The instance as it shall be. */
         PRIMARY,
-        /** A web instance that stays until the primary copy is healthy. */
+        /** An instance that overlaps, and so stays until the primary copy is healthy. */
         OUTGOING,
         STAGED
     }

@@ -59,7 +59,7 @@ public record Footprint(Tenancy tenancy, int instances, long memoryMib, Set<Stri
         }
         return Stream.concat(
                         Stream.of(new WebRoleInfo(state.name(), WebRoleInfo.MAIN_ROLE, List.of(), "")),
-                        state.allVersions().flatMap(version -> version.webRoles(state.name()).stream()))
+                        state.allVersions().flatMap(version -> version.webRoles(state.name(), state.tenancy()).stream()))
                 .flatMap(role -> Stream.of(role, role.asStaged())).flatMap(role -> role.allRoutes(cloudDomain).stream())
                 .collect(Collectors.toUnmodifiableSet());
     }

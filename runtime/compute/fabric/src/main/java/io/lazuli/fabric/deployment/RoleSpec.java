@@ -2,6 +2,7 @@ package io.lazuli.fabric.deployment;
 
 import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.Isolation;
+import io.lazuli.host.NetworkOptions;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.ScaleRule;
@@ -72,6 +73,16 @@ public record RoleSpec(
     public RoleSpec withDatabases(List<DatabaseRef> databases) {
         return new RoleSpec(name, kind, roleClass, isolation, memoryMib, stopTimeoutMillis, settings, instances,
                 options.withDatabases(databases), secrets);
+    }
+
+    /** Whether it has a key that only a project with its own network can honour. */
+    public boolean needsNetwork() {
+        return !options.network().equals(NetworkOptions.NONE);
+    }
+
+    public RoleSpec withNetwork(NetworkOptions network) {
+        return new RoleSpec(name, kind, roleClass, isolation, memoryMib, stopTimeoutMillis, settings, instances,
+                options.withNetwork(network), secrets);
     }
 
     public RoleSpec withInstances(int count) {

@@ -2,9 +2,11 @@ package io.lazuli.fabric.deployment;
 
 import io.lazuli.fabric.api.Overrides;
 import io.lazuli.host.DatabaseRef;
+import io.lazuli.host.Exposure;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.RoleKind;
+import io.lazuli.host.Tenancy;
 import io.lazuli.host.WebRoleInfo;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -48,12 +50,13 @@ public record Version(
                 .sorted(Comparator.comparingInt(role -> role.options().beforeUpdate())).toList();
     }
 
-    /** Its web roles, served by its own instances. Commands to entities are passed on by those of any version. */
-    public List<WebRoleInfo> webRoles(String deployment) {
-        return roles.stream().filter(role -> role.options().servesHttp(role.kind())).map(role -> new WebRoleInfo(
+    /** Its roles that listen, served by its own instances. Commands to entities are passed on by those of any version. */
+    public List<WebRoleInfo> webRoles(String deployment, Tenancy tenancy) {
+        return roles.stream().filter(role -> role.options().listens(role.kind())).map(role -> new WebRoleInfo(
                 deployment, role.name(), role.options().routes(), "", false,
-                role.kind() == RoleKind.WEB ? List.of(roleGeneration(role.name())) : List.of(), role.kind() == RoleKind.ENTITY,
-                role.options().entity().httpCommands()).withSignIn(role.options().identity().signIn())).toList();
+                role.kind() == RoleKind.ENTITY ? List.of() : List.of(roleGeneration(role.name())), role.kind() == RoleKind.ENTITY,
+                role.options().entity().httpCommands()).withSignIn(role.options().identity().signIn())
+                .withExposure(Exposure.of(tenancy, role.kind(), role.options()))).toList();
     }
 
     /** Whether any of its roles has one. */

@@ -31,25 +31,44 @@ public final class WebRoles {
             case DEPLOY, SET, ROLLBACK -> merged(current, other);
             case STAGE -> beside(current, other);
             // Entities of both versions run meanwhile, and one may not allow what the other does.
-            case SWAP -> (update.stage() == UpdateStage.REVERTING ? beside(current, other) : beside(other, current)).stream()
+            case SWAP -> swapping(current, other, update.stage() == UpdateStage.REVERTING).stream()
                     .map(WebRoleInfo::withoutCommands).toList();
         }).orElseGet(() -> beside(current, other));
     }
 
+    /** Roles with HTTP change places at once. The others are replaced step by step, as in any update. */
+    private static List<WebRoleInfo> swapping(List<WebRoleInfo> current, List<WebRoleInfo> target, boolean reverting) {
+        Map<String, WebRoleInfo> production = new LinkedHashMap<>();
+        Stream.of(withHttp(reverting ? current : target), merged(withoutHttp(current), withoutHttp(target)))
+                .flatMap(List::stream).forEach(role -> production.putIfAbsent(role.role(), role));
+        return beside(List.copyOf(production.values()), reverting ? target : current);
+    }
+
+    private static List<WebRoleInfo> withHttp(List<WebRoleInfo> roles) {
+        return roles.stream().filter(role -> role.exposure().http()).toList();
+    }
+
+    private static List<WebRoleInfo> withoutHttp(List<WebRoleInfo> roles) {
+        return roles.stream().filter(role -> !role.exposure().http()).toList();
+    }
+
     private static Stream<WebRoleInfo> of(DeploymentState state, Version version) {
-        return version.webRoles(state.name()).stream()
+        return version.webRoles(state.name(), state.tenancy()).stream()
                 .map(role -> role.withSignIn(role.signIn().ofDeployment(state.createdAtMillis())));
     }
 
-    /** What no other deployment may take: also the routes that it has after its update or swap. */
+    /** What no other deployment may take: also the routes and public ports that it has after its update or swap. */
     public static List<WebRoleInfo> claimed(DeploymentState state) {
         return Stream.concat(
                 served(state).stream().filter(WebRoleInfo::staged),
-                state.allVersions().flatMap(version -> version.webRoles(state.name()).stream())).toList();
+                state.allVersions().flatMap(version -> of(state, version))).toList();
     }
 
+    /** A role without HTTP is never staged, so staged callers reach production's. */
     public static List<WebRoleInfo> beside(List<WebRoleInfo> production, List<WebRoleInfo> staged) {
-        return Stream.concat(production.stream(), staged.stream().map(role -> guarded(role, production).asStaged())).toList();
+        List<WebRoleInfo> models = withHttp(production);
+        return Stream.concat(production.stream(), withHttp(staged).stream()
+                .map(role -> guarded(role, models).withExposure(Exposures.staged(role, models)).asStaged())).toList();
     }
 
     /**
@@ -72,12 +91,14 @@ public final class WebRoles {
         current.forEach(role -> byName.put(role.role(), role));
         for (WebRoleInfo next : target) {
             Optional<WebRoleInfo> old = Optional.ofNullable(byName.get(next.role()));
-            WebRoleInfo before = old.orElse(next);
-            List<String> commands = before.signIn().equals(next.signIn()) ? before.commands() : List.of();
+            WebRoleInfo before = old.filter(role -> role.exposure().http()).orElse(next);
+            List<String> commands = before.signIn().equals(next.signIn()) && before.exposure().equals(next.exposure())
+                    ? before.commands() : List.of();
             byName.put(next.role(), new WebRoleInfo(
                     next.deployment(), next.role(), old.map(WebRoleInfo::routes).orElse(List.of()), "", false,
                     Stream.concat(old.stream(), Stream.of(next)).flatMap(role -> role.roleGenerations().stream()).toList(),
-                    next.entities(), next.commands().stream().filter(commands::contains).toList()).withSignIn(before.signIn()));
+                    next.entities(), next.commands().stream().filter(commands::contains).toList()).withSignIn(before.signIn())
+                    .withExposure(Exposures.merged(old.orElse(next).exposure(), next.exposure())));
         }
         return List.copyOf(byName.values());
     }

@@ -28,7 +28,6 @@ import io.lazuli.fabric.deployment.Version;
 import io.lazuli.fabric.job.JobCoordinatorState;
 import io.lazuli.fabric.job.JobEvent;
 import io.lazuli.host.Isolation;
-import io.lazuli.host.NetworkOptions;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.Route;
@@ -305,6 +304,7 @@ final class DurableFormat {
         WebFormat.writeOptions(json, options.web());
         SizingFormat.writeOptions(json, options.sizing());
         IdentityFormat.writeOptions(json, options.identity());
+        NetworkFormat.writeOptions(json, options.network());
         UpdateFormat.writeDatabases(json, options.databases());
         if (options.maxSteps() != 0) {
             json.put("maxSteps", options.maxSteps());
@@ -324,7 +324,7 @@ final class DurableFormat {
                 field(json, "ownHeap").asBoolean(), json.path("maxUnavailable").asInt(), json.path("beforeUpdate").asInt(),
                 JobFormat.options(json), QueueFormat.options(json), EntityFormat.options(json), json.path("maxSteps").asInt(),
                 WebFormat.options(json), SizingFormat.options(json), UpdateFormat.databases(json), IdentityFormat.options(json),
-                json.path("holdsOnException").asBoolean(), NetworkOptions.NONE);
+                json.path("holdsOnException").asBoolean(), NetworkFormat.options(json));
     }
 
     private static Map<String, Integer> counts(JsonNode object) {

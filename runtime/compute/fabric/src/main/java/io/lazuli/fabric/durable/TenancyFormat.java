@@ -13,11 +13,14 @@ final class TenancyFormat {
 
     static void write(ObjectNode json, Tenancy tenancy) {
         json.put("project", tenancy.project()).put("account", tenancy.account()).put("sandbox", tenancy.sandbox());
+        if (tenancy.network()) {
+            json.put("network", true);
+        }
     }
 
     static Tenancy tenancy(JsonNode json) {
         return new Tenancy(DurableFormat.text(json, "project"), DurableFormat.text(json, "account"),
-                DurableFormat.field(json, "sandbox").asBoolean());
+                DurableFormat.field(json, "sandbox").asBoolean(), json.path("network").asBoolean());
     }
 
     /** Nothing for a name that was never purged, nor given to a project. */

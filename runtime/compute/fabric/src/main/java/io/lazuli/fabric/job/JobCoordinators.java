@@ -38,16 +38,17 @@ public final class JobCoordinators {
      * @param agents of those that are reachable
      * @param openNodes those that may get new runs
      * @param withoutSandbox those that cannot run code in a sandbox
+     * @param withoutNetwork those that cannot give a sandbox its own network
      * @param grants where the runs that need memory or CPU may start
      */
     public record Cloud(
             long epoch, Set<NodeId> members, Map<NodeId, ActorRef<NodeAgentProtocol.Command>> agents, List<NodeId> openNodes,
-            Set<NodeId> withoutSandbox, Grants grants) {
+            Set<NodeId> withoutSandbox, Set<NodeId> withoutNetwork, Grants grants) {
 
         public Cloud(
                 long epoch, Set<NodeId> members, Map<NodeId, ActorRef<NodeAgentProtocol.Command>> agents, List<NodeId> open,
                 Set<NodeId> withoutSandbox) {
-            this(epoch, members, agents, open, withoutSandbox, Grants.NONE);
+            this(epoch, members, agents, open, withoutSandbox, Set.of(), Grants.NONE);
         }
 
         public Cloud(

@@ -10,6 +10,7 @@ import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.StopRules;
 import io.lazuli.fabric.deployment.Version;
 import io.lazuli.fabric.job.JobReply.Refused;
+import io.lazuli.host.NetworkOptions;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
@@ -50,7 +51,7 @@ record JobRequests(JobPlanner planner, JobView view, long nowMillis) {
         if (unfit.isPresent()) {
             return new Refused(FabricErrorCode.RUN_REFUSED, unfit.get());
         }
-        RoleSpec role = ownCode ? named.get() : OneOffs.running(named.get(), words.getFirst());
+        RoleSpec role = ownCode ? named.get().withNetwork(NetworkOptions.NONE) : OneOffs.running(named.get(), words.getFirst());
         RunCause cause = new RunCause(Trigger.MANUAL, start.requestId(), ownCode ? words : words.stream().skip(1).toList(),
                 current.number(), nowMillis, 0);
         return objection(role).<JobReply>map(why -> new Refused(FabricErrorCode.RUN_REFUSED, why))

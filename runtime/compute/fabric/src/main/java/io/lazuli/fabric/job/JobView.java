@@ -23,10 +23,11 @@ record JobView(DeploymentState deployment, JobCoordinators.Cloud cloud) {
         return deployment.deployedRevision();
     }
 
-    /** Those that may get its runs. If none has the sandbox that it needs, a run fails on any of them and says why. */
+    /** Those that may get its runs. If none has the sandbox or network that it needs, a run fails on any of them and says why. */
     List<NodeId> openNodes() {
         List<NodeId> able = cloud.openNodes().stream()
-                .filter(node -> !deployment.tenancy().sandbox() || !cloud.withoutSandbox().contains(node)).toList();
+                .filter(node -> !deployment.tenancy().sandbox() || !cloud.withoutSandbox().contains(node))
+                .filter(node -> !deployment.tenancy().network() || !cloud.withoutNetwork().contains(node)).toList();
         return able.isEmpty() ? cloud.openNodes() : able;
     }
 

@@ -34,7 +34,7 @@ public record Watched(
     }
 
     boolean readsRequests() {
-        return role.options().servesHttp(role.kind()) && reads(rule().requestsPerInstance());
+        return role.options().listens(role.kind()) && reads(rule().requestsPerInstance());
     }
 
     boolean readsWork() {

@@ -17,7 +17,7 @@ final class RoutesOnCloudNames {
 
     static IsolationApi.Findings in(List<FabricService.DeploymentInfo> deployments, Set<String> cloudNames, String cloudDomain) {
         return new IsolationApi.Findings(deployments.stream().flatMap(deployment -> deployment.roles().stream()
-                        .filter(role -> role.kind() == RoleKind.WEB)
+                        .filter(role -> role.kind() == RoleKind.WEB && role.exposure().isRouted())
                         .map(role -> new WebRoleInfo(deployment.name(), role.name(), role.routes(), "")))
                 .flatMap(role -> role.allRoutes(cloudDomain).stream().map(Route::host).distinct().filter(cloudNames::contains)
                         .map(host -> new IsolationApi.Finding(

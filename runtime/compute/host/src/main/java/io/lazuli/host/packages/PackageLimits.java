@@ -30,6 +30,9 @@ public final class PackageLimits {
     public static final int MAX_JOB_RETRIES = 100;
     public static final long MAX_JOB_TIMEOUT_MILLIS = 30 * 86_400_000L;
     public static final int MAX_HEALTH_PATH_CHARS = 256;
+    public static final int MAX_PORTS_PER_ROLE = 16;
+    /** Of a role, and of each public port. */
+    public static final int MAX_CLIENT_NETWORKS = 32;
     public static final int MAX_COMMAND_WORDS = 128;
     public static final int MAX_COMMAND_CHARS = 4 << 10;
     /** Names and values together. Operating systems bound the environment of a process. */

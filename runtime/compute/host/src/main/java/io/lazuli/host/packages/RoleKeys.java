@@ -1,7 +1,9 @@
 package io.lazuli.host.packages;
 
+import com.typesafe.config.Config;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
+import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.packages.InvalidPackageException.Code;
@@ -11,6 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The keys of a role in {@code service.conf} that can be set by hand, in the place of the package's values. Pure. */
@@ -26,11 +30,16 @@ public final class RoleKeys {
     private static final Map<String, String> WITH_OWN_FLAG =
             Map.of("instances", "--count", "memory", "--memory", "routes", "--route", "settings", "--set");
 
+    private static final Set<String> BY_PORT_NAME = Set.of(NetworkConf.PORTS, NetworkConf.PUBLISH);
+    private static final Pattern OF_PORT =
+            Pattern.compile("(?<entry>(ports|publish)\\." + NetworkConf.PORT_NAME + ")(?<inner>\\.[a-z][a-z-]*)?");
+
     /** In alphabetical order. */
     public static final List<String> SETTABLE = ServiceConf.ROLE_KEYS.stream()
             .filter(key -> !OF_CODE.contains(key) && !WITH_OWN_FLAG.containsKey(key))
             .flatMap(key -> SizingConf.BLOCKS.containsKey(key)
                     ? SizingConf.BLOCKS.get(key).stream().map(inner -> key + "." + inner) : Stream.of(key))
+            .map(key -> BY_PORT_NAME.contains(key) ? key + ".NAME" : key)
             .sorted().toList();
 
     private RoleKeys() {}
@@ -50,15 +59,28 @@ public final class RoleKeys {
                     continue;
                 }
                 checkName(key.getKey());
-                result = result.toConfig().withValue(ConfigUtil.joinPath("roles", role.getKey()) + "." + key.getKey(),
+                result = with(result.toConfig(), ConfigUtil.joinPath("roles", role.getKey()) + ".", key.getKey(),
                         ConfigValueFactory.fromAnyRef(key.getValue(), "--key")).root();
             }
         }
         return result;
     }
 
+    /** A public port is a number or a block. One of its keys never takes the place of the others. */
+    private static Config with(Config all, String rolePrefix, String key, ConfigValue value) {
+        Matcher port = OF_PORT.matcher(key);
+        if (!key.startsWith(NetworkConf.PUBLISH) || !port.matches()) {
+            return all.withValue(rolePrefix + key, value);
+        }
+        String entry = rolePrefix + port.group("entry");
+        String number = entry + "." + NetworkConf.PORT;
+        boolean isNumber = all.hasPath(entry) && !(all.getValue(entry) instanceof ConfigObject);
+        return (isNumber ? all.withValue(number, all.getValue(entry)) : all)
+                .withValue(port.group("inner") == null ? number : rolePrefix + key, value);
+    }
+
     private static void checkName(String key) throws InvalidPackageException {
-        if (SETTABLE.contains(key)) {
+        if (SETTABLE.contains(key) || OF_PORT.matcher(key).matches()) {
             return;
         }
         String problem;
@@ -68,6 +90,8 @@ public final class RoleKeys {
             problem = "belongs to the code of a role, so only its service.conf can set it";
         } else if (WITH_OWN_FLAG.containsKey(key)) {
             problem = "has an option of its own: " + WITH_OWN_FLAG.get(key);
+        } else if (BY_PORT_NAME.contains(key.split("\\.", 2)[0])) {
+            problem = "needs the name of a port in lower case, as in --key web.ports.ssh=22 --key web.publish.ssh=2222";
         } else if (SizingConf.BLOCKS.containsKey(key)) {
             problem = "is a block of keys; these can be set: "
                     + String.join(", ", SETTABLE.stream().filter(inner -> inner.startsWith(key + ".")).toList());

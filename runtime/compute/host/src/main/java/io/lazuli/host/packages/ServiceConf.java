@@ -50,7 +50,7 @@ final class ServiceConf {
     /** Stored with each deployment of a static site. */
     private static final String STATIC_SITE_CLASS = "io.lazuli.host.site.StaticSite";
     private static final Pattern ROLE_NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
-    static final Set<String> ROLE_KEYS = Stream.of(WebConf.KEYS, IdentityConf.KEYS, List.of(
+    static final Set<String> ROLE_KEYS = Stream.of(WebConf.KEYS, IdentityConf.KEYS, NetworkConf.KEYS, List.of(
             "class", "kind", "instances", "isolation", "memory", "stop-timeout", "settings", "required-settings",
             "command", "health", "start-timeout", "heartbeat", "routes", "max-unavailable",
             "schedule", "time-zone", "retries", "overlap", "timeout",
@@ -155,6 +155,7 @@ final class ServiceConf {
             manifests.add(role(entry.getKey(), defaultCode.appliedTo(entry.getValue()), defaultCode));
         }
         SettingsReader top = new SettingsReader(root.toConfig());
+        NetworkConf.checkPublicPorts(top, manifests);
         return new PackageManifest(DatabaseConf.added(top, bindings, JobConf.withMigrations(top, manifests)), name(root));
     }
 
@@ -220,6 +221,7 @@ final class ServiceConf {
                 .added(RoleConf.options(reader, kind, command).withQueue(QueueConf.options(reader, kind, name)), reader, kind, name)
                 .withMaxSteps(WorkflowConf.maxSteps(reader, kind))
                 .withHoldOnException(WorkflowConf.holdsOnException(reader, kind));
+        options = options.withNetwork(NetworkConf.options(object, reader, kind, options.servesHttp(kind)));
         options = SizingConf.added(options, reader, kind)
                 .withIdentity(IdentityConf.options(reader, options.servesHttp(kind), isolation));
         if (isolation == Isolation.SERVICE || ProgramCommand.isJava(command)) {

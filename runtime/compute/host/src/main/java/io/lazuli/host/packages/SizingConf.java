@@ -71,25 +71,25 @@ final class SizingConf {
         }
         String queue = scale.has(QUEUE) ? queue(scale) : "";
         boolean hasQueue = !queue.isEmpty() || !options.queue().name().isEmpty() || options.queue().takesBlobs();
-        boolean http = options.servesHttp(kind);
+        boolean listens = options.listens(kind);
         boolean workflows = kind == RoleKind.WORKFLOW;
         only(scale, MESSAGES, hasQueue, "needs a queue; name it in scale.queue");
-        only(scale, REQUESTS, http, "is only for roles that take requests");
+        only(scale, REQUESTS, listens, "is only for roles that take requests or have ports");
         only(scale, WORK, workflows, "is only for kind = workflow");
         only(scale, "time-zone", scale.has(TIMETABLE), "is only for a timetable");
         if (min == 0 && (kind == RoleKind.ENTITY || kind == RoleKind.ACTOR)) {
             throw scale.wrong("min", "must be at least 1 for kind = " + kind.name().toLowerCase(Locale.ROOT)
                     + ", because a call from another role wakes no instance");
         }
-        if (min == 0 && !hasQueue && !http && !workflows && !scale.has(TIMETABLE)) {
+        if (min == 0 && !hasQueue && !listens && !workflows && !scale.has(TIMETABLE)) {
             throw scale.wrong("min", "can be 0 only if something wakes the role; add scale.queue or scale.timetable");
         }
         boolean usual = List.of(MESSAGES, REQUESTS, WORK, CPU, TIMETABLE).stream().noneMatch(scale::has);
         return new ScaleRule(min, max,
                 target(scale, MESSAGES, MAX_TARGET, (usual && hasQueue) || !queue.isEmpty(), DEFAULT_MESSAGES), queue,
-                target(scale, REQUESTS, MAX_TARGET, usual && http, DEFAULT_REQUESTS),
+                target(scale, REQUESTS, MAX_TARGET, usual && listens, DEFAULT_REQUESTS),
                 target(scale, WORK, MAX_TARGET, usual && workflows, DEFAULT_WORK),
-                target(scale, CPU, MAX_CPU_PERCENT, usual && !hasQueue && !http && !workflows, DEFAULT_CPU_PERCENT),
+                target(scale, CPU, MAX_CPU_PERCENT, usual && !hasQueue && !listens && !workflows, DEFAULT_CPU_PERCENT),
                 scale.has(TIMETABLE) ? timetable(scale, max) : "",
                 scale.has("time-zone") ? JobConf.timeZone(scale) : ScaleRule.NONE.timeZone(),
                 scale.has("shrink-after") ? scale.millisIn("shrink-after", MIN_SHRINK_AFTER_MILLIS, MAX_SHRINK_AFTER_MILLIS)

@@ -1,0 +1,50 @@
+package io.lazuli.fabric.deployment;
+
+import io.lazuli.host.Exposure;
+import io.lazuli.host.NetworkOptions;
+import io.lazuli.host.PublicPort;
+import io.lazuli.host.WebRoleInfo;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** What a role offers while a deployment has two versions. Each instance adds the limits of its own version. Pure. */
+final class Exposures {
+
+    private static final Comparator<NetworkOptions> BY_STRICTNESS =
+            Comparator.comparing(NetworkOptions::isPrivate).thenComparing(options -> !options.clientNetworks().isEmpty());
+
+    private Exposures() {}
+
+    /**
+     * During an update a role has the ports of both versions, and the limits of the old one. If the number of a port changes, the
+     * old number keeps the name, and the new one is listed as {@code NAME~NUMBER}.
+     */
+    static Exposure merged(Exposure old, Exposure next) {
+        Map<String, Integer> ports = new HashMap<>(old.options().ports());
+        next.options().ports().forEach((name, number) ->
+                ports.put(ports.getOrDefault(name, number).equals(number) ? name : name + "~" + number, number));
+        List<PublicPort> kept = old.options().published();
+        Stream<PublicPort> added = next.options().published().stream()
+                .filter(port -> kept.stream().noneMatch(known -> known.port() == port.port()));
+        NetworkOptions limits = (old.http() ? old : next).options();
+        return new Exposure(next.project(), old.http() || next.http(), new NetworkOptions(
+                ports, Stream.concat(kept.stream(), added).toList(), limits.isPrivate(), limits.clientNetworks()));
+    }
+
+    /**
+     * A staged role publishes nothing. It has production's data, so it gets production's limits: those of its name, or else the
+     * strictest, because it may have been renamed. An entity role has only production's instances, so it keeps its own.
+     */
+    static Exposure staged(WebRoleInfo staged, List<WebRoleInfo> production) {
+        NetworkOptions own = staged.exposure().options();
+        NetworkOptions model = production.stream().filter(role -> role.role().equals(staged.role())).findAny()
+                .map(role -> role.exposure().options())
+                .or(() -> production.stream().map(role -> role.exposure().options()).max(BY_STRICTNESS)).orElse(own);
+        boolean keepsOwn = model.clientNetworks().isEmpty() || (staged.entities() && !own.clientNetworks().isEmpty());
+        return new Exposure(staged.exposure().project(), true, new NetworkOptions(
+                own.ports(), List.of(), own.isPrivate() || model.isPrivate(), (keepsOwn ? own : model).clientNetworks()));
+    }
+}
