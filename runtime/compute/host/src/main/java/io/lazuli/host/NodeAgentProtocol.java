@@ -71,7 +71,10 @@ public final class NodeAgentProtocol {
     /** Makes the node set up a sandbox's network, and is answered with a report of the result. From format level 24 on. */
     public record TryNetwork(ActorRef<NodeReport> replyTo) implements Command {}
 
-    /** Is answered when the stored rules of all networks hold for the node's running code. From format level 24 on. */
+    /**
+     * Is answered when the stored rules of all networks hold for the node's running code, or with a
+     * {@link NodeReport#networkProblem} if they do not. From format level 24 on.
+     */
     public record ApplyNetworkPolicy(ActorRef<NodeReport> replyTo) implements Command {}
 
     /** Deletes the logs and files that a name has from before this tenure. Answered on success. From format level 11 on. */

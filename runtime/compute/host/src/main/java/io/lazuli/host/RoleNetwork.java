@@ -1,6 +1,7 @@
 package io.lazuli.host;
 
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.net.listen.LoopbackPort;
 import java.net.URI;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -28,6 +29,11 @@ public record RoleNetwork(
     /** Instances listen on the address at which they are reached. There is no workflow port. */
     public RoleNetwork(String host, URI gateway) {
         this(host, host, gateway, (spec, storage) -> WorkflowAccess.NONE);
+    }
+
+    /** As a sandbox with its own network sees it. */
+    public RoleNetwork inside(URI gatewayInside) {
+        return new RoleNetwork(host, LoopbackPort.HOST, gatewayInside, workflows);
     }
 
     /** A role's URL is this, its name and a slash. */

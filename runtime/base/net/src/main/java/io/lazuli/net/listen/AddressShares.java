@@ -76,6 +76,6 @@ public final class AddressShares {
     }
 
     boolean isProxy(InetAddress address) {
-        return proxies.stream().anyMatch(range -> range.contains(address));
+        return SandboxClients.isTrustedProxy(address, proxies);
     }
 }

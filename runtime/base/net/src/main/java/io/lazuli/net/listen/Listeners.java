@@ -119,7 +119,8 @@ public final class Listeners {
 
         @Override
         public ChannelFactory<? extends ServerChannel> serverChannelFactory(boolean domainSocket) {
-            ChannelFactory<? extends ServerChannel> channels = super.serverChannelFactory(domainSocket);
+            ChannelFactory<? extends ServerChannel> channels =
+                    domainSocket ? super.serverChannelFactory(true) : ClientServerChannel::new;
             Acceptor acceptor = LISTENING.get().acceptor();
             boolean shared = LISTENING.get().shared() && SPREADS_CONNECTIONS;
             return () -> {

@@ -29,8 +29,13 @@ public record TrustedProxies(List<AddressRange> ranges) {
         return AddressShares.clientOf(client);
     }
 
+    /** Whether it has come directly from a sandbox that has its own network. */
+    public static boolean isFromSandbox(HttpServerRequest request) {
+        return SandboxClients.isSandbox(peer(request));
+    }
+
     private boolean isProxy(InetAddress address) {
-        return ranges.stream().anyMatch(range -> range.contains(address));
+        return SandboxClients.isTrustedProxy(address, ranges);
     }
 
     private static List<String> entries(HttpServerRequest request, String header) {

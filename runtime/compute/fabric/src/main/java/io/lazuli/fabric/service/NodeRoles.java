@@ -14,6 +14,7 @@ import io.lazuli.host.agent.NodeAgent;
 import io.lazuli.host.disk.DiskNeeds;
 import io.lazuli.host.exit.NodeExits;
 import io.lazuli.host.link.NodeServices;
+import io.lazuli.host.network.SandboxNetworks;
 import io.lazuli.host.packages.PackageSource;
 import io.lazuli.host.program.ExposedPorts;
 import io.lazuli.kernel.Asking;
@@ -92,7 +93,8 @@ public final class NodeRoles implements Service {
                 place.facts().faultDomain(), place.directory(), node.require(PackageSource.class),
                 ownAccount, network,
                 node.require(NodeServices.class).and(node.require(NodeServices.OfWorkflows.class)),
-                node.require(RunListener.class), disk(node, fabric), projectResources), "agent");
+                node.require(RunListener.class), disk(node, fabric), projectResources,
+                node.all(SandboxNetworks.class).stream().findAny().orElse(SandboxNetworks.NONE)), "agent");
         if (relay.isPresent()) {
             node.provide(Hooks.DiagnosisTopic.class,
                     new Hooks.DiagnosisTopic(CertificateApi.EXPOSED_TOPIC, () -> exposed(node.system(), agent)));

@@ -25,6 +25,7 @@ import io.lazuli.host.agent.RunningInstances.InstanceHeard;
 import io.lazuli.host.agent.RunningInstances.InstanceTerminated;
 import io.lazuli.host.agent.SandboxMonitor.SandboxChanged;
 import io.lazuli.host.code.CodeRunner;
+import io.lazuli.host.code.Errors;
 import io.lazuli.host.code.PeerBoard;
 import io.lazuli.host.disk.DiskHolds;
 import io.lazuli.host.disk.DiskNeeds;
@@ -37,6 +38,7 @@ import io.lazuli.host.job.NodeJobs;
 import io.lazuli.host.link.LinkServer;
 import io.lazuli.host.link.NodeServices;
 import io.lazuli.host.log.InstanceLogs;
+import io.lazuli.host.network.SandboxNetworks;
 import io.lazuli.host.packages.PackageCache;
 import io.lazuli.host.packages.RoleClassLoader;
 import io.lazuli.host.place.NameFiles;
@@ -50,6 +52,7 @@ import io.lazuli.host.room.NodeResources;
 import io.lazuli.host.room.ResourceSampler;
 import io.lazuli.host.sandbox.Sandboxes;
 import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.support.link.TokenRequest;
@@ -57,6 +60,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -109,6 +113,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
 
     private enum Timeout implements LocalCommand { CONTROLLER, LAST_REQUESTS, SUSPENSION, PACKAGES }
 
+    private record NetworkChecked(String problem, ActorRef<NodeReport> replyTo) implements LocalCommand {}
+
     private record Reconcile() implements LocalCommand {}
 
     private final TimerScheduler<Command> timers;
@@ -126,6 +132,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private final TokenEndpoint tokens;
     private final HostFileRequests fileRequests;
     private final SandboxMonitor sandboxMonitor;
+    private final SandboxNetworks networks;
     private final ProgramFinder programFinder;
     private final RoleHosts roleHosts;
     private final NodeJobs jobs;
@@ -140,7 +147,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private NodeAgent(
             ActorContext<Command> context, TimerScheduler<Command> timers, HostSettings settings, NodeId node, String faultDomain,
             Path dataDirectory, PackageFetcher source, StorageAccess storage, RoleNetwork network, NodeServices services,
-            RunListener runs, DiskNeeds disk, ProjectResources projectResources, NodeResources nodeResources) {
+            RunListener runs, DiskNeeds disk, ProjectResources projectResources, NodeResources nodeResources,
+            SandboxNetworks networks) {
         super(context);
         // Otherwise the part that logs first would give the logger its name.
         context.setLoggerName(NodeAgent.class);
@@ -170,9 +178,11 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         this.fileRequests = new HostFileRequests(logs, files, blocking);
         Sandboxes sandboxes = new Sandboxes(
                 settings.sandbox(), settings.environment(), dataDirectory, blocking, () -> self.tell(new SandboxChanged()));
+        this.networks = networks;
+        networks.onChange(() -> self.tell(new SandboxChanged()));
         this.sandboxMonitor = new SandboxMonitor(context, timers, node, sandboxes, disk.warnings());
         this.instanceSurroundings = new RoleInstance.Surroundings(settings, packages, runner, logs, Clock.system(), allocator,
-                storage, runs, new Grants(projectResources, sandboxes, files, tokens, blocking),
+                storage, runs, new Grants(projectResources, sandboxes, files, tokens, blocking, networks, storage),
                 new RoleHostNames(context.getSystem().settings().config()),
                 new ProgramFiles(packages.trees(), settings.overlays()), nodeResources);
         this.programFinder = new ProgramFinder(node, packages, sandboxes, settings.environment(), blocking);
@@ -194,17 +204,17 @@ public final class NodeAgent extends AbstractBehavior<Command> {
             HostSettings settings, NodeId node, String faultDomain, Path dataDirectory, PackageFetcher source,
             StorageAccess storage, RoleNetwork network, NodeServices services) {
         return create(settings, node, faultDomain, dataDirectory, source, storage, network, services, spec -> () -> { },
-                DiskNeeds.unlimited(), ProjectResources.NONE);
+                DiskNeeds.unlimited(), ProjectResources.NONE, SandboxNetworks.NONE);
     }
 
     public static Behavior<Command> create(
             HostSettings settings, NodeId node, String faultDomain, Path dataDirectory, PackageFetcher source,
             StorageAccess storage, RoleNetwork network, NodeServices services, RunListener runs, DiskNeeds disk,
-            ProjectResources projectResources) {
+            ProjectResources projectResources, SandboxNetworks networks) {
         NodeResources nodeResources = new NodeResources(settings.room(), dataDirectory);
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> new NodeAgent(
                 context, timers, settings, node, faultDomain, dataDirectory.toAbsolutePath(), source, storage, network,
-                services, runs, disk, projectResources, nodeResources)));
+                services, runs, disk, projectResources, nodeResources, networks)));
     }
 
     @Override
@@ -229,7 +239,11 @@ public final class NodeAgent extends AbstractBehavior<Command> {
             case NodeAgentProtocol.ReadUse read -> onReadUse(read);
             case NodeAgentProtocol.Purge purge -> fileRequests.onPurge(purge);
             case NodeAgentProtocol.TrySandbox request -> sandboxMonitor.onTrySandbox(request);
-            case SandboxMonitor.SandboxTried tried -> tried.replyTo().tell(report(tried.problem()));
+            case SandboxMonitor.SandboxTried tried -> tried.replyTo().tell(report(tried.problem(), networks.problem()));
+            case NodeAgentProtocol.TryNetwork request -> reportAfter(networks.tryOne(), request.replyTo());
+            case NodeAgentProtocol.ApplyNetworkPolicy request ->
+                    reportAfter(networks.applyPolicy().thenApply(applied -> ""), request.replyTo());
+            case NetworkChecked checked -> checked.replyTo().tell(report(sandboxMonitor.problem(), checked.problem()));
             case SandboxChanged changed -> {
                 sandboxMonitor.updateWarning();
                 subscribers.reportSoon();
@@ -267,6 +281,10 @@ public final class NodeAgent extends AbstractBehavior<Command> {
                 instanceSurroundings.hostNames().learn(catalog);
                 services.learn(catalog.callableRoles(), (digest, name) -> instanceSurroundings.packages().open(digest)
                         .thenApplyAsync(jars -> RoleClassLoader.finds(jars, name), blocking));
+                if (assign.instances().stream().anyMatch(spec -> spec.tenancy().network())) {
+                    // Code may look up a private name as its first step, and clients cache that a name is unknown.
+                    publish();
+                }
                 subscribers.reportSoon();
             }
             peers.set(assign.peers());
@@ -279,6 +297,11 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private void onReport(Report report) {
         subscribers.add(report.subscriber());
         report.subscriber().tell(report());
+    }
+
+    private void reportAfter(CompletionStage<String> networkProblem, ActorRef<NodeReport> replyTo) {
+        getContext().pipeToSelf(networkProblem, (problem, failure) ->
+                new NetworkChecked(failure == null ? problem : Errors.describe(Failures.cause(failure)), replyTo));
     }
 
     private void onReadUse(NodeAgentProtocol.ReadUse read) {
@@ -379,16 +402,16 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     }
 
     private NodeReport report() {
-        return report(sandboxMonitor.problem());
+        return report(sandboxMonitor.problem(), networks.problem());
     }
 
-    private NodeReport report(String sandboxProblem) {
+    private NodeReport report(String sandboxProblem, String networkProblem) {
         Stream<InstanceStatus> held = workload.instances().stream()
                 .filter(spec -> diskHolds.isHeld(spec) && !instances.has(spec.copy())).map(diskHolds::status);
         return new NodeReport(
                 node, faultDomain, controllerEpoch, settings.maxInstances(),
                 Stream.concat(instances.all().map(Running::shown), held).toList(),
                 catalog.drainedNodes().contains(node), workload.isLeaving(), sandboxProblem, nodeResources.capacity(),
-                catalog.id());
+                catalog.id(), networkProblem);
     }
 }

@@ -1,5 +1,6 @@
 package io.lazuli.host.agent;
 
+import io.lazuli.host.CopyId;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.NodeAgentProtocol.Command;
@@ -11,20 +12,26 @@ import io.lazuli.host.process.RoleHost;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 
 /** The role hosts of a node, one for each generation of a role with isolation {@code service}. Part of its {@link NodeAgent}. */
 final class RoleHosts {
 
-    /** Code that may see different things never shares a process, whatever its generations say. */
+    /**
+     * Code that may see different things never shares a process, whatever its generations say.
+     *
+     * @param alone present for an instance with ports, which no other in its network could bind again
+     */
     record RoleKey(
             String deployment, String role, long roleGeneration, String packageDigest, Tenancy tenancy, long tenure,
-            Map<String, SecretRef> secrets) {
+            Map<String, SecretRef> secrets, Optional<CopyId> alone) {
 
         static RoleKey of(InstanceSpec spec) {
             return new RoleKey(spec.key().deployment(), spec.key().role(), spec.roleGeneration(), spec.packageDigest(),
-                    spec.tenancy(), spec.tenure(), spec.secrets());
+                    spec.tenancy(), spec.tenure(), spec.secrets(),
+                    Optional.of(spec.copy()).filter(copy -> spec.options().network().hasPorts()));
         }
         boolean hosts(InstanceSpec spec) {
             return inRoleHostOf(deployment, spec) && equals(of(spec));

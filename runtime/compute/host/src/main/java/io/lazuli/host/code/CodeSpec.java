@@ -4,14 +4,20 @@ import io.lazuli.host.DatabaseVariables;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
+import io.lazuli.host.identity.RunIdentity;
 import io.lazuli.host.log.Mask;
+import io.lazuli.host.network.NetworkNamespace;
+import io.lazuli.host.network.OwnNetwork;
 import io.lazuli.host.packages.RoleJars;
 import io.lazuli.host.sandbox.Sandbox;
+import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.config.Secrets;
+import io.lazuli.net.listen.LoopbackPort;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * What one run of an instance needs to know.
@@ -59,8 +65,27 @@ public record CodeSpec(
     }
 
     /** Null for code that needs none. Blocks. */
-    public Sandbox openSandbox() throws IOException {
-        return grant.sandboxes().isPresent() ? grant.sandboxes().get().open(key) : null;
+    public Sandbox openSandbox(RunIdentity.Admission admission) throws IOException {
+        if (grant.sandboxes().isEmpty()) {
+            return null;
+        }
+        Sandbox sandbox = grant.sandboxes().get().open(key);
+        try {
+            if (grant.network().isPresent()) {
+                sandbox.join(openNetwork(grant.network().get(), admission));
+            }
+            return sandbox;
+        } catch (IOException | RuntimeException e) {
+            sandbox.close();
+            throw e;
+        }
+    }
+
+    private NetworkNamespace openNetwork(OwnNetwork network, RunIdentity.Admission admission) throws IOException {
+        Stream<HostPort> link =
+                options.command().isEmpty() ? Stream.of(new HostPort(LoopbackPort.HOST, place.link().port())) : Stream.empty();
+        return network.open(Stream.concat(link, grant.databases().stream().map(one -> new HostPort(one.host(), one.port()))),
+                Stream.concat(admission.variables().values().stream(), Stream.of(place.workflows().connectionString())));
     }
 
     /** Without the settings. */

@@ -4,6 +4,7 @@ import io.lazuli.host.DatabaseAccess;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.identity.RunIdentity;
 import io.lazuli.host.log.Mask;
+import io.lazuli.host.network.OwnNetwork;
 import io.lazuli.host.sandbox.Sandboxes;
 import java.util.List;
 import java.util.Map;
@@ -16,10 +17,11 @@ import java.util.stream.Stream;
  * @param storage of the project's account, or without a key; empty where the code gets the node's own account
  * @param secrets the values of settings by their keys
  * @param sandboxes present if the code may run only in a sandbox
+ * @param network present if that sandbox must have its own network
  */
 public record Grant(
         Optional<StorageAccess> storage, Map<String, String> secrets, Optional<Sandboxes> sandboxes,
-        List<DatabaseAccess> databases, RunIdentity identity) {
+        List<DatabaseAccess> databases, RunIdentity identity, Optional<OwnNetwork> network) {
 
     public static final Grant NONE = new Grant(Optional.empty(), Map.of(), Optional.empty(), List.of());
 
@@ -31,15 +33,19 @@ public record Grant(
     public Grant(
             Optional<StorageAccess> storage, Map<String, String> secrets, Optional<Sandboxes> sandboxes,
             List<DatabaseAccess> databases) {
-        this(storage, secrets, sandboxes, databases, RunIdentity.NONE);
+        this(storage, secrets, sandboxes, databases, RunIdentity.NONE, Optional.empty());
     }
 
     public Grant with(List<DatabaseAccess> others) {
-        return new Grant(storage, secrets, sandboxes, others, identity);
+        return new Grant(storage, secrets, sandboxes, others, identity, network);
     }
 
     public Grant with(RunIdentity other) {
-        return new Grant(storage, secrets, sandboxes, databases, other);
+        return new Grant(storage, secrets, sandboxes, databases, other, network);
+    }
+
+    public Grant with(OwnNetwork own) {
+        return new Grant(storage, secrets, sandboxes, databases, identity, Optional.of(own));
     }
 
     /** The secrets, and the passwords of the databases. */

@@ -3,6 +3,7 @@ package io.lazuli.host.instance;
 import io.lazuli.host.DatabaseAccess;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.Isolation;
+import io.lazuli.host.NetworkOptions;
 import io.lazuli.host.ProjectResources;
 import io.lazuli.host.StartFailure;
 import io.lazuli.host.StorageAccess;
@@ -11,6 +12,8 @@ import io.lazuli.host.code.Grant;
 import io.lazuli.host.identity.Pass;
 import io.lazuli.host.identity.RunIdentity;
 import io.lazuli.host.identity.TokenEndpoint;
+import io.lazuli.host.network.OwnNetwork;
+import io.lazuli.host.network.SandboxNetworks;
 import io.lazuli.host.place.NameFiles;
 import io.lazuli.host.sandbox.Sandboxes;
 import io.lazuli.role.CloudService;
@@ -28,7 +31,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Does what must precede each start of code on a node. Methods return at once; stages fail with a {@link StartFailure}. */
 public record Grants(
-        ProjectResources projectResources, Sandboxes sandboxes, NameFiles files, TokenEndpoint tokens, Executor blocking) {
+        ProjectResources projectResources, Sandboxes sandboxes, NameFiles files, TokenEndpoint tokens, Executor blocking,
+        SandboxNetworks networks, StorageAccess storageOfNode) {
 
     private static final long TIMEOUT_SECONDS = 30;
 
@@ -39,7 +43,29 @@ public record Grants(
                         earlier.isPresent() ? CompletableFuture.completedStage(earlier.get().secrets()) : secretsOf(spec),
                         (storage, secrets) -> new Grant(storage, secrets, confined, List.of()))
                         .thenCombine(databasesOf(spec, earlier.map(Grant::databases)), Grant::with))
-                .thenCompose(grant -> identityOf(spec, earlier.map(Grant::identity)).thenApply(grant::with));
+                .thenCompose(grant -> identityOf(spec, earlier.map(Grant::identity)).thenApply(grant::with))
+                .thenCompose(grant -> withNetwork(spec, grant));
+    }
+
+    /** Whether an earlier start has shown that this node lacks the sandbox or the network that the code needs. */
+    public boolean isKnownToLackIsolation(Tenancy tenancy) {
+        return !sandboxes.problem().isEmpty() || (tenancy.network() && !networks.problem().isEmpty());
+    }
+
+    private CompletionStage<Grant> withNetwork(InstanceSpec spec, Grant grant) {
+        if (!spec.tenancy().network()) {
+            if (!spec.options().network().equals(NetworkOptions.NONE)) {
+                throw new StartFailure(StartFailure.Kind.LASTING, "its ports need a project with its own network; run"
+                        + " 'lazuli project set " + spec.tenancy().project() + " --network'");
+            }
+            return CompletableFuture.completedStage(grant);
+        }
+        return networks.prepare().thenApply(problem -> {
+            if (!problem.isEmpty()) {
+                throw new StartFailure(StartFailure.Kind.NO_SANDBOX, "the node cannot give it its own network: " + problem);
+            }
+            return grant.with(new OwnNetwork(networks, spec, grant.storage().orElse(storageOfNode)));
+        });
     }
 
     /** A role host without an identity needs no pass. It asks for a token over its link. */
@@ -88,7 +114,7 @@ public record Grants(
     }
 
     private CompletionStage<Optional<Sandboxes>> sandboxesOf(InstanceSpec spec) {
-        if (!spec.tenancy().sandbox()) {
+        if (!spec.tenancy().sandbox() && !spec.tenancy().network()) {
             return CompletableFuture.completedStage(Optional.empty());
         }
         if (spec.isolation() == Isolation.NODE) {

@@ -1,5 +1,8 @@
 package io.lazuli.host.instance;
 
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.code.CodePlace;
+import io.lazuli.host.code.CodeSpec;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
 import java.io.IOException;
@@ -13,11 +16,14 @@ import java.net.SocketTimeoutException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -33,6 +39,11 @@ final class HealthProbe {
         }
     }
 
+    /** Opens a connection to the instance. It blocks. */
+    interface Connector {
+        Socket connect(int port, int timeoutMillis) throws IOException;
+    }
+
     private static final int MAX_LINE_BYTES = 8 << 10;
     private static final int MAX_REST_BYTES = 1 << 20;
     private static final long MAX_REST_MILLIS = 100;
@@ -44,11 +55,48 @@ final class HealthProbe {
 
     private HealthProbe() {}
 
-    /** @param pid of the instance */
+    /** @param pid of the instance, which is on the node's network */
     static CompletionStage<Result> check(long pid, String host, int port, HealthCheck check) {
-        return CompletableFuture.supplyAsync(() -> isSuspended(pid)
-                ? Result.failed("its process is suspended by a signal")
-                : checkNow(host, port, check), THREADS);
+        return unlessSuspended(pid, () -> checkNow((to, timeoutMillis) -> connect(host, to, timeoutMillis), host, port, check));
+    }
+
+    /** A role without HTTP passes if all its ports accept. */
+    static CompletionStage<Result> check(long pid, CodeSpec code, HealthCheck check) {
+        CodePlace place = code.place();
+        if (code.grant().network().isEmpty()) {
+            return check(pid, place.localHost(), place.port(), check);
+        }
+        Connector inside = (to, timeoutMillis) -> code.grant().network().get().networks().probe(place.port(), to, timeoutMillis);
+        return unlessSuspended(pid, () -> code.kind() == RoleKind.WEB ? checkNow(inside, place.localHost(), place.port(), check)
+                : checkPorts(inside, code.options().network().ports(), check));
+    }
+
+    private static CompletionStage<Result> unlessSuspended(long pid, Supplier<Result> check) {
+        return CompletableFuture.supplyAsync(
+                () -> isSuspended(pid) ? Result.failed("its process is suspended by a signal") : check.get(), THREADS);
+    }
+
+    private static Socket connect(String host, int port, int timeoutMillis) throws IOException {
+        Socket socket = new Socket(Proxy.NO_PROXY);
+        try {
+            socket.connect(new InetSocketAddress(host, port), timeoutMillis);
+            return socket;
+        } catch (IOException e) {
+            socket.close();
+            throw e;
+        }
+    }
+
+    private static Result checkPorts(Connector instance, Map<String, Integer> ports, HealthCheck check) {
+        for (Map.Entry<String, Integer> port : new TreeMap<>(ports).entrySet()) {
+            try {
+                instance.connect(port.getValue(), (int) check.timeoutMillis()).close();
+            } catch (IOException e) {
+                return new Result("its port " + port.getKey() + " (" + port.getValue() + ") does not accept: " + e.getMessage(),
+                        e instanceof SocketTimeoutException);
+            }
+        }
+        return Result.PASSED;
     }
 
     /** The port of such a process still accepts. False where there is no {@code /proc}. */
@@ -61,25 +109,26 @@ final class HealthProbe {
         }
     }
 
-    private static Result checkNow(String host, int port, HealthCheck check) {
+    private static Result checkNow(Connector instance, String host, int port, HealthCheck check) {
         if (!check.path().isEmpty()) {
-            return check.run(request -> ask(host, port, check, request));
+            return check.run(request -> ask(instance, host, port, check, request));
         }
-        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            socket.connect(new InetSocketAddress(host, port), (int) check.timeoutMillis());
+        try {
+            instance.connect(port, (int) check.timeoutMillis()).close();
             return Result.PASSED;
         } catch (IOException e) {
             return check.failed(HealthCheck.Request.BY_ADDRESS, e);
         }
     }
 
-    private static HealthCheck.Answer ask(String host, int port, HealthCheck check, HealthCheck.Request request)
-            throws IOException {
+    private static HealthCheck.Answer ask(
+            Connector instance, String host, int port, HealthCheck check, HealthCheck.Request request) throws IOException {
         String authority = !request.host().isEmpty() ? request.host()
                 : (host.contains(":") && !host.startsWith("[") ? "[" + host + "]" : host) + ":" + port;
-        try (Socket socket = new Socket(Proxy.NO_PROXY)) {
-            TimedInput timed = new TimedInput(socket, check.timeoutMillis());
-            socket.connect(new InetSocketAddress(host, port), (int) check.timeoutMillis());
+        long begunNanos = System.nanoTime();
+        try (Socket socket = instance.connect(port, (int) check.timeoutMillis())) {
+            TimedInput timed =
+                    new TimedInput(socket, check.timeoutMillis() - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos));
             socket.getOutputStream().write(("GET " + check.path() + " HTTP/1.1\r\nHost: " + authority
                     + (request.https() ? "\r\nX-Forwarded-Proto: https\r\nForwarded: proto=https" : "")
                     + "\r\nUser-Agent: lazuli-health\r\nAccept: */*\r\nConnection: close\r\n\r\n")

@@ -337,9 +337,8 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
     }
 
     private void check(CodeSpec running) {
-        CodePlace where = running.place();
         getContext().pipeToSelf(
-                HealthProbe.check(pid, where.localHost(), where.port(), healthCheck),
+                HealthProbe.check(pid, running, healthCheck),
                 (result, failure) -> new Checked(
                         running.run(), failure == null ? result : HealthProbe.Result.failed(Errors.describe(failure))));
     }

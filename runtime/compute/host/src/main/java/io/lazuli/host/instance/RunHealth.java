@@ -80,7 +80,7 @@ final class RunHealth {
 
     /** The code has started. A web instance listens. */
     List<Verdict> codeReady() {
-        started = kind != RoleKind.WEB;
+        started = kind != RoleKind.WEB && !options.network().hasPorts();
         startProblem = "it has not answered its health check";
         return List.of(started ? new Verdict.Healthy() : new Verdict.Check(0));
     }

@@ -86,7 +86,7 @@ final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
         this.spec = order.spec();
         this.node = node;
         this.finished = finished;
-        this.knownToLackSandbox = !node.shared().grants().sandboxes().problem().isEmpty();
+        this.knownToLackSandbox = node.shared().grants().isKnownToLackIsolation(spec.tenancy());
         long ownMillis = spec.options().startTimeoutMillis();
         this.startTimeout = new Countdown(ownMillis > 0 ? ownMillis : node.shared().settings().health().startTimeoutMillis());
         prepare();

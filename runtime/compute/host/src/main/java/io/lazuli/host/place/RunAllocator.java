@@ -10,6 +10,7 @@ import io.lazuli.host.link.LinkServer;
 import io.lazuli.kernel.FormatLevel;
 import java.net.DatagramSocket;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
@@ -52,9 +53,10 @@ public final class RunAllocator {
     /** @param grant with the account that has the deployment's hub */
     public CompletionStage<CodePlace> take(InstanceSpec spec, Grant grant) {
         return CompletableFuture.supplyAsync(() -> {
-            int port = spec.servesHttp() ? reservePort() : NO_PORT;
-            return new CodePlace(network.bindHost(), port, directories.reserve(spec.key()),
-                    network.rolesOf(spec, level, grant.identity().roleSecret()), links.admit(spec),
+            int port = spec.listens() ? reservePort(spec.options().network().ports().values()) : NO_PORT;
+            RoleNetwork seen = grant.network().map(own -> network.inside(own.networks().gateway())).orElse(network);
+            return new CodePlace(seen.bindHost(), port, directories.reserve(spec.key()),
+                    seen.rolesOf(spec, level, grant.identity().roleSecret()), links.admit(spec),
                     network.workflows().apply(spec, grant.storage()));
         }, blocking);
     }
@@ -75,8 +77,13 @@ public final class RunAllocator {
         }, blocking);
     }
 
-    private int reservePort() {
+    private int reservePort(Collection<Integer> declared) {
         DatagramSocket reservation = ports.reserve();
+        if (declared.contains(reservation.getLocalPort())) {
+            try (reservation) {
+                return reservePort(declared);
+            }
+        }
         reservations.put(reservation.getLocalPort(), reservation);
         return reservation.getLocalPort();
     }

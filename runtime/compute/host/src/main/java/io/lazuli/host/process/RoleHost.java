@@ -193,6 +193,7 @@ public final class RoleHost extends AbstractBehavior<RoleHost.Command> {
         if (relaysLogs(start.code())) {
             process.relay(start.code().key(), surroundings.logs().of(start.code().key()).masking(start.code().mask()));
         }
+        process.serve(start.code().place().port());
         process.allow(limits(start.code(), hosted.size()));
         process.tell(new RoleHostMessage.StartCode(start.code()));
     }

@@ -20,6 +20,7 @@ import java.nio.file.InvalidPathException;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.LinkedBlockingQueue;
 
@@ -62,6 +63,7 @@ final class RoleHostProcess {
     private final RoleHostExit exit;
     private final Listener listener;
     private final BlockingQueue<String> waiting = new LinkedBlockingQueue<>(MAX_WAITING_LINES);
+    private final CompletableFuture<Optional<Sandbox>> entered = new CompletableFuture<>();
     /** Null until started. Guarded by this object, as the next. */
     private Process process;
     private volatile Optional<String> killedBecause = Optional.empty();
@@ -104,6 +106,11 @@ final class RoleHostProcess {
         return launch.code().mask();
     }
 
+    /** Leads the connections to this instance into its sandbox. */
+    void serve(int instancePort) {
+        var unused = entered.thenAccept(sandbox -> sandbox.ifPresent(present -> present.serve(instancePort)));
+    }
+
     /** Raises its limits before it is told anything more. */
     void allow(Resources limits) {
         allowed = limits;
@@ -142,8 +149,8 @@ final class RoleHostProcess {
 
     /** This thread outlives the process, because a sandbox ends with the thread that has started it. */
     private void live() {
-        try (occupant; Sandbox sandbox = launch.code().openSandbox();
-                RunIdentity.Admission admission = launch.code().grant().identity().admit()) {
+        try (occupant; RunIdentity.Admission admission = launch.code().grant().identity().admit();
+                Sandbox sandbox = launch.code().openSandbox(admission)) {
             ProcessBuilder builder = sandbox == null ? launch.plain(occupant.isLimited()) : launch.in(sandbox);
             if (launch.code().options().identity().managed()) {
                 builder.environment().keySet().removeAll(IdentityVariables.WITHHELD);
@@ -159,6 +166,7 @@ final class RoleHostProcess {
                 process = started;
             }
             ProcessHandle jvm = enter(Optional.ofNullable(sandbox), started);
+            entered.complete(Optional.ofNullable(sandbox));
             OomScore.raise(jvm);
             listener.started(jvm.pid());
             Thread errors = thread("role-host-stderr", () -> keepErrors(started.getErrorStream()));

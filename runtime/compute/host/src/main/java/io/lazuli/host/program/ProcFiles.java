@@ -27,7 +27,6 @@ final class ProcFiles {
 
     static final Path TCP = Path.of("/proc/net/tcp");
 
-    private static final Path TCP_6 = Path.of("/proc/net/tcp6");
     private static final Path PROC = Path.of("/proc");
     private static final String LISTEN_STATE = " 0A ";
     private static final int ADDRESS_COLUMN = 1;
@@ -36,8 +35,22 @@ final class ProcFiles {
     private ProcFiles() {}
 
     static List<Listener> listeners() throws IOException {
+        return listenersIn(TCP);
+    }
+
+    /** Those in the network of a process; none if it has ended. */
+    static List<Listener> listenersAround(long pid) {
+        try {
+            return listenersIn(PROC.resolve(pid + "/net/tcp"));
+        } catch (IOException gone) {
+            return List.of();
+        }
+    }
+
+    private static List<Listener> listenersIn(Path tcp) throws IOException {
         List<Listener> listeners = new ArrayList<>();
-        for (Path table : Files.exists(TCP_6) ? List.of(TCP, TCP_6) : List.of(TCP)) {
+        Path tcp6 = tcp.resolveSibling("tcp6");
+        for (Path table : Files.exists(tcp6) ? List.of(tcp, tcp6) : List.of(tcp)) {
             try (BufferedReader rows = Files.newBufferedReader(table)) {
                 for (String row = rows.readLine(); row != null; row = rows.readLine()) {
                     if (row.contains(LISTEN_STATE)) {

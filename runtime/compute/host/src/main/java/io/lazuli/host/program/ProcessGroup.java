@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
-import java.util.stream.Stream;
 
 /** A program with the processes that it starts. They end with this JVM at the latest. For one thread; blocks. */
 final class ProcessGroup implements AutoCloseable {
@@ -35,10 +34,14 @@ final class ProcessGroup implements AutoCloseable {
     }
 
     ProcessGroup(Machine machine, Path workDirectory, Optional<Sandbox> sandbox, Optional<Overlay> overlay) throws IOException {
-        ProcessBuilder shell = sandbox.isEmpty() ? machine.shell("-s").directory(workDirectory.toFile())
-                : sandbox.get().builder(workDirectory, List.of("/bin/sh", "-s")).redirectErrorStream(true);
-        // It is mounted outside of the sandbox, which so needs no capability and does not see the layers.
-        overlay.ifPresent(mounted -> shell.command(Stream.concat(mounted.prefix().stream(), shell.command().stream()).toList()));
+        List<String> mount = overlay.map(Overlay::prefix).orElse(List.of());
+        ProcessBuilder shell;
+        if (sandbox.isPresent()) {
+            shell = sandbox.get().builder(mount, workDirectory, List.of("/bin/sh", "-s")).redirectErrorStream(true);
+        } else {
+            shell = machine.shell("-s").directory(workDirectory.toFile());
+            shell.command().addAll(0, mount);
+        }
         List<Process> pipeline = ProcessBuilder.startPipeline(List.of(shell, machine.shell("-c", IGNORE_SIGNALS + "exec cat")));
         this.machine = machine;
         this.leader = pipeline.getFirst();

@@ -2,6 +2,7 @@ package io.lazuli.host.program;
 
 import io.lazuli.host.WorkDirectories;
 import io.lazuli.host.code.CodeSpec;
+import io.lazuli.host.identity.RunIdentity;
 import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.PackageFiles;
 import io.lazuli.host.packages.PackageTrees;
@@ -89,7 +90,7 @@ public final class ProgramFiles {
         Files.createFile(Files.createDirectories(trial.resolve("tree/old")).resolve("file"));
         Overlay overlay = new Overlay(
                 trial.resolve("tree"), Files.createDirectory(trial.resolve("run")), Files.createDirectory(trial.resolve("work")));
-        try (Sandbox sandbox = code.openSandbox()) {
+        try (Sandbox sandbox = code.openSandbox(RunIdentity.NONE.admit())) {
             if (sandbox != null) {
                 sandbox.write(overlay.directory());
             }

@@ -23,16 +23,19 @@ final class ProgramPort {
     private final Machine machine;
     private final String host;
     private final int port;
+    /** No stranger can listen there. */
+    private final boolean ownNetwork;
 
-    ProgramPort(Machine machine, String host, int port) {
+    ProgramPort(Machine machine, String host, int port, boolean ownNetwork) {
         this.machine = machine;
         this.host = host;
         this.port = port;
+        this.ownNetwork = ownNetwork;
     }
 
     boolean isTaken() throws IOException {
         if (machine.hasProc()) {
-            return !sockets().isEmpty();
+            return !ownNetwork && !sockets().isEmpty();
         }
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(host, port), CONNECT_TIMEOUT_MILLIS);
@@ -45,6 +48,9 @@ final class ProgramPort {
     Owner owner(ProcessGroup group) throws IOException {
         if (!machine.hasProc()) {
             return isTaken() ? Owner.HIDDEN : Owner.NOBODY;
+        }
+        if (ownNetwork) {
+            return sockets(ProcFiles.listenersAround(group.pid())).isEmpty() ? Owner.NOBODY : Owner.PROGRAM;
         }
         List<String> before = sockets();
         if (before.isEmpty()) {
@@ -68,13 +74,18 @@ final class ProgramPort {
         }
         InetAddress address = InetAddress.getByName(host);
         Set<String> own = openFiles(group).names();
-        return ProcFiles.listeners().stream().filter(listener -> own.contains(listener.name()) && !serves(listener, address))
+        return ProcFiles.listenersAround(group.pid()).stream()
+                .filter(listener -> own.contains(listener.name()) && !serves(listener, address))
                 .map(listener -> listener.address().getHostAddress() + " port " + listener.port()).toList();
     }
 
     private List<String> sockets() throws IOException {
+        return sockets(ProcFiles.listeners());
+    }
+
+    private List<String> sockets(List<Listener> listeners) throws IOException {
         InetAddress address = InetAddress.getByName(host);
-        return ProcFiles.listeners().stream().filter(listener -> serves(listener, address)).map(Listener::name).toList();
+        return listeners.stream().filter(listener -> serves(listener, address)).map(Listener::name).toList();
     }
 
     private boolean serves(Listener listener, InetAddress address) {

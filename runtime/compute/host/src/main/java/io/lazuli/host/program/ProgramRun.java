@@ -65,7 +65,7 @@ public final class ProgramRun {
         this.machine = machine;
         this.log = log;
         this.events = events;
-        this.port = new ProgramPort(machine, code.place().host(), code.place().port());
+        this.port = new ProgramPort(machine, code.place().host(), code.place().port(), code.grant().network().isPresent());
     }
 
     /** Returns at once, as all methods do. */
@@ -99,8 +99,8 @@ public final class ProgramRun {
 
     private void live(StorageAccess storage, RoleEnvironment environment) {
         String reason = "the node failed while it ran the program";
-        try (log; RunFiles files = provideFiles(); Sandbox sandbox = code.openSandbox();
-                RunIdentity.Admission admission = code.grant().identity().admit()) {
+        try (log; RunFiles files = provideFiles(); RunIdentity.Admission admission = code.grant().identity().admit();
+                Sandbox sandbox = code.openSandbox(admission)) {
             String script = prepare(storage, admission, environment, files, Optional.ofNullable(sandbox));
             if (code.kind() == RoleKind.WEB && port.isTaken()) {
                 reason = takenByStranger();
@@ -136,6 +136,7 @@ public final class ProgramRun {
                 ? sandbox.get().environment(environment, System.getenv()) : environment.ofProgram(System.getenv()),
                 container.map(ServletContainer::arguments).orElse(List.of()));
         if (sandbox.isPresent()) {
+            sandbox.get().serve(code.place().port());
             sandbox.get().write(files.directory());
             sandbox.get().read(code.jars().jar());
             if (container.isPresent()) {

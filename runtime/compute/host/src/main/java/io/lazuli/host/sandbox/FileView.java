@@ -73,6 +73,11 @@ final class FileView {
         rules.put(linked(path), new Rule(Access.WRITE, source.toRealPath()));
     }
 
+    /** Shows the file {@code source} read-only in the place of {@code path}, which the machine may lack. */
+    void replace(Path path, Path source) throws IOException {
+        rules.put(Files.exists(path) ? linked(path) : path, new Rule(Access.READ, source.toRealPath()));
+    }
+
     /** A file is hidden with its directory. A cover on the file alone would fall off when the file is replaced. */
     void hide(Path path) throws IOException {
         if (Files.exists(path)) {
@@ -103,8 +108,8 @@ final class FileView {
             boolean shown = isRead(path.getParent());
             if (rule.access() == Access.WRITE) {
                 arguments.addAll(List.of("--bind", rule.source().toString(), place));
-            } else if (rule.access() == Access.READ && !shown) {
-                arguments.addAll(List.of("--ro-bind", place, place));
+            } else if (rule.access() == Access.READ && !(shown && rule.source().equals(path))) {
+                arguments.addAll(List.of("--ro-bind", rule.source().toString(), place));
             } else if (rule.access() == Access.NONE && shown && Files.isDirectory(path)) {
                 arguments.addAll(List.of("--tmpfs", place));
                 covers.addAll(List.of("--remount-ro", place));

@@ -3,6 +3,7 @@ package io.lazuli.host.sandbox;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.RoleEnvironment;
 import io.lazuli.host.WorkDirectories;
+import io.lazuli.host.network.NetworkNamespace;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -47,7 +48,8 @@ public final class Sandbox implements AutoCloseable {
     /** Is named like the directory of a run, so that the disk watch counts it for the role. */
     private final Path own;
     private final List<Path> held = new ArrayList<>();
-    private Optional<ProcessHandle> init = Optional.empty();
+    private volatile Optional<ProcessHandle> init = Optional.empty();
+    private volatile Optional<NetworkNamespace> network = Optional.empty();
 
     Sandbox(List<String> bubblewrap, FileView view, Path runs, InstanceKey key) throws IOException {
         this.bubblewrap = bubblewrap;
@@ -62,6 +64,18 @@ public final class Sandbox implements AutoCloseable {
             directories.release(own);
             throw e;
         }
+    }
+
+    /** Gives it this network in the place of the node's. The network is closed with the sandbox. */
+    public void join(NetworkNamespace namespace) throws IOException {
+        network = Optional.of(namespace);
+        view.replace(Path.of("/etc/resolv.conf"),
+                Files.writeString(own.resolve("resolv.conf"), namespace.resolverConfiguration()));
+    }
+
+    /** If it has its own network, the connections to the instance with this port go there. Any thread; it does not block. */
+    public void serve(int instancePort) {
+        network.filter(any -> instancePort != 0).ifPresent(namespace -> namespace.serve(instancePort));
     }
 
     /** Shows a file or directory read-only, if it exists. */
@@ -102,14 +116,23 @@ public final class Sandbox implements AutoCloseable {
                 .collect(Collectors.joining(":"));
     }
 
-    /** What is left inside lives on after the command has ended, until the builder's process group is killed. */
-    public ProcessBuilder builder(Path directory, List<String> command) {
-        return builder(bubblewrap, view, List.of("--chdir", directory.toString()), command);
+    /**
+     * What is left inside lives on after the command has ended, until the builder's process group is killed.
+     *
+     * @param mount runs outside of the sandbox, which so needs no capability and does not see the layers of an overlay
+     */
+    public ProcessBuilder builder(List<String> mount, Path directory, List<String> command) {
+        return builder(launcher(mount), view, List.of("--chdir", directory.toString()), command);
     }
 
     /** All inside is killed when the command ends, or the platform thread that has started it. */
     public ProcessBuilder builderBoundToThread(Path directory, List<String> command) {
-        return builder(bubblewrap, view, List.of("--die-with-parent", "--chdir", directory.toString()), command);
+        return builder(launcher(List.of()), view, List.of("--die-with-parent", "--chdir", directory.toString()), command);
+    }
+
+    private List<String> launcher(List<String> mount) {
+        return Stream.concat(network.map(namespace -> namespace.prefix(mount)).orElse(mount).stream(), bubblewrap.stream())
+                .toList();
     }
 
     /** The code can read the command line and the environment of pid 1. So both have nothing private. */
@@ -129,6 +152,7 @@ public final class Sandbox implements AutoCloseable {
      */
     public ProcessHandle enter(Process started) throws IOException {
         init = started.children().findFirst();
+        network.ifPresent(namespace -> namespace.lost().thenRun(this::kill));
         return init.flatMap(parent -> parent.children().findFirst())
                 .orElseThrow(() -> new IOException("the sandbox has ended at once"));
     }
@@ -142,6 +166,7 @@ public final class Sandbox implements AutoCloseable {
     @Override
     public void close() {
         kill();
+        network.ifPresent(NetworkNamespace::close);
         try {
             for (int polls = 0; init.filter(Sandbox::runs).isPresent(); polls++) {
                 if (polls == MAX_POLLS) {

@@ -20,6 +20,7 @@ import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.disk.DiskNeeds;
 import io.lazuli.host.link.NodeServices;
+import io.lazuli.host.network.SandboxNetworks;
 import io.lazuli.kernel.NodeId;
 import java.io.IOException;
 import java.net.URI;
@@ -104,7 +105,7 @@ abstract class AgentFixture {
                     "connection string", List.of(URI.create("http://127.0.0.1:1/account")), "account",
                     Base64.getEncoder().encodeToString(new byte[32])),
             new RoleNetwork("127.0.0.1", URI.create("http://127.0.0.1:1")), services(), spec -> () -> { }, disk(),
-            projectResources()));
+            projectResources(), SandboxNetworks.NONE));
     }
 
     @AfterEach

@@ -1,6 +1,7 @@
 package io.lazuli.admin.access;
 
 import io.lazuli.api.ApiException;
+import io.lazuli.net.listen.TrustedProxies;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.net.HostAndPort;
@@ -75,7 +76,7 @@ public record ConsoleOrigin(boolean https, String host, int port, boolean proxie
     static boolean isLocal(HttpServerRequest request) {
         HostAndPort authority = request.authority();
         String origin = request.getHeader(HttpHeaders.ORIGIN);
-        return authority != null && isLocalName(authority.host())
+        return authority != null && isLocalName(authority.host()) && !TrustedProxies.isFromSandbox(request)
                 && (origin == null || origin.equals(request.scheme() + "://" + authority));
     }
 

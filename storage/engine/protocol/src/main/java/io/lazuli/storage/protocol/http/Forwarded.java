@@ -1,6 +1,7 @@
 package io.lazuli.storage.protocol.http;
 
 import io.lazuli.kernel.AddressRange;
+import io.lazuli.net.listen.SandboxClients;
 import io.vertx.core.MultiMap;
 import java.net.InetAddress;
 import java.util.List;
@@ -41,7 +42,7 @@ record Forwarded(String address, boolean https, String authority) {
     }
 
     private static boolean isProxy(String text, List<AddressRange> proxies) {
-        return parse(text).filter(address -> proxies.stream().anyMatch(range -> range.contains(address))).isPresent();
+        return parse(text).filter(address -> SandboxClients.isTrustedProxy(address, proxies)).isPresent();
     }
 
     private static Optional<InetAddress> parse(String text) {

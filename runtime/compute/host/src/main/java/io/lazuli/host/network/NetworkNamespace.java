@@ -1,0 +1,27 @@
+package io.lazuli.host.network;
+
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/** The network of one sandbox. No method blocks. Any thread. */
+public interface NetworkNamespace extends AutoCloseable {
+
+    /**
+     * The words that run the command after them inside. They make no further process.
+     *
+     * @param mount words of the same kind that mount the code's files, or none
+     */
+    List<String> prefix(List<String> mount);
+
+    /** The text of its {@code /etc/resolv.conf}. */
+    String resolverConfiguration();
+
+    /** From now on the connections to the instance with this port come here. */
+    void serve(int instancePort);
+
+    /** Completes if the network breaks for good. Its code must then be ended. */
+    CompletionStage<?> lost();
+
+    @Override
+    void close();
+}
