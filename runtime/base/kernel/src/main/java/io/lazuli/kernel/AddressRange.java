@@ -66,6 +66,13 @@ public record AddressRange(int addressBytes, BigInteger prefix, int hostBits) {
         return equals(around(address.getAddress(), hostBits));
     }
 
+    /** Whether an address is in both. */
+    public boolean overlaps(AddressRange other) {
+        int bits = Math.max(hostBits, other.hostBits);
+        return addressBytes == other.addressBytes
+                && prefix.shiftRight(bits - hostBits).equals(other.prefix.shiftRight(bits - other.hostBits));
+    }
+
     /** The range that has only this address. */
     public static AddressRange of(InetAddress address) {
         return around(address.getAddress(), 0);

@@ -315,6 +315,12 @@ final class ClusterUpdateService implements UpdateService {
     }
 
     @Override
+    public CompletionStage<Map<String, List<RoleSpec>>> currentRoles(List<String> names) {
+        return found(names, name -> anyState(name).thenApply(state ->
+                state.phase() == DeploymentState.Phase.ACTIVE ? Optional.of(state.roles()) : Optional.empty()));
+    }
+
+    @Override
     public CompletionStage<Set<String>> signInGroups() {
         return actors.askController(actors.deadlineNanos(), ControllerReply.Deployments.class, Controller.ListDeployments::new)
                 .thenCompose(listed -> found(listed.deployments().stream().map(FabricService.DeploymentInfo::name).toList(),

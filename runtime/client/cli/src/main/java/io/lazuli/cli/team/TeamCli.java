@@ -9,7 +9,7 @@ public final class TeamCli implements CliService {
 
     @Override
     public List<Class<?>> commands() {
-        return List.of(ProjectCommand.class, TokenCommand.class, GrantCommand.class, WhoamiCommand.class);
+        return List.of(ProjectCommand.class, NetworkCommand.class, TokenCommand.class, GrantCommand.class, WhoamiCommand.class);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.lazuli.fabric.api;
 
+import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.host.CallableRole;
 import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.InstanceKey;
@@ -79,6 +80,9 @@ public interface UpdateService {
 
     /** The settings of the current version's roles, in the order of role and key. */
     CompletionStage<Config> config(String name);
+
+    /** The roles of the current versions, by deployment. It leaves out a name that has none, or one that is being removed. */
+    CompletionStage<Map<String, List<RoleSpec>>> currentRoles(List<String> names);
 
     /** The groups that the sign-ins of all deployments name. It asks each deployment, one after the other. */
     CompletionStage<Set<String>> signInGroups();

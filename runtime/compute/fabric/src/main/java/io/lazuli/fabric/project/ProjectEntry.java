@@ -1,6 +1,8 @@
 package io.lazuli.fabric.project;
 
 import io.lazuli.api.Resource;
+import io.lazuli.fabric.api.FabricErrorCode;
+import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.Quotas;
 import io.lazuli.host.Tenancy;
 import io.lazuli.service.network.ProjectNetwork;
@@ -64,5 +66,13 @@ public record ProjectEntry(
     /** Whether storing it needs the format level {@code NETWORKS}. */
     public boolean hasNetworkSettings() {
         return network || !rules.equals(ProjectNetwork.DEFAULT);
+    }
+
+    /** @throws FabricException if it shares the network of the nodes */
+    public void requireNetwork() {
+        if (!network) {
+            throw new FabricException(FabricErrorCode.NETWORK_REFUSED, "project '" + name + "' shares the network of the nodes; "
+                    + "an owner of the cloud gives it its own with 'lazuli project set " + name + " --network'");
+        }
     }
 }

@@ -10,13 +10,16 @@ import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.Quotas;
 import io.lazuli.fabric.project.ProjectEntry.Phase;
 import io.lazuli.service.network.NetworkPolicy;
+import io.lazuli.service.network.ProjectNetwork;
 import io.lazuli.service.network.ProjectNetwork.SharedPort;
+import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 
@@ -26,6 +29,10 @@ public record ProjectTable(SortedMap<String, ProjectEntry> entries, CloudNetwork
     /** The name of the document. */
     public static final String DOCUMENT = "projects";
     public static final int MAX_PROJECTS = 500;
+    /** Of all projects together. A shared port takes up to 240 bytes, so these and the projects fit into the document. */
+    public static final int MAX_SHARED_PORTS = 2_000;
+    /** The same for their egress and opened lists, whose entries take up to 60 bytes. */
+    public static final int MAX_DESTINATIONS = 5_000;
 
     /** Of a cloud that does not use projects. */
     public static final ProjectTable INITIAL = new ProjectTable(new TreeMap<>()).with(ProjectEntry.DEFAULT);
@@ -154,6 +161,10 @@ public record ProjectTable(SortedMap<String, ProjectEntry> entries, CloudNetwork
         return with(change.apply(get(name)));
     }
 
+    public ProjectTable changedRules(String name, UnaryOperator<ProjectNetwork> change) {
+        return changed(name, entry -> entry.withRules(change.apply(entry.rules())));
+    }
+
     /** From now on the project gets nothing new, so that the removal can see what it owns. */
     public ProjectTable closing(String name, String removal) {
         if (name.equals(Resource.DEFAULT_PROJECT)) {
@@ -178,6 +189,16 @@ public record ProjectTable(SortedMap<String, ProjectEntry> entries, CloudNetwork
     private ProjectTable with(ProjectEntry entry) {
         SortedMap<String, ProjectEntry> changed = new TreeMap<>(entries);
         changed.put(entry.name(), entry);
+        requireAtMost(MAX_SHARED_PORTS, "shared ports", changed.values(), rules -> rules.shared().size());
+        requireAtMost(MAX_DESTINATIONS, "destinations in their network rules", changed.values(),
+                rules -> rules.opened().size() + rules.egress().map(List::size).orElse(0));
         return new ProjectTable(changed, network);
+    }
+
+    private static void requireAtMost(int limit, String what, Collection<ProjectEntry> all, ToIntFunction<ProjectNetwork> count) {
+        if (all.stream().map(ProjectEntry::rules).mapToInt(count).sum() > limit) {
+            throw new FabricException(FabricErrorCode.NETWORK_REFUSED,
+                    "all projects together may have " + limit + " " + what + "; remove some first");
+        }
     }
 }

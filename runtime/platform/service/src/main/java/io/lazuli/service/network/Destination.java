@@ -25,6 +25,10 @@ public record Destination(AddressRange addresses, PortRange ports) {
         return addresses.contains(address.getAddress()) && ports.contains(address.getPort());
     }
 
+    public boolean overlaps(Destination other) {
+        return addresses.overlaps(other.addresses) && ports.overlaps(other.ports);
+    }
+
     /** The form that {@link #parse} reads. */
     @Override
     public String toString() {

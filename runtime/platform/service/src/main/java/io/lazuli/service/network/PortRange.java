@@ -24,6 +24,10 @@ public record PortRange(int first, int last) {
         return port >= first && port <= last;
     }
 
+    public boolean overlaps(PortRange other) {
+        return first <= other.last && other.first <= last;
+    }
+
     /** The form that {@link #parse} reads. */
     @Override
     public String toString() {

@@ -9,6 +9,7 @@ import io.lazuli.fabric.api.Holding;
 import io.lazuli.fabric.api.Holding.ClaimState;
 import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectTable;
+import io.lazuli.service.network.PortRange;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -78,6 +79,26 @@ record Inventory(ProjectTable table, List<Holding> holdings, Map<String, String>
         if (!inNode.isEmpty()) {
             throw new FabricException(FabricErrorCode.SANDBOX_IMPOSSIBLE, "roles with isolation = node cannot run in a "
                     + "sandbox; first update, move or remove " + some(inNode));
+        }
+    }
+
+    /** @throws FabricException if a deployment of the project cannot run on the shared network */
+    void requireNoNeedOfNetwork(String project) {
+        List<String> needing = holdingsOf(project).filter(Holding::needsNetwork).map(Holding::name).sorted().toList();
+        if (!needing.isEmpty()) {
+            throw new FabricException(FabricErrorCode.NETWORK_REFUSED, "roles with ports, private or client-networks need the "
+                    + "network of project '" + project + "', and so its sandbox; first update, move or remove " + some(needing));
+        }
+    }
+
+    /** @throws FabricException if a deployment publishes a port outside these ranges */
+    void requirePublishedWithin(List<PortRange> ranges) {
+        List<String> outside = holdings.stream().flatMap(holding -> holding.publicPorts().stream()
+                .filter(port -> ranges.stream().noneMatch(range -> range.contains(port)))
+                .map(port -> port + " of '" + holding.name() + "'")).sorted().toList();
+        if (!outside.isEmpty()) {
+            throw new FabricException(FabricErrorCode.NETWORK_REFUSED, "the public ports would lack " + some(outside)
+                    + "; list what is published too, or first update or remove what publishes it");
         }
     }
 

@@ -65,7 +65,7 @@ record NetworkSupport(ServiceContext node, ComputeNodes nodes) {
             return CompletableFuture.completedStage(Verdict.lacking("the cloud has several nodes and no TLS between them; "
                     + IsolationGaps.tlsRemedy(node.config())));
         }
-        return reachesLevel().thenCompose(reached -> reached
+        return reachesLevel(MAX_LEVEL_POLLS).thenCompose(reached -> reached
                 ? nodes.networkProblems().thenApply(answers -> Verdict.of(nodes.members(), answers))
                 : CompletableFuture.completedStage(Verdict.lacking(StoredProjects.NODES_LACK_NETWORKS)));
     }
@@ -74,11 +74,15 @@ record NetworkSupport(ServiceContext node, ComputeNodes nodes) {
         return !TlsSettings.isBetweenNodes(node.config()) && new ClusterMembers(node.system()).facts().size() > 1;
     }
 
-    /** A new or upgraded cloud reaches the level some seconds after all its nodes understand it. This waits for that. */
-    CompletionStage<Boolean> reachesLevel() {
-        return reachesLevel(MAX_LEVEL_POLLS);
+    CompletionStage<Void> requireLevel() {
+        return reachesLevel(MAX_LEVEL_POLLS).thenAccept(reached -> {
+            if (!reached) {
+                throw new FabricException(FabricErrorCode.NETWORK_REFUSED, StoredProjects.NODES_LACK_NETWORKS);
+            }
+        });
     }
 
+    /** A new or upgraded cloud reaches the level some seconds after all its nodes understand it. This waits for that. */
     private CompletionStage<Boolean> reachesLevel(int pollsLeft) {
         boolean reached = node.formatLevel().hasReached(FormatLevel.NETWORKS);
         if (reached || pollsLeft == 0 || !new ClusterMembers(node.system()).allUnderstand(FormatLevel.NETWORKS)) {

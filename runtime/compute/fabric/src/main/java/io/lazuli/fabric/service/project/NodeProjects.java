@@ -6,6 +6,7 @@ import io.lazuli.fabric.account.AccountOwners;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.project.ProjectTable;
 import io.lazuli.fabric.project.StoredProjects;
+import io.lazuli.fabric.routes.NetworkRoutes;
 import io.lazuli.fabric.routes.ProjectRoutes;
 import io.lazuli.fabric.service.ComputeNodes;
 import io.lazuli.kernel.FormatLevel;
@@ -22,6 +23,7 @@ import io.lazuli.service.periodic.Periodic;
 import io.lazuli.service.projects.Departure;
 import io.lazuli.service.projects.DeploymentAccounts;
 import io.lazuli.service.projects.Ownership;
+import io.lazuli.service.projects.ProjectData;
 import io.lazuli.service.projects.Projects;
 import java.time.Duration;
 
@@ -49,6 +51,7 @@ public final class NodeProjects implements Service {
         ProjectReconciler reconciler = new ProjectReconciler(changes);
         node.provide(Projects.class, projects);
         node.provide(NetworkPolicy.Source.class, () -> projects.stored().read().thenApply(ProjectTable::networkPolicy));
+        node.provide(ProjectData.class, new PortSharing(projects));
         node.provide(DeploymentAccounts.class, new EntityAccounts(fabric));
         node.provide(LivingDeployments.class, fabric::living);
         node.repeat(
@@ -59,6 +62,7 @@ public final class NodeProjects implements Service {
             routes.findOwnersBy(() -> projects.ownership().thenApply(Ownership::projects));
             Moves moves = new Moves(projects, () -> node.all(Departure.class));
             new ProjectRoutes(new ClusterProjectService(projects, changes, moves, Caller.ADMIN)).addTo(routes);
+            new NetworkRoutes(new ClusterNetworkService(projects, networks, Caller.ADMIN)).addTo(routes);
         });
     }
 }

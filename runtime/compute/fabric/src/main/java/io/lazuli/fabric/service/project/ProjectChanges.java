@@ -140,6 +140,7 @@ record ProjectChanges(
             inventory.requireSandboxable(name);
         }
         if (before.network() && !after.network()) {
+            inventory.requireNoNeedOfNetwork(name);
             return CompletableFuture.completedStage(List.of("project '" + name + "' now shares the network of the nodes"
                     + (after.sandbox() ? "" : ", because its own needs the sandbox") + "; no network rule holds for its code"));
         }
