@@ -1,6 +1,6 @@
 package io.lazuli.testing.api;
 
-import io.lazuli.api.project.NetworkApi;
+import io.lazuli.api.network.NetworkApi;
 import io.lazuli.fabric.project.NetworkService;
 import io.lazuli.fabric.routes.NetworkRoutes;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.lazuli.cli.team;
 
 import io.lazuli.api.Endpoint;
-import io.lazuli.api.project.NetworkApi;
+import io.lazuli.api.network.NetworkApi;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.Destroys;
@@ -17,12 +17,15 @@ import picocli.CommandLine.ParentCommand;
 /** Without a subcommand it does what {@code show} does. */
 @Command(name = "network", description = "Shows and changes who may reach what.",
         subcommands = {
-            NetworkShowCommand.class, NetworkCommand.Egress.class, NetworkCommand.Open.class, NetworkCommand.Close.class,
+            NetworkCommand.Show.class, NetworkCommand.Egress.class, NetworkCommand.Open.class, NetworkCommand.Close.class,
             NetworkCommand.PublicPorts.class, NetworkCommand.Share.class})
-final class NetworkCommand extends NetworkShowCommand {
+final class NetworkCommand extends NetworkReport {
 
     private static final String DESTINATION =
             "An IP address or a network, perhaps with ports: 192.0.2.7, 10.0.0.0/8:443, [2001:db8::/32]:80-89.";
+
+    @Command(name = "show", description = "Shows the rules of the cloud and of projects, and the names and ports of their roles.")
+    static final class Show extends NetworkReport {}
 
     /** Changes one list, and prints it. */
     abstract static class Change extends ServiceCall {

@@ -1,6 +1,6 @@
 package io.lazuli.cli.team;
 
-import io.lazuli.api.project.NetworkApi;
+import io.lazuli.api.network.NetworkApi;
 import io.lazuli.cli.terminal.Table;
 import java.util.List;
 import java.util.TreeMap;

@@ -1,7 +1,7 @@
 package io.lazuli.fabric.project;
 
 import io.lazuli.api.Call;
-import io.lazuli.api.project.NetworkApi;
+import io.lazuli.api.network.NetworkApi;
 import io.lazuli.service.network.Destination;
 import io.lazuli.service.network.PortRange;
 import io.lazuli.service.network.ProjectNetwork;

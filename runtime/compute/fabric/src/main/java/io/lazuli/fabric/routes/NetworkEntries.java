@@ -1,7 +1,7 @@
 package io.lazuli.fabric.routes;
 
 import io.lazuli.api.ApiException;
-import io.lazuli.api.project.NetworkApi;
+import io.lazuli.api.network.NetworkApi;
 import io.lazuli.fabric.project.RuleList;
 import io.lazuli.kernel.AddressRange;
 import io.lazuli.service.network.Destination;

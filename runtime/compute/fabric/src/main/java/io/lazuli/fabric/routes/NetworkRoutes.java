@@ -4,7 +4,7 @@ import io.lazuli.api.ApiException;
 import io.lazuli.api.Call;
 import io.lazuli.api.Resource;
 import io.lazuli.api.Routes;
-import io.lazuli.api.project.NetworkApi;
+import io.lazuli.api.network.NetworkApi;
 import io.lazuli.fabric.project.NetworkService;
 import io.lazuli.service.network.Destination;
 import io.lazuli.service.network.PortRange;

@@ -1,6 +1,6 @@
 package io.lazuli.fabric.service.project;
 
-import io.lazuli.api.project.NetworkApi;
+import io.lazuli.api.network.NetworkApi;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectTable;

@@ -3,7 +3,7 @@ package io.lazuli.fabric.service.project;
 import io.lazuli.api.Caller;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Resource;
-import io.lazuli.api.project.NetworkApi;
+import io.lazuli.api.network.NetworkApi;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.deployment.RoleSpec;

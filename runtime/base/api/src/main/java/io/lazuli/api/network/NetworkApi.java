@@ -1,4 +1,4 @@
-package io.lazuli.api.project;
+package io.lazuli.api.network;
 
 import io.lazuli.api.Empty;
 import io.lazuli.api.Endpoint;

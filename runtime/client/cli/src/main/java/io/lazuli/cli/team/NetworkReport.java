@@ -1,17 +1,15 @@
 package io.lazuli.cli.team;
 
-import io.lazuli.api.project.NetworkApi;
+import io.lazuli.api.network.NetworkApi;
 import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.command.ServiceCall;
 import io.lazuli.cli.context.Contexts;
 import io.lazuli.cli.terminal.CliException;
 import java.util.Optional;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** Prints who may reach what. */
-@Command(name = "show", description = "Shows the rules of the cloud and of projects, and the names and ports of their roles.")
-class NetworkShowCommand extends ServiceCall {
+abstract class NetworkReport extends ServiceCall {
 
     static final String SUBJECT = "networks of projects";
 
@@ -19,7 +17,7 @@ class NetworkShowCommand extends ServiceCall {
             description = "The project (default: the one that commands work in, or all that you read).")
     private String name;
 
-    NetworkShowCommand() {
+    NetworkReport() {
         super(SUBJECT);
     }
 
