@@ -71,7 +71,10 @@ record Admission(DeploymentRequest request, DeploymentPreconditions terms, Optio
         Optional<ProjectEntry> project = arrives ? Optional.of(projects.getOpen(name)) : projects.find(name);
         boolean sandbox = project.map(ProjectEntry::sandbox).orElse(next.tenancy().sandbox());
         boolean trusted = request instanceof DeploymentRequest.SetTenancy || requester.caller().mayInCloud(Permission.OPERATE);
-        checkIsolation(newCode(next, request, arrives), name, sandbox, trusted);
+        List<RoleSpec> newCode = newCode(next, request, arrives);
+        checkIsolation(newCode, name, sandbox, trusted);
+        checkNetwork(next, request, project.map(ProjectEntry::tenancy).orElse(next.tenancy()), newCode);
+        NetworkAdmission.checkPublicPorts(newCode, state.publicPorts(), projects.network().publicPorts(), cloudNames);
 
         Quotas quotas = project.map(ProjectEntry::quotas).orElse(Quotas.NONE);
         // Another project may have taken the host names of what the default project has removed.
@@ -91,6 +94,16 @@ record Admission(DeploymentRequest request, DeploymentPreconditions terms, Optio
                 Optional.of(new Controller.Growth(state.name(), claim, state.revision(), before, after, quotas))
                         .filter(growth -> grows),
                 Optional.of(name).filter(owner -> arrives));
+    }
+
+    /** A deployment follows a change of its project a moment later. Meanwhile no request starts code on the shared network. */
+    private static void checkNetwork(DeploymentState next, DeploymentRequest request, Tenancy ofProject, List<RoleSpec> newCode) {
+        NetworkAdmission.requireNetwork(
+                request instanceof DeploymentRequest.SetTenancy ? next.rolesOfAllVersions() : newCode, ofProject);
+        if (ofProject.network() && !next.tenancy().network()) {
+            throw new FabricException(FabricErrorCode.UNAVAILABLE,
+                    "'" + next.name() + "' is about to get the network of project '" + ofProject.project() + "'; try again");
+        }
     }
 
     /** The sender may have read the project before its last change. That must not take a deployment out of its sandbox. */
@@ -143,7 +156,7 @@ record Admission(DeploymentRequest request, DeploymentPreconditions terms, Optio
         if (request instanceof DeploymentRequest.StartUpdate start) {
             return start.target().roles();
         }
-        return arrives ? next.allVersions().flatMap(version -> version.roles().stream()).toList() : List.of();
+        return arrives ? next.rolesOfAllVersions() : List.of();
     }
 
     static void checkIsolation(List<RoleSpec> roles, String project, boolean sandbox, boolean trusted) {

@@ -39,6 +39,15 @@ record ClusterRestoreService(FabricActors actors, FabricSettings settings, Packa
     }
 
     @Override
+    public CompletionStage<Void> requireNetwork(String name) {
+        return answering(name, () -> actors.tenancyOfRequester().thenAccept(tenancy -> {
+            if (!tenancy.network()) {
+                throw NetworkAdmission.lacksNetwork("'" + name + "' has its own network in the backup", tenancy.project());
+            }
+        }));
+    }
+
+    @Override
     public CompletionStage<Void> restore(String name, String requestId, SavedDeployment saved) {
         return answering(name, () -> actors.reached(FormatLevel.BACKUPS, "restores")
                 .thenCompose(level -> prepare(name, saved)).thenCompose(databases::pinExisting)

@@ -230,10 +230,12 @@ final class ClusterUpdateService implements UpdateService {
             }
             List<String> lostLogins = databases.checkSwap(state);
             DeploymentRequest swap = new DeploymentRequest.Swap(change.requestId(), staged, change.policy());
-            SignInChanges lost = new SignInChanges(state.roles(), state.versions().staged().orElse(state.current()).roles());
+            List<RoleSpec> next = state.versions().staged().orElse(state.current()).roles();
+            SignInChanges lost = new SignInChanges(state.roles(), next);
             return requireStagedReady(state).thenCompose(ready -> lost.opensAny() && !change.weakenSignIn()
                     ? replaceKeepingSignIn(state, state.versions().staged().orElseThrow(), lost, change)
-                    : ask(name, swap, change).thenApply(accepted -> accepted.warning(lost.warnings()).warning(lostLogins)));
+                    : ask(name, swap, change).thenApply(accepted -> accepted.warning(lost.warnings()).warning(lostLogins)
+                            .warning(NetworkChanges.warnings(state.roles(), next))));
         });
     }
 
@@ -263,7 +265,8 @@ final class ClusterUpdateService implements UpdateService {
                     + lost.clauses().collect(Collectors.joining(", and ")) + "; add --weaken-sign-in to cancel it all the same");
         }
         return actors.change(state.name(), new DeploymentRequest.CancelUpdate(change.requestId(), version))
-                .thenApply(changed -> new Accepted(Effect.CANCELLING, version, lost.warnings()));
+                .thenApply(changed -> new Accepted(Effect.CANCELLING, version, lost.warnings())
+                        .warning(NetworkChanges.warnings(serves ? update.target().roles() : List.of(), state.roles())));
     }
 
     @Override
@@ -399,7 +402,9 @@ final class ClusterUpdateService implements UpdateService {
                                 (general, ofSignIn) -> Stream.concat(general.stream(), ofSignIn.stream()).toList())
                         .thenCompose(warnings -> databases.bind(state, cause, checked, change.createDatabases()).thenCompose(
                                 bound -> despiteNote(state, known -> begin(known, cause, bound.pinned(), current, change))
-                                        .thenApply(accepted -> accepted.warning(warnings).warning(bound.warnings()))))));
+                                        .thenApply(accepted -> accepted.warning(warnings).warning(bound.warnings())
+                                                .warning(cause == Cause.STAGE ? List.of()
+                                                        : NetworkChanges.warnings(state.roles(), checked.roles())))))));
     }
 
     /** Also where a key that is set by hand hides the stricter sign-in of a new package. */

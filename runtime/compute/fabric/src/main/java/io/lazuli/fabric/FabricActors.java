@@ -25,6 +25,7 @@ import io.lazuli.fabric.project.ProjectRegistry;
 import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.CloudNames;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -129,16 +130,24 @@ final class FabricActors {
                 .thenCompose(stored -> change(name, deploy));
     }
 
-    /** Fails if the package cannot run in the sandbox of the requester's project, or has a host name of another project. */
+    /** Fails if the package does not fit the sandbox and network of the requester's project, or has another's host name. */
     CompletionStage<?> checkFit(String name, DeployablePackage checked) {
         DeploymentState free = DeploymentState.absent(name);
         DeploymentState wanted = free.apply(new DeploymentEvent.TenancyChanged(new Tenancy(requester.project(), "", false), 0))
                 .apply(new DeploymentEvent.Deployed("", checked.digest(), checked.roles(), 0));
         Controller.Growth growth = new Controller.Growth(name, Optional.empty(), 0, Footprint.of(free, settings.cloudDomain()),
                 Footprint.of(wanted, settings.cloudDomain()), Quotas.NONE);
-        return projects.read().thenAccept(table -> table.find(requester.project())
-                        .ifPresent(own -> Admission.checkIsolation(checked.roles(), own.name(), own.sandbox(), true)))
-                .thenCompose(possible -> admit(Optional.of(growth)));
+        return projects.read().thenAccept(table -> table.find(requester.project()).ifPresent(own -> {
+            Admission.checkIsolation(checked.roles(), own.name(), own.sandbox(), true);
+            NetworkAdmission.requireNetwork(checked.roles(), own.tenancy());
+            NetworkAdmission.checkPublicPorts(
+                    checked.roles(), List.of(), table.network().publicPorts(), CloudNames.of(asking.system()));
+        })).thenCompose(possible -> admit(Optional.of(growth)));
+    }
+
+    /** What a new deployment of the requester would get. */
+    CompletionStage<Tenancy> tenancyOfRequester() {
+        return projects.read().thenApply(table -> table.get(requester.project()).tenancy());
     }
 
     /** Has the request admitted, if it needs that, and carried out. */

@@ -12,6 +12,8 @@ import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.EntityOptions;
 import io.lazuli.host.IdentityOptions;
 import io.lazuli.host.JobOptions;
+import io.lazuli.host.NetworkOptions;
+import io.lazuli.host.PublicPort;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.Route;
@@ -19,6 +21,7 @@ import io.lazuli.host.ScaleRule;
 import io.lazuli.host.SignInRule;
 import io.lazuli.host.Sizing;
 import io.lazuli.host.WebOptions;
+import io.lazuli.host.packages.NetworkConf;
 import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.WorkflowConf;
 import io.lazuli.role.delivery.QueueOptions;
@@ -106,8 +109,8 @@ final class RoleValues {
 
     /** The name of a block, such as {@code web.keys.scale}, stands for all of its keys that are set. */
     private static Stream<String> withinBlock(String key, Set<String> known) {
-        List<String> inner = key.matches("[^.]+\\.keys\\.[^.]+")
-                ? known.stream().filter(other -> other.startsWith(key + ".")).toList() : List.of();
+        List<String> inner = key.matches("[^.]+\\.keys\\.(publish\\.)?[^.]+")
+                ? known.stream().filter(other -> (other + ".").startsWith(key + ".")).toList() : List.of();
         return inner.isEmpty() ? Stream.of(key) : inner.stream();
     }
 
@@ -205,6 +208,7 @@ final class RoleValues {
         values.putAll(described(options.web()));
         values.putAll(described(options.sizing()));
         values.putAll(described(options.identity()));
+        values.putAll(described(options.network()));
         if (role.kind() == RoleKind.JOB) {
             JobOptions job = options.job();
             values.putAll(Map.of("schedule", job.schedule(), "time-zone", job.timeZone(),
@@ -259,6 +263,20 @@ final class RoleValues {
                 "sign-in", rule.isOn() ? rule.mode().name().toLowerCase(Locale.ROOT) : "",
                 "sign-in-groups", String.join(", ", rule.groups()), "sign-in-exempt", String.join(", ", rule.exempt()),
                 "sign-in-origins", String.join(", ", rule.origins()));
+    }
+
+    private static Map<String, String> described(NetworkOptions network) {
+        Map<String, String> values = new HashMap<>(Map.of(NetworkConf.PRIVATE, network.isPrivate() ? "true" : "",
+                NetworkConf.CLIENT_NETWORKS, String.join(", ", network.clientNetworks())));
+        network.ports().forEach((name, number) -> values.put(NetworkConf.PORTS + "." + name, number.toString()));
+        for (PublicPort port : network.published()) {
+            String key = NetworkConf.PUBLISH + "." + port.name();
+            values.put(key, String.valueOf(port.port()));
+            values.put(key + "." + NetworkConf.TLS, port.tlsHost());
+            values.put(key + "." + NetworkConf.PROXY_PROTOCOL, port.proxyProtocol() == 0 ? "" : "v" + port.proxyProtocol());
+            values.put(key + "." + NetworkConf.CLIENT_NETWORKS, String.join(", ", port.clientNetworks()));
+        }
+        return values;
     }
 
     private static String unlessZero(long number, String unit) {

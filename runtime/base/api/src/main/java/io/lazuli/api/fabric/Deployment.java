@@ -18,14 +18,22 @@ public record Deployment(
     }
 
     /**
-     * @param urls where clients reach it, its default address first; null if it serves no requests
+     * @param urls where clients reach it, its default address first; null if it serves no requests, and empty if it is private
      * @param runs {@code site}, {@code war} or {@code program}; null for a class of the role API
      * @param scaling null if it has no scale rule
      * @param blobs null unless it takes the changes of blobs
+     * @param privateUrl where its project reaches it; null unless it is private
+     * @param ports null if it declares none
      */
     public record Role(
             String name, String kind, int instances, int ready, @Omittable List<String> urls, @Omittable String runs,
-            @Omittable ScalingApi.Scaling scaling, @Omittable Blobs blobs) {
+            @Omittable ScalingApi.Scaling scaling, @Omittable Blobs blobs, @Omittable String privateUrl,
+            @Omittable List<DeclaredPort> ports) {
+
+        public Role(String name, String kind, int instances, int ready, List<String> urls, String runs,
+                ScalingApi.Scaling scaling, Blobs blobs) {
+            this(name, kind, instances, ready, urls, runs, scaling, blobs, null, null);
+        }
 
         public Role(
                 String name, String kind, int instances, int ready, List<String> urls, String runs, ScalingApi.Scaling scaling) {
@@ -36,6 +44,13 @@ public record Deployment(
             this(name, kind, instances, ready, urls, null, null);
         }
     }
+
+    /**
+     * @param privateAddress where the role's project reaches it, such as {@code cache.shop.internal:6379}
+     * @param publicPort its number on the edge machines; null unless it is published
+     * @param tlsHost null unless the edge ends TLS
+     */
+    public record DeclaredPort(String name, String privateAddress, @Omittable Integer publicPort, @Omittable String tlsHost) {}
 
     /**
      * Where a queue role gets the changes of blobs from. Figures that are not known now are null.

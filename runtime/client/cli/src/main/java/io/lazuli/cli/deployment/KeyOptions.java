@@ -45,6 +45,10 @@ public final class KeyOptions {
             description = "Whether the users of a web role sign in: required, optional or off.")
     private List<String> signIn = List.of();
 
+    @Option(names = "--private",
+            description = "Let only its project reach the role web. For another role, write --key ROLE.private=true.")
+    private boolean isPrivate;
+
     @Option(names = "--database", paramLabel = "NAME=DATABASE",
             description = "Lead a name of the key databases to another database, such as shop=shop-before, or to a login, "
                     + "such as shop=shop.app; may be repeated.")
@@ -107,6 +111,9 @@ public final class KeyOptions {
         }
         Stream.of(of("health", health), of("affinity", affinity), of("sessions", sessions), of("fallback", fallback),
                 of("identity", identity), of("sign-in", signIn)).forEach(all::addAll);
+        if (isPrivate) {
+            all.add(DEFAULT_ROLE + ".private=true");
+        }
         return all;
     }
 

@@ -66,6 +66,9 @@ public final class PsCommand extends CloudCommand {
         if (!staged) {
             deployments.forEach(deployment -> BlobsText.of(deployment).forEach(console()::print));
         }
+        if (!staged && name != null) {
+            deployments.forEach(deployment -> PortsText.of(deployment).forEach(console()::print));
+        }
         stopped.forEach(console()::print);
         return 0;
     }

@@ -66,6 +66,7 @@ public final class UpdateWatch {
     static void printUrls(Console console, Deployment deployment) {
         deployment.roles().stream().filter(role -> role.urls() != null)
                 .forEach(role -> printUrls(console, role.name(), role.urls()));
+        PortsText.of(deployment).forEach(console::print);
     }
 
     private static void printUrls(Console console, String role, List<String> urls) {

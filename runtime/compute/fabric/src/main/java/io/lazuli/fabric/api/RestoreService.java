@@ -21,6 +21,9 @@ public interface RestoreService {
     /** Fails if the current version's package is not stored, does not fit its project, or has a route of another deployment. */
     CompletionStage<Void> check(String name, SavedDeployment saved);
 
+    /** For a deployment that had its own network. It fails unless the requester's project has one. */
+    CompletionStage<Void> requireNetwork(String name);
+
     /** Creates the deployment, stopped, under a name that is free. Drops earlier versions whose package is not stored. */
     CompletionStage<Void> restore(String name, String requestId, SavedDeployment saved);
 }

@@ -56,6 +56,8 @@ public final class DeploymentTransfer implements ItemTransfer {
     private static final int PAGE_DEPLOYMENTS = 8;
     /** The cursor behind the journals. */
     private static final String PACKAGES = "packages";
+    /** The property of a deployment that must not come back on the shared network. */
+    private static final String NETWORK = "network";
     private static final Duration REMOVAL_POLL = Duration.ofMillis(200);
     /** Then {@code finish} has to be called again. */
     private static final int MAX_REMOVAL_POLLS = 150;
@@ -116,6 +118,9 @@ public final class DeploymentTransfer implements ItemTransfer {
         Item item = DeploymentJson.item(state.name(), SavedDeployments.of(state));
         if (state.tenure().isOfTeam()) {
             item.properties().put(Item.PROJECT, state.tenancy().project());
+        }
+        if (state.tenancy().network()) {
+            item.properties().put(NETWORK, true);
         }
         return item;
     }
@@ -225,6 +230,10 @@ public final class DeploymentTransfer implements ItemTransfer {
         if (attempt.progress().phase() == AttemptRows.Phase.FILLING) {
             requireOwnName(item);
             saved.ifPresent(deployment -> {
+                // Not in check: by now the same restore may have given the project its network.
+                if (item.properties().path(NETWORK).asBoolean()) {
+                    FabricCalls.await(fabricOf(item).restores().requireNetwork(name));
+                }
                 packages.keep(deployment.current().packageDigest());
                 FabricCalls.await(fabricOf(item).restores().check(name, deployment));
             });

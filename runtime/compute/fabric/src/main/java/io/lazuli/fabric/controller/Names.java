@@ -16,6 +16,7 @@ import io.lazuli.fabric.controller.ControllerReply.Registered;
 import io.lazuli.fabric.controller.DirectoryState.Entry;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
+import io.lazuli.host.WebRoleInfo;
 import io.lazuli.kernel.Clock;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -99,7 +100,14 @@ final class Names {
                         .isPresent();
         return remembered.refusal(register.name(), register.packageDigest(), known.phase(), settings.maxDeployments(),
                         kept ? Long.MIN_VALUE : settings.registrationLock().toMillis(), clock.epochMillis())
-                .or(() -> routeClaims.claim(register.name(), register.webRoles(), fleet.claimedRoles(), clock.nanos()));
+                .or(() -> claim(register.name(), register.webRoles()));
+    }
+
+    private Optional<Refused> claim(String name, List<WebRoleInfo> wanted) {
+        return wanted.stream().flatMap(role -> role.exposure().options().published().stream()
+                        .flatMap(port -> ReservedPorts.of(context.getSystem()).settingOf(port.port()).stream()
+                                .map(setting -> RouteClaims.refusal(role, port, "the nodes have it, by " + setting))))
+                .findFirst().or(() -> routeClaims.claim(name, wanted, fleet.claimedRoles(), clock.nanos()));
     }
 
     static Refused beingFreed() {
@@ -122,7 +130,7 @@ final class Names {
     }
 
     ControllerReply claimRoutes(Controller.ClaimRoutes claim) {
-        return routeClaims.claim(claim.name(), claim.webRoles(), fleet.claimedRoles(), clock.nanos())
+        return claim(claim.name(), claim.webRoles())
                 .map(ControllerReply.class::cast).orElseGet(ControllerReply.Acknowledged::new);
     }
 

@@ -3,6 +3,7 @@ package io.lazuli.fabric.controller;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.controller.ControllerReply.Refused;
 import io.lazuli.host.NetworkOptions;
+import io.lazuli.host.PublicPort;
 import io.lazuli.host.Route;
 import io.lazuli.host.WebRoleInfo;
 import java.time.Duration;
@@ -79,9 +80,12 @@ final class RouteClaims {
         others.forEach(role -> role.exposure().options().published().forEach(port -> owners.put(port.port(), role.deployment())));
         return wanted.stream().flatMap(role -> role.exposure().options().published().stream()
                 .filter(port -> owners.containsKey(port.port()))
-                .map(port -> new Refused(FabricErrorCode.PORT_REFUSED, "role '" + role.role() + "' cannot publish port "
-                        + port.port() + ": deployment '" + owners.get(port.port()) + "' has it; choose another with --key "
-                        + role.role() + ".publish." + port.name() + "=PORT"))).findFirst();
+                .map(port -> refusal(role, port, "deployment '" + owners.get(port.port()) + "' has it"))).findFirst();
+    }
+
+    static Refused refusal(WebRoleInfo role, PublicPort port, String cause) {
+        return new Refused(FabricErrorCode.PORT_REFUSED, "role '" + role.role() + "' cannot publish port " + port.port() + ": "
+                + cause + "; choose another with --key " + role.role() + ".publish." + port.name() + "=PORT");
     }
 
     /** The deployment exists now, or never will. */

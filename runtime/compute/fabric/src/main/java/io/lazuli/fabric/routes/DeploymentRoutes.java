@@ -23,8 +23,10 @@ import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.api.StoredState.Disposal;
 import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.host.InstanceKey;
+import io.lazuli.host.NetworkOptions;
 import io.lazuli.host.NodeUse;
 import io.lazuli.host.NodeUse.InstanceUse;
+import io.lazuli.host.PublicPort;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.WebRoleInfo;
 import java.util.HashMap;
@@ -126,13 +128,32 @@ public record DeploymentRoutes(
                 role.name(), ApiJson.word(role.kind()), role.instances(), role.ready(), urlsOf(info.name(), role),
                 role.runs().isEmpty() ? null : role.runs(), role.scaling().map(ScalingRoutes::scaling).orElse(null),
                 role.blobs().map(feed -> blobs.getOrDefault(feed, new Deployment.Blobs(feed.source(), feed.queue())))
-                        .orElse(null))).toList();
+                        .orElse(null),
+                role.exposure().options().isPrivate() ? "http://" + privateName(info.name(), role) + "/" : null,
+                role.exposure().options().hasPorts() ? portsOf(info.name(), role) : null)).toList();
         return new Deployment(info.name(), info.packageDigest(), info.createdAtMillis(), info.removing(), roles,
                 info.stopped() ? true : null, info.stopped() ? info.missingSettings() : null,
                 info.project().equals(Resource.DEFAULT_PROJECT) ? null : info.project());
     }
 
+    private static String privateName(String deployment, RoleInfo role) {
+        return role.name() + "." + deployment + ".internal";
+    }
+
+    private static List<Deployment.DeclaredPort> portsOf(String deployment, RoleInfo role) {
+        NetworkOptions network = role.exposure().options();
+        return network.ports().keySet().stream().sorted().map(name -> {
+            Optional<PublicPort> published = network.published().stream().filter(port -> port.name().equals(name)).findAny();
+            return new Deployment.DeclaredPort(name, privateName(deployment, role) + ":" + network.ports().get(name),
+                    published.map(PublicPort::port).orElse(null),
+                    published.map(PublicPort::tlsHost).filter(host -> !host.isEmpty()).orElse(null));
+        }).toList();
+    }
+
     private List<String> urlsOf(String deployment, RoleInfo role) {
+        if (role.exposure().options().isPrivate()) {
+            return List.of();
+        }
         if (role.kind() == RoleKind.WEB) {
             return urls.apply(new WebRoleInfo(deployment, role.name(), role.routes(), ""));
         }

@@ -130,7 +130,8 @@ public record UpdateRoutes(FabricService fabric, PackageSource packages, Functio
     private UpdateApi.History history(UpdateService.History history) {
         return new UpdateApi.History(
                 history.current(), history.staged() == 0 ? null : history.staged(),
-                history.stagedRoles().stream().map(role -> new UpdateApi.StagedRole(role.role(), urls.apply(role))).toList(),
+                history.stagedRoles().stream().map(role -> new UpdateApi.StagedRole(
+                        role.role(), role.exposure().isRouted() ? urls.apply(role) : List.of())).toList(),
                 history.update().map(UpdateRoutes::progress).orElse(null),
                 history.versions().stream().map(UpdateRoutes::version).toList());
     }

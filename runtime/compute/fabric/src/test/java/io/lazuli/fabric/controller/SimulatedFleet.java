@@ -131,6 +131,10 @@ final class SimulatedFleet {
         ask(new DeploymentRequest.CancelUpdate("request-" + ++requests, lastEntry().version()));
     }
 
+    List<InstanceSpec> readyCopies() {
+        return runs().filter(run -> run.status().state() == InstanceState.READY).map(run -> run.spec).toList();
+    }
+
     void addNode(int node) {
         nodes.putIfAbsent(node, new ArrayList<>());
     }
@@ -163,7 +167,7 @@ final class SimulatedFleet {
                     obey(runs, plan.assignments().get(Samples.node(node)));
                 }
             });
-            List<InstanceKey> workers = runs().filter(run -> !run.spec.kind().overlaps()).map(run -> run.spec.key()).toList();
+            List<InstanceKey> workers = runs().filter(run -> !run.spec.overlaps()).map(run -> run.spec.key()).toList();
             assertEquals(Set.copyOf(workers).size(), workers.size(), () -> "an id is not unique: " + workers);
             invariant.run();
             state.update().flatMap(update -> evaluator.judge(state, fleet::sighting, nowMillis)).ifPresent(this::ask);
@@ -192,7 +196,7 @@ final class SimulatedFleet {
         }
         for (InstanceSpec spec : assigned) {
             if (runs.stream().noneMatch(run -> run.spec.key().equals(spec.key())
-                    && (!spec.kind().overlaps() || run.spec.roleGeneration() == spec.roleGeneration()))) {
+                    && (!spec.overlaps() || run.spec.roleGeneration() == spec.roleGeneration()))) {
                 runs.add(new Run(spec));
             }
         }

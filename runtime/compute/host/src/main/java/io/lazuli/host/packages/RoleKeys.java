@@ -32,7 +32,7 @@ public final class RoleKeys {
 
     private static final Set<String> BY_PORT_NAME = Set.of(NetworkConf.PORTS, NetworkConf.PUBLISH);
     private static final Pattern OF_PORT =
-            Pattern.compile("(?<entry>(ports|publish)\\." + NetworkConf.PORT_NAME + ")(?<inner>\\.[a-z][a-z-]*)?");
+            Pattern.compile("(?<entry>(ports|publish)\\." + NetworkConf.PORT_NAME + ")(?<inner>\\.(?!port$)[a-z][a-z-]*)?");
 
     /** In alphabetical order. */
     public static final List<String> SETTABLE = ServiceConf.ROLE_KEYS.stream()
@@ -91,7 +91,7 @@ public final class RoleKeys {
         } else if (WITH_OWN_FLAG.containsKey(key)) {
             problem = "has an option of its own: " + WITH_OWN_FLAG.get(key);
         } else if (BY_PORT_NAME.contains(key.split("\\.", 2)[0])) {
-            problem = "needs the name of a port in lower case, as in --key web.ports.ssh=22 --key web.publish.ssh=2222";
+            problem = "is no key of a port; write these as in web.ports.ssh=22, web.publish.ssh=2222 and web.publish.ssh.tls=on";
         } else if (SizingConf.BLOCKS.containsKey(key)) {
             problem = "is a block of keys; these can be set: "
                     + String.join(", ", SETTABLE.stream().filter(inner -> inner.startsWith(key + ".")).toList());

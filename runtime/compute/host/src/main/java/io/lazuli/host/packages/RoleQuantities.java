@@ -81,6 +81,11 @@ public record RoleQuantities(List<String> warnings, Optional<String> newForm) {
         return hasKey(serviceConf, WorkflowConf.HOLD_ON_EXCEPTION::equals);
     }
 
+    /** The same for format level 24. */
+    public static boolean hasNetworkKeys(String serviceConf) {
+        return hasKey(serviceConf, NetworkConf.KEYS::contains);
+    }
+
     private static boolean hasKey(String serviceConf, Predicate<String> wanted) {
         Config config = ConfigFile.parse(serviceConf, ConfigParseOptions.defaults()).resolve(ConfigResolveOptions.noSystem());
         return config.getObject("roles").keySet().stream().flatMap(role -> config.getObject("roles." + role).keySet().stream())
