@@ -108,7 +108,7 @@ class NetworkAdmissionTest {
     void onlyAChangeThatOpensARoleWarns() throws InvalidPackageException {
         List<List<RoleSpec>> widening = new ArrayList<>();
         for (String key : List.of("private = true", "client-networks = 10.1.0.0/16", "client-networks = 10.0.0.0/8", "")) {
-            widening.add(checked(SSH + "web { " + key + " }").roles());
+            widening.add(checked(PLAIN + "web { " + key + " }").roles());
         }
         for (int from = 0; from < widening.size(); from++) {
             for (int to = 0; to < widening.size(); to++) {

@@ -1,6 +1,7 @@
 package io.lazuli.fabric.job;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.fabric.api.Samples;
@@ -8,6 +9,7 @@ import io.lazuli.fabric.api.Work;
 import io.lazuli.fabric.deployment.DeploymentEvent;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.JobOptions;
 import io.lazuli.host.JobProtocol.RunReport;
@@ -159,6 +161,21 @@ class JobPlannerTest {
         decide(planner -> planner.hear(declined));
 
         assertStates(State.RUNNING);
+    }
+
+    @Test
+    void theRunOfAWorkerHasItsProjectsNetworkAndNoPorts() {
+        DeploymentState own = Samples.deployed("shop", Samples.ruledRole("cache", 1, "kind = worker, ports.redis = 6379"))
+                .apply(new DeploymentEvent.TenancyChanged(new Tenancy("a", "a", true, true), 0));
+        List<NodeId> both = List.of(NODE, Samples.node(2));
+        view = new JobView(own, new JobCoordinators.Cloud(
+                1, Set.copyOf(both), Map.of(), both, Set.of(), Set.of(Samples.node(2)), JobCoordinators.Grants.NONE));
+        assertEquals(List.of(NODE), view.openNodes());
+        start("cache", "first");
+        after(0);
+        InstanceSpec run = state.runs().getFirst().order(view).spec();
+        assertTrue(run.tenancy().network());
+        assertFalse(run.listens());
     }
 
     @Test

@@ -143,6 +143,8 @@ final class JobRunner extends AbstractBehavior<JobRunner.Command> {
                 results.remove(run);
             } else if (running.containsKey(run) && order.get().spec().tenancy().sandbox() && !run.spec().tenancy().sandbox()) {
                 running.get(run).tell(new RunSupervisor.Stop(lost("has stopped it, because it must run in a sandbox now")));
+            } else if (running.containsKey(run) && order.get().spec().tenancy().network() != run.spec().tenancy().network()) {
+                running.get(run).tell(new RunSupervisor.Stop(lost("has stopped it, because its project's network has changed")));
             }
         }
         report(sync);

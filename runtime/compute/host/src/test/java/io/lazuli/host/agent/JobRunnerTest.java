@@ -132,6 +132,14 @@ class JobRunnerTest extends AgentFixture {
                 awaitEnd(with(sandboxed, endless)).result());
     }
 
+    @Test
+    void aRunEndsWhenItsProjectGetsItsOwnNetwork() {
+        Order endless = order(digest, shell(SLEEPER), 0);
+        awaitRun(endless, run -> run.log().text().contains("begun"));
+        assertEquals(RunResult.of(State.LOST, "node-1 has stopped it, because its project's network has changed"),
+                awaitEnd(with(new Tenancy("default", "", false, true), endless)).result());
+    }
+
     private static Order with(Tenancy tenancy, Order order) {
         return new Order(order.startId(), order.runnerId(), order.spec().withTenancy(tenancy), order.arguments(), false);
     }
