@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigValueFactory;
 import io.lazuli.cluster.joining.JoinCheck;
 import io.lazuli.kernel.BroadcastPace;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.MachineAddresses;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.net.tls.TlsSettings;
 import java.time.Duration;
@@ -61,6 +62,9 @@ final class ClusterConfig {
         }
         List<String> roles = new ArrayList<>(facts.toClusterRoles());
         roles.add(FormatLevel.UNDERSTOOD.toClusterRole());
+        if (TlsSettings.isBetweenNodes(nodeConfig)) {
+            roles.add(MachineAddresses.toClusterRole(MachineAddresses.own()));
+        }
         if (System.getProperty("user.name").equals("root")) {
             roles.add(MemberFacts.AS_ROOT);
         }

@@ -16,6 +16,7 @@ import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.NodeWarnings;
 import io.lazuli.kernel.PeerRoutes;
 import io.lazuli.net.client.OutsideClient;
+import io.lazuli.net.client.SandboxEgress;
 import io.lazuli.net.listen.ClientPorts;
 import io.lazuli.net.listen.Listeners;
 import io.lazuli.net.tls.CloudTls;
@@ -137,7 +138,8 @@ final class NodeStart {
         services.provide(Vertx.class, vertx);
         services.provide(CloudTls.class, tls);
         services.provide(ClientPorts.class, ports);
-        services.provide(OutsideClient.class, new OutsideClient(vertx, tls.trust()));
+        services.provide(OutsideClient.class, new OutsideClient(vertx, tls.trust(),
+                sandbox -> services.all(SandboxEgress.class).stream().findAny().flatMap(egress -> egress.of(sandbox))));
         services.start();
         LOG.info("node {} has started; it joins by way of {}", directory.id(), arrival.joining().seeds());
         return node;

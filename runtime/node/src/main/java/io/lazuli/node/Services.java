@@ -24,8 +24,8 @@ import io.lazuli.entity.NodeEntities;
 import io.lazuli.fabric.service.NodeFabric;
 import io.lazuli.fabric.service.NodeRoles;
 import io.lazuli.fabric.service.project.NodeProjects;
-import io.lazuli.fleet.settings.NodeSharedSettings;
 import io.lazuli.fleet.authority.NodeAuthority;
+import io.lazuli.fleet.settings.NodeSharedSettings;
 import io.lazuli.fleet.upgrade.NodeProcess;
 import io.lazuli.fleet.upgrade.NodeUpgrades;
 import io.lazuli.gateway.service.NodeGateway;
@@ -38,6 +38,7 @@ import io.lazuli.monitor.NodeDiagnosis;
 import io.lazuli.monitor.charts.NodeCharts;
 import io.lazuli.monitor.events.NodeEvents;
 import io.lazuli.monitor.metrics.NodeMonitoring;
+import io.lazuli.network.NodeNetworks;
 import io.lazuli.service.Service;
 import io.lazuli.storage.service.NodeAccounts;
 import io.lazuli.storage.service.NodeFrontEnds;
@@ -102,6 +103,7 @@ public final class Services {
                 new NodeAuthority(),
                 new NodeEvents(),
                 new NodeCharts(),
+                new NodeNetworks(),
                 new NodeRoles(),
                 new NodeBackups(),
                 new NodeUpgrades(process),

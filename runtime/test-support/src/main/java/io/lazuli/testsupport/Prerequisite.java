@@ -24,6 +24,9 @@ public enum Prerequisite {
     DNSMASQ("Install the package dnsmasq-base.", "command -v dnsmasq"),
     FAKETIME("Install the package faketime.", "ls /usr/lib/*/faketime/libfaketimeMT.so.1"),
     GIT("Install the package git.", "command -v git"),
+    HUB("Install the packages iproute2, nftables and slirp4netns, and allow user namespaces and /dev/net/tun.",
+            "PATH=$PATH:/usr/sbin; command -v slirp4netns && test -w /dev/net/tun"
+                    + " && unshare -rn sh -c 'ip link && nft list tables'"),
     LITMUS("Install the package litmus.", "command -v litmus"),
     LOOP_DEVICES("Run as root on a Linux with loop devices, and install the packages e2fsprogs and python3.",
             "command -v mkfs.ext4 && command -v python3 && unshare --mount true && test -w \"$(losetup --find)\""),

@@ -1,9 +1,12 @@
 package io.lazuli.service;
 
 import io.lazuli.kernel.FormatRange;
+import io.lazuli.kernel.MachineAddresses;
 import io.lazuli.kernel.MemberFacts;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -42,6 +45,13 @@ public record ClusterMembers(ActorSystem<?> system) {
     /** Their values of {@code lazuli.node.host}. */
     public Stream<String> hosts() {
         return all().flatMap(member -> member.address().getHost().stream());
+    }
+
+    /** The host of each, and the addresses that its machine had when it started, by the nodes' names. */
+    public Map<String, List<String>> addresses() {
+        return all().collect(Collectors.toMap(member -> MemberFacts.ofClusterRoles(member.getRoles()).node().value(),
+                member -> Stream.concat(member.address().getHost().stream(), MachineAddresses.ofClusterRoles(member.getRoles()))
+                        .toList(), (one, other) -> Stream.concat(one.stream(), other.stream()).toList()));
     }
 
     /** This holds some seconds before the cloud reaches that format level. */

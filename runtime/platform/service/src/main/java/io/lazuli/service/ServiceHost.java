@@ -50,7 +50,7 @@ public final class ServiceHost {
         provided.computeIfAbsent(type, none -> new CopyOnWriteArrayList<>()).add(value);
     }
 
-    <T> List<T> all(Class<T> type) {
+    public <T> List<T> all(Class<T> type) {
         return provided.getOrDefault(type, List.of()).stream().map(type::cast).toList();
     }
 

@@ -20,9 +20,14 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** Sends requests to URLs that users have chosen, and keeps to {@link OutsideHosts}. Any thread. */
-public record OutsideClient(Vertx vertx, Trust trust) {
+public record OutsideClient(Vertx vertx, Trust trust, SandboxEgress sandboxes) {
+
+    public OutsideClient(Vertx vertx, Trust trust) {
+        this(vertx, trust, SandboxEgress.NONE);
+    }
 
     /** The host of a URL has an address that must not be reached. */
     public static final class NotAllowedException extends RuntimeException {
@@ -46,6 +51,18 @@ public record OutsideClient(Vertx vertx, Trust trust) {
             }
             return request.setServer(
                     SocketAddress.inetSocketAddress(new InetSocketAddress(addresses.getFirst(), request.getPort())));
+        });
+    }
+
+    /** The same on behalf of a sandbox, whose own rules hold too. */
+    public Future<RequestOptions> pin(RequestOptions request, OutsideHosts hosts, InetAddress sandbox) {
+        Optional<Predicate<InetSocketAddress>> egress = sandboxes.of(sandbox);
+        return pin(request, egress.isPresent() ? hosts : OutsideHosts.NONE).map(pinned -> {
+            SocketAddress server = (SocketAddress) pinned.getServer();
+            if (!egress.orElseThrow().test(new InetSocketAddress(server.hostAddress(), server.port()))) {
+                throw new NotAllowedException(request.getHost());
+            }
+            return pinned;
         });
     }
 

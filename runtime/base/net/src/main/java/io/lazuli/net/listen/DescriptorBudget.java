@@ -50,7 +50,7 @@ public final class DescriptorBudget {
     }
 
     /** Returns what gives the descriptors back, or nothing if the connection is refused. */
-    Optional<Runnable> tryAcquire(InetAddress client, Use use, Predicate<InetAddress> isProxy) {
+    public Optional<Runnable> tryAcquire(InetAddress client, Use use, Predicate<InetAddress> isProxy) {
         int descriptors = use == Use.PROXIED ? 2 : 1;
         for (AddressShares pool : use == Use.MANAGEMENT ? List.of(shared, management) : List.of(shared)) {
             if (pool.tryAcquire(client, descriptors, isProxy)) {

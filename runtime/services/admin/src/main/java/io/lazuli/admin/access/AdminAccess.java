@@ -12,6 +12,7 @@ import io.lazuli.api.Caller;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.LeasedCache;
 import io.lazuli.kernel.SettingsException;
+import io.lazuli.net.listen.TrustedProxies;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
@@ -298,6 +299,9 @@ public final class AdminAccess {
 
     /** @throws ApiException 403 if there is no token and the request is not from this machine's own pages or programs */
     public void checkHost(HttpServerRequest request) {
+        if (!tokens.exist() && TrustedProxies.isFromSandbox(request)) {
+            throw new ApiException(403, "Forbidden", "a role needs a token for the management API, such as that of its identity");
+        }
         if (!tokens.exist() && !ConsoleOrigin.isLocal(request)) {
             throw new ApiException(403, "Forbidden",
                     "the management API answers only programs on its own machine until lazuli.admin.token is set on the nodes");

@@ -1,10 +1,12 @@
 package io.lazuli.storage.protocol.blob;
 
+import io.lazuli.kernel.AddressRange;
 import io.lazuli.kernel.Clock;
 import io.lazuli.net.client.HttpClients;
 import io.lazuli.net.client.OutsideClient;
 import io.lazuli.net.client.OutsideHosts;
 import io.lazuli.net.client.Trust;
+import io.lazuli.net.listen.SandboxClients;
 import io.lazuli.storage.model.StorageErrorCode;
 import io.lazuli.storage.model.StorageException;
 import io.lazuli.storage.partition.blob.BlobHeaders;
@@ -15,6 +17,7 @@ import io.lazuli.storage.partition.blob.SourceKind;
 import io.lazuli.storage.partition.properties.BlobKind;
 import io.lazuli.storage.protocol.blob.CopySources.OpenSource;
 import io.lazuli.storage.protocol.http.ByteRange;
+import io.lazuli.storage.protocol.http.ServiceRequest;
 import io.lazuli.storage.protocol.service.MetadataHeaders;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -28,11 +31,13 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.PoolOptions;
 import io.vertx.core.http.RequestOptions;
+import java.net.InetAddress;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
@@ -101,7 +106,9 @@ public final class RemoteSources implements OutsideSources, AutoCloseable {
             put(headers, name, call.header("x-ms-source-" + name));
         }
         put(headers, "Authorization", call.header("x-ms-copy-source-authorization"));
-        return ask(options(url), headers).map(answer -> answer.check(() -> {
+        Optional<InetAddress> sandbox = call.head() instanceof ServiceRequest request
+                ? AddressRange.address(request.remoteAddress()).filter(SandboxClients::isSandbox) : Optional.empty();
+        return ask(options(url), headers, sandbox).map(answer -> answer.check(() -> {
             requireGood(answer.response.statusCode(), range != null);
             long lengthBytes = length(answer.response);
             CopySources.requireAtMost(lengthBytes, maxBytes);
@@ -123,7 +130,7 @@ public final class RemoteSources implements OutsideSources, AutoCloseable {
         } catch (StorageException e) {
             return CompletableFuture.failedStage(e);
         }
-        return ask(options, headers).<Opened>map(answer -> answer.check(() -> {
+        return ask(options, headers, Optional.empty()).<Opened>map(answer -> answer.check(() -> {
             boolean isRest = offset > 0 && answer.response.statusCode() == 206;
             requireGood(answer.response.statusCode(), isRest);
             String range = answer.response.getHeader("Content-Range");
@@ -186,7 +193,7 @@ public final class RemoteSources implements OutsideSources, AutoCloseable {
     }
 
     /** The answer's head must have come within the time, name resolution and waiting for a connection included. */
-    private Future<Answer> ask(RequestOptions options, Map<String, String> headers) {
+    private Future<Answer> ask(RequestOptions options, Map<String, String> headers, Optional<InetAddress> sandbox) {
         if (!sources.tryAcquire()) {
             return Future.failedFuture(new StorageException(StorageErrorCode.SERVER_BUSY));
         }
@@ -195,7 +202,7 @@ public final class RemoteSources implements OutsideSources, AutoCloseable {
         long timer = vertx.setTimer(settings.timeoutMillis(), late ->
                 answered.tryFail(new StorageException(StorageErrorCode.CANNOT_VERIFY_COPY_SOURCE)));
         answered.future().onFailure(failure -> place.leave());
-        resolve(options)
+        resolve(options, sandbox)
                 .compose(http::request)
                 .compose(request -> send(request, headers, place, answered.future()))
                 .onComplete(sent -> {
@@ -210,8 +217,10 @@ public final class RemoteSources implements OutsideSources, AutoCloseable {
         return answered.future();
     }
 
-    private Future<RequestOptions> resolve(RequestOptions options) {
-        return outside.pin(options, settings.hosts()).recover(failure -> Future.failedFuture(
+    private Future<RequestOptions> resolve(RequestOptions options, Optional<InetAddress> sandbox) {
+        Future<RequestOptions> pinned = sandbox.map(client -> outside.pin(options, settings.hosts(), client))
+                .orElseGet(() -> outside.pin(options, settings.hosts()));
+        return pinned.recover(failure -> Future.failedFuture(
                 failure instanceof OutsideClient.NotAllowedException
                         ? new StorageException(StorageErrorCode.COPY_SOURCE_NOT_ALLOWED) : failure));
     }

@@ -1,0 +1,177 @@
+package io.lazuli.network;
+
+import io.lazuli.gateway.PrivateGateway.Caller;
+import io.lazuli.gateway.PrivateGateway.Target;
+import io.lazuli.host.Exposure;
+import io.lazuli.net.listen.DescriptorBudget;
+import io.lazuli.net.listen.RefusalLog;
+import io.lazuli.net.listen.SandboxClients;
+import io.lazuli.network.names.NameTable;
+import io.lazuli.network.names.PrivateName;
+import io.lazuli.network.names.Resolution;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.ChannelHandlerContext;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.epoll.EpollChannelOption;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.channel.socket.SocketChannel;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/**
+ * Takes the connections and the queries that sandboxes send to their node. The packet filter has checked their source, so that
+ * names the sandbox. A connection's local address is the destination that the code has asked for. No method blocks.
+ */
+@ChannelHandler.Sharable
+final class Dispatcher extends ChannelInboundHandlerAdapter {
+
+    private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
+
+    private final Hub hub;
+    private final Surroundings node;
+    private final RefusalLog log = new RefusalLog("sandbox");
+    private final Map<String, NameTable> namesByProject = new ConcurrentHashMap<>();
+
+    Dispatcher(Hub hub, Surroundings node) {
+        this.hub = hub;
+        this.node = node;
+    }
+
+    Resolution resolve(Caller caller, String text) {
+        Optional<PrivateName> name =
+                PrivateName.parse(text, caller.deployment()).filter(parsed -> ownerOf(caller, parsed).isPresent());
+        if (name.isEmpty()) {
+            return hub.reach().resolveOther(caller, text);
+        }
+        return namesOf(caller).addressOf(name.get()).<Resolution>map(address -> new Resolution.Found(List.of(address)))
+                .orElse(Resolution.Other.FAILED);
+    }
+
+    /** Forgets the names that none of these can use any more. */
+    void pruneNames(List<Caller> callers) {
+        namesByProject.keySet().retainAll(callers.stream().map(Caller::project).collect(Collectors.toSet()));
+        callers.forEach(caller -> namesOf(caller).makeRoom(name -> ownerOf(caller, name).isPresent()));
+    }
+
+    private NameTable namesOf(Caller caller) {
+        return namesByProject.computeIfAbsent(caller.project(), project -> new NameTable(hub.plan));
+    }
+
+    /** The project of a role that the caller may know of. */
+    private Optional<String> ownerOf(Caller caller, PrivateName name) {
+        return node.gateway().get().find(caller, name.deployment(), name.role()).map(Exposure::project)
+                .filter(owner -> hub.reach().shows(caller, owner, name));
+    }
+
+    @Override
+    public void channelRead(ChannelHandlerContext context, Object accepted) {
+        SocketChannel channel = (SocketChannel) accepted;
+        SandboxLink link = hub.linkAt(channel.remoteAddress().getAddress()).orElse(null);
+        if (link == null || link.connections.size() >= node.settings().maxConnections()) {
+            refuse(channel, link == null ? "its sandbox has ended" : nameOf(link) + " has lazuli.network.max-connections");
+        } else if (hub.plan.names().contains(channel.localAddress().getAddress())) {
+            toRole(channel, link);
+        } else if (channel.localAddress().equals(node.gatewayAddress())) {
+            track(channel, link, () -> true);
+            node.gateway().get().accept(channel, link.caller);
+        } else {
+            toNode(channel, link);
+        }
+    }
+
+    private void toRole(SocketChannel channel, SandboxLink link) {
+        InetSocketAddress destination = channel.localAddress();
+        namesOf(link.caller).nameAt(destination.getAddress()).flatMap(name -> ownerOf(link.caller, name)
+                        .map(owner -> new Target(owner, name.deployment(), name.role(), name.index(), destination.getPort())))
+                .filter(target -> hub.reach().allows(link.caller, target)).ifPresentOrElse(target -> {
+                    track(channel, link, () -> hub.reach().allows(link.caller, target));
+                    node.gateway().get().accept(channel, link.caller, target);
+                }, () -> refuse(channel, nameOf(link) + " may reach no role at " + destination));
+    }
+
+    private void toNode(SocketChannel channel, SandboxLink link) {
+        InetSocketAddress destination = channel.localAddress();
+        boolean toNameServer = destination.getAddress().equals(hub.plan.hub());
+        BooleanSupplier allowed = () -> toNameServer || link.served().contains(destination);
+        if (!allowed.getAsBoolean()) {
+            refuse(channel, nameOf(link) + " may reach no service at " + destination);
+            return;
+        }
+        Optional<Runnable> release =
+                node.descriptors().tryAcquire(link.caller.address(), DescriptorBudget.Use.PROXIED, any -> false);
+        if (release.isEmpty()) {
+            refuse(channel, "the node has too few file descriptors");
+            return;
+        }
+        channel.closeFuture().addListener(closed -> release.get().run());
+        track(channel, link, allowed);
+        if (toNameServer) {
+            link.nameServer.serve(channel);
+            hub.loops.register(channel);
+        } else {
+            toService(channel, link);
+        }
+    }
+
+    /** The sandbox's channel gets its event loop when the service is there, so nothing is read before. */
+    private void toService(SocketChannel channel, SandboxLink link) {
+        InetAddress address = channel.localAddress().getAddress();
+        boolean marked = address instanceof Inet4Address && hub.reach().isOfThisMachine(address);
+        new Bootstrap().group(hub.loops).channel(EpollSocketChannel.class).disableResolver()
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
+                .option(EpollChannelOption.IP_BIND_ADDRESS_NO_PORT, true).handler(new ChannelInboundHandlerAdapter())
+                .connect(channel.localAddress(), marked ? new InetSocketAddress(SandboxClients.sourceOf(link.number), 0) : null)
+                .addListener((ChannelFuture connected) -> {
+                    if (!connected.isSuccess()) {
+                        refuse(channel, "its service is not there: " + connected.cause().getMessage());
+                        return;
+                    }
+                    SocketChannel service = (SocketChannel) connected.channel();
+                    if (hub.reach().nodes().contains(address) && node.isTrustedProxy(service.localAddress().getAddress())) {
+                        service.close();
+                        refuse(channel, "the node at " + address + " would take this node's address for a trusted proxy");
+                    } else {
+                        ServicePipe.join(channel, service);
+                        service.eventLoop().register(channel);
+                    }
+                });
+    }
+
+    private static void track(Channel channel, SandboxLink link, BooleanSupplier allowed) {
+        link.connections.put(channel, allowed);
+        channel.closeFuture().addListener(closed -> link.connections.remove(channel));
+    }
+
+    /** The kernel has accepted it already, so the client gets a reset. */
+    private void refuse(SocketChannel channel, String reason) {
+        node.refusals().increment();
+        log.refused(channel.remoteAddress(), reason);
+        channel.config().setSoLinger(0);
+        hub.loops.register(channel).addListener(ChannelFutureListener.CLOSE);
+    }
+
+    private static String nameOf(SandboxLink link) {
+        return link.caller.deployment() + "/" + link.caller.role();
+    }
+
+    /** Without a pause, a node that lacks file descriptors would try again at once. */
+    @Override
+    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
+        log.refused("a sandbox", cause.toString());
+        context.channel().config().setAutoRead(false);
+        var unused = context.executor().schedule(() -> context.channel().config().setAutoRead(true), 1, TimeUnit.SECONDS);
+    }
+}

@@ -1,0 +1,217 @@
+package io.lazuli.network;
+
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.HostPort;
+import io.lazuli.network.hub.HubProcess;
+import io.lazuli.network.hub.Namespace;
+import io.lazuli.network.hub.Programs;
+import io.lazuli.network.hub.Uplink;
+import io.lazuli.network.names.NameServer;
+import io.lazuli.network.rules.AddressPlan;
+import io.lazuli.network.rules.RouteScripts;
+import io.lazuli.network.rules.Ruleset;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelHandler;
+import io.netty.channel.EventLoopGroup;
+import io.netty.channel.MultiThreadIoEventLoopGroup;
+import io.netty.channel.epoll.EpollChannelOption;
+import io.netty.channel.epoll.EpollIoHandler;
+import io.netty.util.concurrent.DefaultThreadFactory;
+import java.io.IOException;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
+import java.util.random.RandomGenerator;
+import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The network namespace that links the sandboxes of a node, for one life of its process. Synchronized methods block. */
+final class Hub implements AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(Hub.class);
+    private static final Duration LINGER = Duration.ofSeconds(10);
+    private static final int MAX_EVENT_LOOPS = 8;
+
+    final AddressPlan plan;
+    final Clock clock;
+    final InstanceConnector connector;
+    final Dispatcher dispatcher;
+    final EventLoopGroup loops;
+
+    private final HubProcess process;
+    private final RouteScripts scripts;
+    private final Map<InetAddress, SandboxLink> linksByAddress = new ConcurrentHashMap<>();
+    private final RandomGenerator random = new SecureRandom();
+    private volatile Reach reach;
+    private volatile Optional<Uplink> uplink = Optional.empty();
+    private Ruleset rules = Ruleset.EMPTY;
+    private int lastNumber;
+
+    private Hub(Surroundings node, Reach reach) throws IOException {
+        this.process = new HubProcess(Programs.find());
+        this.reach = reach;
+        this.plan = new AddressPlan(node.settings().range(), reach.own().stream().anyMatch(Inet6Address.class::isInstance));
+        this.scripts = new RouteScripts(plan);
+        this.clock = node.clock();
+        this.connector = node.connector();
+        this.dispatcher = new Dispatcher(this, node);
+        this.loops = new MultiThreadIoEventLoopGroup(
+                Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, MAX_EVENT_LOOPS),
+                new DefaultThreadFactory("network", true), EpollIoHandler.newFactory());
+    }
+
+    /** It blocks, and fails with a message for people if the machine cannot have one. */
+    static Hub start(Surroundings node, Reach reach) throws IOException {
+        Hub hub = new Hub(node, reach);
+        hub.process.ended().thenAccept(hub::release);
+        try {
+            hub.setUp(node.settings());
+            return hub;
+        } catch (IOException | RuntimeException e) {
+            hub.close();
+            throw e;
+        }
+    }
+
+    private void setUp(NetworkSettings settings) throws IOException {
+        Namespace own = process.own();
+        own.sysctl(scripts.hubSettings());
+        own.nft(Ruleset.base(plan, settings.maxConnections()));
+        for (InetAddress address : plan.ipv6() ? List.of(plan.hub(), plan.hub6()) : List.of(plan.hub())) {
+            own.ip(scripts.hub(address), address instanceof Inet6Address ? "-6" : "-4");
+            bind(own.newListener(address instanceof Inet6Address), dispatcher, address, AddressPlan.LISTENER_PORT);
+        }
+        bind(own.newDatagramChannel(), NameServer.ofDatagrams(sender -> linkAt(sender).map(link -> link.nameServer)), plan.hub(),
+                AddressPlan.DNS_PORT);
+        // The kernel may lack what only a sandbox needs.
+        newNamespace(lastNumber).close();
+        keepUplink();
+    }
+
+    /** The node's user owns the hub's user namespace, and so may take low ports and foreign addresses there. */
+    private void bind(Channel channel, ChannelHandler handler, InetAddress address, int port) {
+        channel.pipeline().addLast(handler);
+        loops.register(channel).syncUninterruptibly();
+        channel.config().setOption(EpollChannelOption.IP_TRANSPARENT, true);
+        channel.bind(new InetSocketAddress(address, port)).syncUninterruptibly();
+    }
+
+    private Namespace newNamespace(int number) throws IOException {
+        Namespace namespace = process.newNamespace();
+        try {
+            namespace.sysctl(scripts.sandboxSettings());
+            process.own().ip(scripts.link(number, namespace.path(), random));
+            namespace.ip(scripts.sandbox(number));
+            return namespace;
+        } catch (IOException e) {
+            namespace.close();
+            throw e;
+        }
+    }
+
+    /** The new network has its rules when this returns. */
+    synchronized SandboxLink open(InstanceSpec spec, Set<HostPort> services, Supplier<Reach> newest) throws IOException {
+        // Numbers take turns, because the kernel may keep a namespace and its connections for minutes.
+        lastNumber = IntStream.rangeClosed(1, AddressPlan.MAX_SANDBOXES)
+                .map(step -> (lastNumber + step) % AddressPlan.MAX_SANDBOXES)
+                .filter(number -> linkAt(plan.sandbox(number)).isEmpty()).findFirst()
+                .orElseThrow(() -> new IOException("this node has " + AddressPlan.MAX_SANDBOXES + " networks already"));
+        SandboxLink link = new SandboxLink(this, lastNumber, newNamespace(lastNumber), spec, services);
+        linksByAddress.put(plan.sandbox(link.number), link);
+        linksByAddress.put(plan.sandbox6(link.number), link);
+        try {
+            apply(newest);
+            return link;
+        } catch (IOException | RuntimeException e) {
+            remove(link);
+            throw e;
+        }
+    }
+
+    /** Brings the rules and the open connections in line with what the node knows. Without a change it runs no program. */
+    synchronized void apply(Supplier<Reach> newest) throws IOException {
+        reach = newest.get();
+        links().stream().filter(link -> link.isClosedFor(LINGER)).forEach(this::remove);
+        List<Ruleset.Member> members = new ArrayList<>();
+        for (SandboxLink link : links()) {
+            try {
+                link.setServed(reach.served(link.caller.project(), link.services));
+            } catch (IOException e) {
+                // Its routes are not known any more, so its code starts again.
+                remove(link);
+                throw e;
+            }
+            link.cutForbiddenConnections();
+            members.add(new Ruleset.Member(link.number, link.served(), reach.of(link.caller.project())));
+        }
+        Ruleset next = Ruleset.of(members, reach.closed());
+        for (String transaction : next.transactionsAfter(rules)) {
+            try {
+                process.own().nft(transaction);
+            } catch (IOException e) {
+                // No code may run on under rules that an owner has replaced.
+                close();
+                throw e;
+            }
+        }
+        rules = next;
+        dispatcher.pruneNames(links().stream().map(link -> link.caller).toList());
+    }
+
+    /** Starts the way out unless it runs. */
+    synchronized void keepUplink() throws IOException {
+        if (uplink.filter(Uplink::isAlive).isEmpty()) {
+            uplink.ifPresent(ended -> LOG.warn("slirp4netns has ended, and with it the sandboxes' connections to the outside"));
+            uplink = Optional.empty();
+            uplink = Optional.of(new Uplink(process, plan));
+        }
+    }
+
+    private void remove(SandboxLink link) {
+        link.remove();
+        linksByAddress.values().removeIf(link::equals);
+    }
+
+    List<SandboxLink> links() {
+        return linksByAddress.values().stream().distinct().sorted(Comparator.comparingInt(link -> link.number)).toList();
+    }
+
+    Optional<SandboxLink> linkAt(InetAddress address) {
+        return Optional.ofNullable(linksByAddress.get(address));
+    }
+
+    Reach reach() {
+        return reach;
+    }
+
+    boolean isAlive() {
+        return !process.hasEnded();
+    }
+
+    private void release(String reason) {
+        if (links().stream().anyMatch(link -> !link.isClosedFor(Duration.ZERO))) {
+            LOG.warn("The sandboxes with their own network are ended, because {}", reason);
+        }
+        links().forEach(this::remove);
+        uplink.ifPresent(Uplink::close);
+        var unused = loops.shutdownGracefully();
+    }
+
+    /** Also ends the code in all its networks. */
+    @Override
+    public void close() {
+        process.close();
+    }
+}

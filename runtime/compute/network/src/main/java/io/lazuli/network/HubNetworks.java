@@ -1,0 +1,188 @@
+package io.lazuli.network;
+
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.network.NetworkNamespace;
+import io.lazuli.host.network.SandboxNetworks;
+import io.lazuli.kernel.Blocking;
+import io.lazuli.kernel.HostPort;
+import io.lazuli.net.listen.LoopbackPort;
+import io.lazuli.service.ServiceContext;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.Socket;
+import java.net.URI;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Starts the node's {@link Hub} at first need and after its end, and keeps its rules current. Any thread. */
+final class HubNetworks implements SandboxNetworks, AutoCloseable {
+
+    private static final Logger LOG = LoggerFactory.getLogger(HubNetworks.class);
+    private static final String WARNING = "network";
+    /** So a node notices that a program was installed. */
+    private static final Duration RETRY_INTERVAL = Duration.ofSeconds(30);
+    /** Code starts after so long even if the gateway has not heard of all roles. */
+    private static final long GATEWAY_TIMEOUT_SECONDS = 10;
+
+    private final ServiceContext node;
+    private final Surroundings surroundings;
+    private final NodeEndpoints endpoints;
+    private final ReachReader reader;
+    private volatile Optional<Hub> hub = Optional.empty();
+    private volatile String problem = "";
+    private volatile long retryDueNanos;
+    private volatile Runnable listener = () -> { };
+    private volatile boolean closed;
+    /** Guarded by this object. */
+    private CompletableFuture<String> trial = CompletableFuture.completedFuture("");
+
+    HubNetworks(ServiceContext node, Surroundings surroundings, NodeEndpoints endpoints) {
+        this.node = node;
+        this.surroundings = surroundings;
+        this.endpoints = endpoints;
+        this.reader = new ReachReader(node);
+    }
+
+    Optional<Hub> hub() {
+        return hub.filter(Hub::isAlive);
+    }
+
+    private Hub requireHub() throws IOException {
+        return hub().orElseThrow(() -> new IOException("the node's network hub has ended"));
+    }
+
+    @Override
+    public String problem() {
+        return problem;
+    }
+
+    @Override
+    public void onChange(Runnable other) {
+        listener = other;
+    }
+
+    @Override
+    public synchronized CompletionStage<String> tryOne() {
+        if (trial.isDone()) {
+            trial = CompletableFuture.supplyAsync(this::findProblem, node.blocking());
+        }
+        return trial;
+    }
+
+    private String findProblem() {
+        try {
+            endpoints.requireSafe(surroundings);
+            if (hub().isEmpty()) {
+                reader.readAddresses();
+                hub = Optional.of(Hub.start(surroundings, reader.newest()));
+            }
+            if (closed) {
+                close();
+            }
+            requireHub().keepUplink();
+            return note("");
+        } catch (IOException | RuntimeException e) {
+            LOG.debug("This node cannot make a network", e);
+            return Objects.toString(e.getMessage(), e.toString());
+        }
+    }
+
+    @Override
+    public CompletionStage<String> prepare() {
+        return tryOne().thenApply(this::note).thenCompose(found -> !found.isEmpty() ? CompletableFuture.completedStage(found)
+                : surroundings.gateway().get().activate().toCompletableFuture().thenApply(known -> "")
+                        .completeOnTimeout("", GATEWAY_TIMEOUT_SECONDS, TimeUnit.SECONDS));
+    }
+
+    private synchronized String note(String found) {
+        retryDueNanos = surroundings.clock().nanos() + RETRY_INTERVAL.toNanos();
+        if (!found.equals(problem)) {
+            problem = found;
+            if (found.isEmpty()) {
+                node.warnings().clear(WARNING);
+            } else {
+                node.warnings().raise(WARNING, node.place().id() + " cannot make the network that a project needs: " + found);
+            }
+            listener.run();
+        }
+        return found;
+    }
+
+    @Override
+    public CompletionStage<?> applyPolicy() {
+        return CompletableFuture.runAsync(() -> {
+            try {
+                reader.readPolicy();
+                if (hub().isPresent()) {
+                    requireHub().apply(reader::newest);
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e.getMessage(), e);
+            }
+        }, node.blocking());
+    }
+
+    /** Catches up with changes that nobody has told of. It blocks. */
+    void reconcile() {
+        if (!problem.isEmpty() && surroundings.clock().nanos() - retryDueNanos >= 0) {
+            note(Blocking.await(tryOne()));
+        }
+        hub().ifPresent(running -> {
+            try {
+                reader.readAddresses();
+                readPolicyOrKeepIt();
+                running.apply(reader::newest);
+                running.keepUplink();
+            } catch (IOException e) {
+                note(e.getMessage());
+            }
+        });
+    }
+
+    /** Code also runs and restarts while the store has no majority. Nobody can change the rules then. */
+    private void readPolicyOrKeepIt() {
+        try {
+            reader.readPolicy();
+        } catch (IOException e) {
+            LOG.debug("The last rules stay", e);
+        }
+    }
+
+    @Override
+    public URI gateway() {
+        return URI.create("http://" + LoopbackPort.HOST + ":" + surroundings.gatewayAddress().getPort());
+    }
+
+    @Override
+    public NetworkNamespace open(InstanceSpec spec, Set<HostPort> services) throws IOException {
+        if (!reader.knows(spec.tenancy().project())) {
+            reader.readPolicy();
+        } else if (requireHub().links().isEmpty()) {
+            readPolicyOrKeepIt();
+        }
+        Set<HostPort> all = Stream.concat(services.stream(), endpoints.ofAllCode()).collect(Collectors.toSet());
+        reader.addServices(all);
+        return requireHub().open(spec, all, reader::newest);
+    }
+
+    @Override
+    public Socket probe(int instancePort, int port, int timeoutMillis) throws IOException {
+        return ProbeSocket.open(requireHub().loops.next(),
+                loop -> surroundings.connector().probe(loop, instancePort, port, timeoutMillis), timeoutMillis);
+    }
+
+    @Override
+    public void close() {
+        closed = true;
+        hub.ifPresent(Hub::close);
+    }
+}

@@ -1,0 +1,107 @@
+package io.lazuli.network;
+
+import io.lazuli.kernel.AddressRange;
+import io.lazuli.kernel.Failures;
+import io.lazuli.net.relay.SandboxConnector;
+import io.lazuli.network.rules.AddressPlan;
+import io.netty.channel.Channel;
+import io.netty.channel.EventLoop;
+import io.netty.channel.epoll.EpollChannelOption;
+import io.netty.util.NetUtil;
+import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.Promise;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.SocketTimeoutException;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+
+/** Connects to instances by sockets that belong to their own networks. Any thread. */
+final class InstanceConnector implements SandboxConnector {
+
+    private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
+    private static final InetAddress LOOPBACK = NetUtil.LOCALHOST4;
+
+    private final AddressPlan plan;
+    private final Map<Integer, SandboxLink> byInstancePort = new ConcurrentHashMap<>();
+
+    InstanceConnector(AddressRange range) {
+        this.plan = new AddressPlan(range, false);
+    }
+
+    void register(int instancePort, SandboxLink link) {
+        byInstancePort.put(instancePort, link);
+    }
+
+    void unregister(SandboxLink link) {
+        byInstancePort.values().removeIf(link::equals);
+    }
+
+    @Override
+    public Future<Channel> connect(EventLoop loop, int instancePort, int port) {
+        return connectFrom(plan.caller(), loop, instancePort, port, CONNECT_TIMEOUT_MILLIS);
+    }
+
+    /** The same for a health check. */
+    Future<Channel> probe(EventLoop loop, int instancePort, int port, int timeoutMillis) {
+        return connectFrom(plan.probe(), loop, instancePort, port, timeoutMillis);
+    }
+
+    private Future<Channel> connectFrom(InetAddress source, EventLoop loop, int instancePort, int port, int timeoutMillis) {
+        SandboxLink link = byInstancePort.get(instancePort);
+        if (link == null || (port != instancePort && !link.declares(port))) {
+            return loop.newFailedFuture(new ConnectException("no such instance runs on this node"));
+        }
+        Promise<Channel> result = loop.newPromise();
+        Future<?> timeout = loop.schedule(() -> result.tryFailure(new SocketTimeoutException("connect timed out")),
+                timeoutMillis, TimeUnit.MILLISECONDS);
+        result.addListener(done -> timeout.cancel(false));
+        if (port == instancePort) {
+            new Attempt(link, loop, LOOPBACK, port, result).at(List.of(LOOPBACK));
+        } else {
+            // A server may listen only on $HOST, which is loopback.
+            new Attempt(link, loop, source, port, result).at(List.of(plan.sandbox(link.number), LOOPBACK));
+        }
+        return result;
+    }
+
+    private record Attempt(SandboxLink link, EventLoop loop, InetAddress source, int port, Promise<Channel> result) {
+
+        /** Tries one address after the other. */
+        void at(List<InetAddress> addresses) {
+            link.namespace.newClient().whenComplete((channel, failure) -> {
+                if (failure != null) {
+                    result.tryFailure(new IOException(Failures.cause(failure).getMessage(), failure));
+                    return;
+                }
+                // Otherwise each connection would keep a source port for itself, also while it is in TIME_WAIT.
+                channel.config().setAutoRead(false).setOption(EpollChannelOption.IP_BIND_ADDRESS_NO_PORT, true);
+                loop.register(channel).addListener(registered -> connect(channel, addresses));
+            });
+        }
+
+        private void connect(Channel channel, List<InetAddress> addresses) {
+            result.addListener(done -> {
+                if (!done.isSuccess()) {
+                    channel.close();
+                }
+            });
+            channel.connect(new InetSocketAddress(addresses.getFirst(), port), new InetSocketAddress(source, 0))
+                    .addListener(connected -> {
+                        if (connected.isSuccess()) {
+                            result.trySuccess(channel);
+                        } else if (addresses.size() > 1 && !result.isDone()) {
+                            channel.close();
+                            at(addresses.subList(1, addresses.size()));
+                        } else {
+                            result.tryFailure(connected.cause() instanceof ConnectException
+                                    ? new ConnectException("Connection refused") : new IOException(connected.cause()));
+                        }
+                    });
+        }
+    }
+}

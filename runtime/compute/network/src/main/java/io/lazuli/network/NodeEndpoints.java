@@ -1,0 +1,58 @@
+package io.lazuli.network;
+
+import io.lazuli.host.network.OwnNetwork;
+import io.lazuli.kernel.HostPort;
+import io.lazuli.kernel.MemberFacts;
+import io.lazuli.kernel.ports.Port;
+import io.lazuli.kernel.ports.PortTable;
+import io.lazuli.net.listen.LoopbackPort;
+import io.lazuli.net.tls.TlsSettings;
+import io.lazuli.security.identity.Authenticator;
+import io.lazuli.service.ClusterMembers;
+import io.lazuli.service.ServiceContext;
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.Inet6Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/** The ports of its own node that a sandbox reaches. */
+record NodeEndpoints(ServiceContext node) {
+
+    /** Settings and signed URLs name these too. The management API is only for code whose variables name it. */
+    private static final List<Port> FOR_ALL_CODE = List.of(PortTable.BLOB, PortTable.QUEUE, PortTable.TABLE, PortTable.GATEWAY,
+            PortTable.WORKFLOW, PortTable.DATABASE, PortTable.DATABASE_READ, PortTable.IDENTITY);
+
+    /** Of {@code context.url}. A gateway in production has a port such as 80, which the code's own loopback must keep. */
+    InetSocketAddress gatewayInside() {
+        return new InetSocketAddress(LoopbackPort.HOST, node.place().host().equals(LoopbackPort.HOST)
+                ? PortTable.GATEWAY.number(node.config()) : PortTable.GATEWAY.usualNumber());
+    }
+
+    Stream<HostPort> ofAllCode() {
+        Stream<HostPort> own = FOR_ALL_CODE.stream().filter(any -> node.place().hasRole(MemberFacts.EDGE))
+                .flatMap(port -> Stream.of(port.number(node.config()), port.advertised(node.config())))
+                .map(number -> new HostPort(node.place().host(), number));
+        return Stream.of(own, Stream.of(new HostPort(LoopbackPort.HOST, gatewayInside().getPort())),
+                OwnNetwork.endpointsIn(node.require(Authenticator.class).issuer())).flatMap(Function.identity());
+    }
+
+    /** Fails with a message for people if the node's settings would break a promise of such networks. It blocks. */
+    void requireSafe(Surroundings surroundings) throws IOException {
+        if (!TlsSettings.isBetweenNodes(node.config()) && new ClusterMembers(node.system()).addresses().size() > 1) {
+            throw new IOException("several nodes need TLS between them");
+        }
+        InetAddress own = InetAddress.getAllByName(node.place().host())[0];
+        if (own instanceof Inet6Address && own.isLoopbackAddress()) {
+            throw new IOException("a sandbox cannot reach a node at ::1; set lazuli.node.host = 127.0.0.1");
+        }
+        boolean marksCalls = own instanceof Inet4Address && (own.isLoopbackAddress() || node.place().hasRole(MemberFacts.EDGE));
+        if (!marksCalls && surroundings.isTrustedProxy(own)) {
+            throw new IOException("its roles call the cloud from " + own.getHostAddress()
+                    + ", which is a trusted proxy; take that address out of all settings trusted-proxies");
+        }
+    }
+}

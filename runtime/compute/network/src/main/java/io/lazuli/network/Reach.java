@@ -1,0 +1,100 @@
+package io.lazuli.network;
+
+import io.lazuli.gateway.PrivateGateway.Caller;
+import io.lazuli.gateway.PrivateGateway.Target;
+import io.lazuli.kernel.AddressRange;
+import io.lazuli.kernel.HostPort;
+import io.lazuli.network.names.PrivateName;
+import io.lazuli.network.names.Resolution;
+import io.lazuli.network.names.ResolverFile;
+import io.lazuli.service.network.Destination;
+import io.lazuli.service.network.NetworkPolicy;
+import io.lazuli.service.network.PortRange;
+import io.lazuli.service.network.ProjectNetwork;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Decides what the code on this node reaches, from what the node knows at one time. Pure.
+ *
+ * @param nodes the addresses of all nodes' machines
+ * @param own those of this machine
+ * @param hosts the addresses of the services' hosts, by their names in lower case
+ */
+record Reach(NetworkPolicy policy, Set<InetAddress> nodes, Set<InetAddress> own, Map<String, List<InetAddress>> hosts,
+        ResolverFile resolver) {
+
+    /** Code of a project that has just lost its network runs on for a moment. It gains nothing by that. */
+    ProjectNetwork of(String project) {
+        return policy.projects().getOrDefault(project, ProjectNetwork.OFFLINE);
+    }
+
+    List<Destination> closed() {
+        return Stream.of(NetworkPolicy.METADATA_SERVICES.stream(), policy.closed().stream(),
+                nodes.stream().map(address -> new Destination(AddressRange.of(address), PortRange.ALL)))
+                .flatMap(Function.identity()).toList();
+    }
+
+    /** Where the node passes a sandbox's connections on: to these services, and to what is opened on its own loopback. */
+    Set<InetSocketAddress> served(String project, Set<HostPort> services) {
+        return Stream.concat(
+                services.stream().flatMap(service -> addressesOf(service.host()).stream()
+                        .map(address -> new InetSocketAddress(address, service.port()))),
+                of(project).opened().stream().map(one -> new InetSocketAddress(one.addresses().addressAt(0), one.ports().first()))
+                        .filter(opened -> opened.getAddress().isLoopbackAddress()))
+                .collect(Collectors.toUnmodifiableSet());
+    }
+
+    /** Where the project's code may connect beyond the cloud. It is empty for one that is offline. */
+    Optional<Predicate<InetSocketAddress>> egressOf(String project) {
+        return isOffline(project) ? Optional.empty() : Optional.of(destination -> {
+            Predicate<List<Destination>> hasIt = listed -> listed.stream().anyMatch(one -> one.contains(destination));
+            // Such a call would come from loopback, so it is refused even where an owner has opened the port.
+            return !isOfThisMachine(destination.getAddress()) && (hasIt.test(of(project).opened()) || (!hasIt.test(closed())
+                    && !destination.getAddress().isLinkLocalAddress() && of(project).egress().map(hasIt::test).orElse(true)));
+        });
+    }
+
+    private boolean isOffline(String project) {
+        return of(project).egress().filter(List::isEmpty).isPresent();
+    }
+
+    boolean isOfThisMachine(InetAddress address) {
+        return address.isLoopbackAddress() || address.isAnyLocalAddress() || own.contains(address);
+    }
+
+    boolean allows(Caller caller, Target target) {
+        return target.project().equals(caller.project()) || of(target.project()).shared().contains(
+                new ProjectNetwork.SharedPort(target.deployment(), target.role(), target.port(), caller.project()));
+    }
+
+    /** Whether a role of the owning project has a name for this caller. Otherwise the caller cannot tell that it exists. */
+    boolean shows(Caller caller, String owner, PrivateName name) {
+        return owner.equals(caller.project()) || of(owner).shared().stream().anyMatch(
+                port -> allows(caller, new Target(owner, name.deployment(), name.role(), name.index(), port.port())));
+    }
+
+    /** For a name that is of no role. Queries can carry data, so none leaves a project that may reach nothing outside. */
+    Resolution resolveOther(Caller caller, String name) {
+        if (name.endsWith("." + PrivateName.domainOf(caller.deployment()))) {
+            return Resolution.Other.UNKNOWN;
+        }
+        if (!addressesOf(name).isEmpty()) {
+            return new Resolution.Found(addressesOf(name));
+        }
+        return isOffline(caller.project()) ? Resolution.Other.UNKNOWN : Resolution.Other.FORWARDED;
+    }
+
+    private List<InetAddress> addressesOf(String host) {
+        return hosts.getOrDefault(host.toLowerCase(Locale.ROOT), List.of());
+    }
+}

@@ -1,0 +1,128 @@
+package io.lazuli.network;
+
+import io.lazuli.gateway.PrivateGateway.Caller;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.network.NetworkNamespace;
+import io.lazuli.kernel.HostPort;
+import io.lazuli.net.listen.SandboxClients;
+import io.lazuli.net.listen.TlsChannels;
+import io.lazuli.network.hub.Namespace;
+import io.lazuli.network.names.NameServer;
+import io.lazuli.network.rules.RouteScripts;
+import io.netty.channel.Channel;
+import java.io.IOException;
+import java.net.Inet4Address;
+import java.net.InetSocketAddress;
+import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Collectors;
+
+/** One sandbox's network, and its connections to the node. Any thread. */
+final class SandboxLink implements NetworkNamespace {
+
+    final int number;
+    final Caller caller;
+    final Set<HostPort> services;
+    final Namespace namespace;
+    final NameServer nameServer;
+    /** Each with the condition under which it may go on. */
+    final Map<Channel, BooleanSupplier> connections = new ConcurrentHashMap<>();
+
+    private final Hub hub;
+    private final Collection<Integer> declaredPorts;
+    private final CompletableFuture<Void> lost = new CompletableFuture<>();
+    private volatile Set<InetSocketAddress> served = Set.of();
+    private volatile OptionalLong closedAtNanos = OptionalLong.empty();
+
+    SandboxLink(Hub hub, int number, Namespace namespace, InstanceSpec spec, Set<HostPort> services) {
+        this.hub = hub;
+        this.number = number;
+        this.namespace = namespace;
+        this.services = services;
+        this.declaredPorts = spec.options().network().ports().values();
+        this.caller = new Caller(spec.tenancy().project(), spec.key().deployment(), spec.key().role(), spec.roleGeneration(),
+                SandboxClients.shownOf(number));
+        this.nameServer = new NameServer(name -> hub.dispatcher.resolve(caller, name), () -> hub.reach().resolver().servers());
+    }
+
+    /** The destinations for which the node takes its connections. */
+    Set<InetSocketAddress> served() {
+        return served;
+    }
+
+    /** Replaces them. It blocks, and is for one thread at a time. */
+    void setServed(Set<InetSocketAddress> destinations) throws IOException {
+        List<String> changes = RouteScripts.steer(onLoopback(served), onLoopback(destinations));
+        served = destinations;
+        if (!changes.isEmpty()) {
+            namespace.sysctl(RouteScripts.reserve(onLoopback(destinations)));
+            namespace.ip(changes);
+        }
+    }
+
+    private static Set<InetSocketAddress> onLoopback(Set<InetSocketAddress> destinations) {
+        return destinations.stream().filter(one -> one.getAddress() instanceof Inet4Address ipv4 && ipv4.isLoopbackAddress())
+                .collect(Collectors.toSet());
+    }
+
+    boolean declares(int port) {
+        return declaredPorts.contains(port);
+    }
+
+    void cutForbiddenConnections() {
+        connections.forEach((channel, allowed) -> {
+            if (channel.isRegistered() && !allowed.getAsBoolean()) {
+                TlsChannels.abort(channel);
+            }
+        });
+    }
+
+    boolean isClosedFor(Duration time) {
+        return closedAtNanos.stream().anyMatch(atNanos -> hub.clock.nanos() - atNanos >= time.toNanos());
+    }
+
+    /** Ends its connections, and its code if that still runs. */
+    void remove() {
+        connections.replaceAll((channel, allowed) -> () -> false);
+        cutForbiddenConnections();
+        namespace.close();
+        lost.complete(null);
+    }
+
+    @Override
+    public List<String> prefix(List<String> mount) {
+        return namespace.prefix(mount);
+    }
+
+    @Override
+    public String resolverConfiguration() {
+        return hub.reach().resolver().inside(hub.plan.hub(), caller.deployment());
+    }
+
+    @Override
+    public synchronized void serve(int instancePort) {
+        if (closedAtNanos.isEmpty()) {
+            hub.connector.register(instancePort, this);
+        }
+    }
+
+    @Override
+    public CompletionStage<?> lost() {
+        return lost;
+    }
+
+    /** The hub removes it a while later, so that what the code has sent last still arrives. */
+    @Override
+    public synchronized void close() {
+        closedAtNanos = OptionalLong.of(hub.clock.nanos());
+        hub.connector.unregister(this);
+    }
+}

@@ -1,0 +1,74 @@
+package io.lazuli.network.rules;
+
+import io.lazuli.kernel.AddressRange;
+import java.net.InetAddress;
+
+/**
+ * How a node divides {@code lazuli.network.range}. None of these addresses is seen outside of its hub and sandboxes.
+ *
+ * @param ipv6 whether sandboxes have IPv6 beyond their loopback
+ */
+public record AddressPlan(AddressRange range, boolean ipv6) {
+
+    public static final int HOST_BITS = 14;
+    public static final int MAX_SANDBOXES = 4_096;
+    /** For each project. */
+    public static final int MAX_NAMES = 8_192;
+    public static final String UPLINK_DEVICE = "tap0";
+    /** Of the hub's listener for all that the node serves. */
+    public static final int LISTENER_PORT = 1_053;
+    public static final int DNS_PORT = 53;
+    public static final AddressRange RANGE_6 = AddressRange.parse("fd6c:617a:756c::/64").orElseThrow();
+
+    private static final int HUB = 257;
+    private static final int CALLER = 258;
+    private static final int PROBE = 259;
+    private static final int FIRST_SANDBOX = 4_096;
+    private static final int FIRST_NAME = 8_192;
+
+    /** The network between the hub and slirp4netns, in CIDR notation. */
+    public String uplink() {
+        return range.addressAt(0).getHostAddress() + "/24";
+    }
+
+    /** Of the router and name server of all sandboxes. */
+    public InetAddress hub() {
+        return range.addressAt(HUB);
+    }
+
+    public InetAddress hub6() {
+        return RANGE_6.addressAt(HUB);
+    }
+
+    /** From where connections to declared ports come. Servers trust their loopback and their own address. */
+    public InetAddress caller() {
+        return range.addressAt(CALLER);
+    }
+
+    /** From where their health checks come. A server that bans it for its empty connections still serves its clients. */
+    public InetAddress probe() {
+        return range.addressAt(PROBE);
+    }
+
+    public InetAddress sandbox(int number) {
+        return range.addressAt(FIRST_SANDBOX + number);
+    }
+
+    public InetAddress sandbox6(int number) {
+        return RANGE_6.addressAt(FIRST_SANDBOX + number);
+    }
+
+    /** The hub's end of the link to a sandbox. */
+    static String device(int number) {
+        return "s" + number;
+    }
+
+    public InetAddress name(int slot) {
+        return range.addressAt(FIRST_NAME + slot);
+    }
+
+    /** The addresses of all private names. */
+    public AddressRange names() {
+        return AddressRange.parse(name(0).getHostAddress() + "/" + (Integer.SIZE - HOST_BITS + 1)).orElseThrow();
+    }
+}

@@ -1,0 +1,173 @@
+package io.lazuli.network.rules;
+
+import io.lazuli.kernel.AddressRange;
+import io.lazuli.service.network.Destination;
+import io.lazuli.service.network.PortRange;
+import io.lazuli.service.network.ProjectNetwork;
+import java.net.InetSocketAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The packet filter of a hub, for {@code nft}. It judges every packet of a sandbox, so a change also cuts open connections.
+ *
+ * <p>Without root a transaction must fit into a socket's buffer, which is 208 KiB by default. So a chain is named after its
+ * rules and never changes. New chains are added first, and one small transaction then switches to them.
+ *
+ * @param chains the rules of those chains by their names; each comes after those that it names
+ * @param dispatch the script that leads each sandbox to its chains
+ */
+public record Ruleset(SequencedMap<String, List<String>> chains, String dispatch) {
+
+    /** Of a hub that has run {@link #base}. */
+    public static final Ruleset EMPTY = new Ruleset(new LinkedHashMap<>(), "");
+
+    private static final int MAX_RULES_PER_TRANSACTION = 200;
+
+    /** No owner can open the ranges in {@code forward}, because slirp4netns would take them to the machine itself. */
+    private static final String BASE = """
+            table inet lazuli {
+              set flows { type iface_index; size 65535; flags dynamic; }
+              chain refuse {
+                meta l4proto tcp reject with tcp reset
+                reject with icmpx type admin-prohibited
+              }
+              chain to_node {
+                meta nfproto ipv4 meta l4proto tcp notrack tproxy ip to $HUB:$PORT meta mark set 1 accept
+                $TPROXY_6
+              }
+              chain services {}
+              chain projects {}
+              chain prerouting {
+                type filter hook prerouting priority raw
+                iifname { "lo", "$UPLINK" } accept
+                ip saddr != $RANGE drop
+                ip6 saddr != $RANGE_6 drop
+                fib saddr . iif oif missing drop
+                ip daddr $NAMES goto to_node
+                ip daddr $HUB tcp dport 53 goto to_node
+                ip daddr $HUB notrack accept
+                goto services
+              }
+              chain input {
+                type filter hook input priority filter; policy drop
+                meta mark 1 accept
+                iifname "$UPLINK" icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert } accept
+                iifname "$UPLINK" drop
+                ip daddr $HUB udp dport 53 accept
+                goto refuse
+              }
+              chain output {
+                type filter hook output priority raw
+                notrack
+              }
+              chain forward {
+                type filter hook forward priority filter; policy drop
+                iifname "$UPLINK" oifname != "$UPLINK" ct state established,related accept
+                iifname "$UPLINK" drop
+                oifname != "$UPLINK" goto refuse
+                ip daddr $RANGE goto refuse
+                ip daddr { 0.0.0.0/8, 127.0.0.0/8, 224.0.0.0/4, 255.255.255.255 } goto refuse
+                ip6 daddr { ::/96, ::ffff:0:0/96, fd00::/64, $RANGE_6, fe80::/10, ff00::/8 } goto refuse
+                ct state invalid drop
+                ct state new add @flows { iif ct count over $FLOWS } goto refuse
+                jump projects
+                goto refuse
+              }
+              chain postrouting {
+                type nat hook postrouting priority srcnat
+                oifname "$UPLINK" masquerade
+              }
+            }
+            """;
+
+    /**
+     * What one sandbox may reach.
+     *
+     * @param services the node serves these
+     */
+    public record Member(int number, Set<InetSocketAddress> services, ProjectNetwork project) {}
+
+    /**
+     * The rules that never change. With them alone no sandbox reaches anything outside.
+     *
+     * @param maxFlows of each sandbox, through the way out
+     */
+    public static String base(AddressPlan plan, int maxFlows) {
+        return BASE.replace("$TPROXY_6", !plan.ipv6() ? "" : "meta nfproto ipv6 meta l4proto tcp notrack tproxy ip6 to ["
+                        + plan.hub6().getHostAddress() + "]:$PORT meta mark set 1 accept")
+                .replace("$HUB", plan.hub().getHostAddress()).replace("$PORT", Integer.toString(AddressPlan.LISTENER_PORT))
+                .replace("$UPLINK", AddressPlan.UPLINK_DEVICE).replace("$NAMES", plan.names().text())
+                .replace("$RANGE_6", AddressPlan.RANGE_6.text()).replace("$RANGE", plan.range().text())
+                .replace("$FLOWS", Integer.toString(maxFlows));
+    }
+
+    /** @param closed to all projects that have not got them opened */
+    public static Ruleset of(List<Member> members, Collection<Destination> closed) {
+        SequencedMap<String, List<String>> chains = new LinkedHashMap<>();
+        String ofClosed = add(chains, rules(closed.stream(), "goto refuse"));
+        StringBuilder dispatch = new StringBuilder("flush chain inet lazuli services\nflush chain inet lazuli projects\n");
+        if (!members.isEmpty()) {
+            dispatch.append(dispatch("services", members, member -> add(chains, member.services().stream()
+                    .map(service -> match(AddressRange.of(service.getAddress())) + " tcp dport " + service.getPort()
+                            + " goto to_node").sorted())));
+            dispatch.append(dispatch("projects", members, member -> add(chains, Stream.of(
+                    rules(member.project().opened().stream(), "accept"), Stream.of("jump " + ofClosed),
+                    member.project().egress().map(listed -> rules(listed.stream(), "accept")).orElse(Stream.of("accept")))
+                    .flatMap(Function.identity()))));
+        }
+        return new Ruleset(chains, dispatch.toString());
+    }
+
+    /** The scripts that lead from another ruleset to this one. They may be repeated after one has failed. */
+    public List<String> transactionsAfter(Ruleset before) {
+        if (equals(before)) {
+            return List.of();
+        }
+        List<String> additions = new ArrayList<>();
+        chains.forEach((name, rules) -> {
+            if (!before.chains.containsKey(name)) {
+                additions.add("add chain inet lazuli " + name + "\nflush chain inet lazuli " + name + "\n");
+                rules.forEach(rule -> additions.add("add rule inet lazuli " + name + " " + rule + "\n"));
+            }
+        });
+        additions.add(dispatch + before.chains.reversed().keySet().stream().filter(name -> !chains.containsKey(name))
+                .map(name -> "delete chain inet lazuli " + name + "\n").collect(Collectors.joining()));
+        return IntStream.iterate(0, from -> from < additions.size(), from -> from + MAX_RULES_PER_TRANSACTION)
+                .mapToObj(from -> additions.subList(from, Math.min(additions.size(), from + MAX_RULES_PER_TRANSACTION)))
+                .map(lines -> String.join("", lines)).toList();
+    }
+
+    private static String dispatch(String chain, List<Member> members, Function<Member, String> chainOf) {
+        return members.stream().map(member -> '"' + AddressPlan.device(member.number()) + "\" : jump " + chainOf.apply(member))
+                .collect(Collectors.joining(", ", "add rule inet lazuli " + chain + " iifname vmap { ", " }\n"));
+    }
+
+    private static String add(Map<String, List<String>> chains, Stream<String> rules) {
+        List<String> all = rules.toList();
+        String name = "c" + UUID.nameUUIDFromBytes(all.toString().getBytes(StandardCharsets.UTF_8)).toString().replace("-", "");
+        chains.putIfAbsent(name, all);
+        return name;
+    }
+
+    private static Stream<String> rules(Stream<Destination> destinations, String verdict) {
+        return destinations.flatMap(one -> (one.ports().equals(PortRange.ALL) ? Stream.of("")
+                : Stream.of(" tcp dport " + one.ports(), " udp dport " + one.ports()))
+                .map(ports -> match(one.addresses()) + ports + " " + verdict)).distinct().sorted();
+    }
+
+    private static String match(AddressRange addresses) {
+        return (addresses.addressBytes() == Integer.BYTES ? "ip" : "ip6") + " daddr " + addresses.text();
+    }
+}

@@ -1,0 +1,251 @@
+package io.lazuli.network;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import com.typesafe.config.ConfigFactory;
+import io.lazuli.gateway.PrivateGateway;
+import io.lazuli.gateway.PrivateGateway.Caller;
+import io.lazuli.gateway.PrivateGateway.Target;
+import io.lazuli.host.Exposure;
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.Isolation;
+import io.lazuli.host.NetworkOptions;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.RoleOptions;
+import io.lazuli.host.Tenancy;
+import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.HostPort;
+import io.lazuli.kernel.MachineAddresses;
+import io.lazuli.net.listen.DescriptorBudget;
+import io.lazuli.net.listen.SandboxClients;
+import io.lazuli.network.names.Resolution;
+import io.lazuli.network.names.ResolverFile;
+import io.lazuli.network.rules.AddressPlan;
+import io.lazuli.service.network.Destination;
+import io.lazuli.service.network.NetworkPolicy;
+import io.lazuli.service.network.ProjectNetwork;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
+import io.netty.buffer.Unpooled;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFutureListener;
+import io.netty.util.NetUtil;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+
+/** Real namespaces around a stand-in for the gateway. No project has a way out, so no packet leaves the hub. */
+@Needs({Prerequisite.HUB, Prerequisite.PERL})
+@Timeout(120)
+class HubTest {
+
+    private static final int INSTANCE_PORT = 20_001;
+    private static final int DECLARED_PORT = 22;
+    /** Tells each client its address, on every port that it is given. */
+    private static final String SERVER = """
+            use IO::Socket::INET; use IO::Select; $| = 1;
+            my $all = IO::Select->new(map { IO::Socket::INET->new(LocalAddr => $_, Listen => 64) or die $! } @ARGV);
+            print "ready\\n";
+            while (1) { for ($all->can_read) { my $client = $_->accept; print $client $client->peerhost; close $client } }
+            """;
+    /** Sends so many bytes, closes its half, and prints the answer. */
+    private static final String CLIENT = """
+            use IO::Socket::INET; my $server = IO::Socket::INET->new($ARGV[0]) or print "refused" and exit;
+            print $server "x" x $ARGV[1]; shutdown $server, 1; print <$server>;
+            """;
+
+    private static final NetworkSettings SETTINGS = NetworkSettings.of(ConfigFactory.defaultReference());
+
+    private final Map<String, ProjectNetwork> projects = new ConcurrentHashMap<>();
+    private final List<Process> processes = new ArrayList<>();
+    private final Surroundings node = new Surroundings(SETTINGS, EchoingGateway::new, new InetSocketAddress("127.0.0.1", 1),
+            new InstanceConnector(SETTINGS.range()), new DescriptorBudget(), new LongAdder(), Clock.system());
+    private ServerSocket service;
+    private String serviceAddress;
+    private Hub hub;
+
+    @BeforeEach
+    void start() throws IOException {
+        service = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+        serviceAddress = "127.0.0.1:" + service.getLocalPort();
+        hub = Hub.start(node, reach());
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        processes.forEach(Process::destroyForcibly);
+        service.close();
+        hub.close();
+    }
+
+    @Test
+    void aServiceKeepsItsAddressAndSeesNoLoopback() throws Exception {
+        SandboxLink link = open("a", HostPort.parse(serviceAddress));
+        listen(link, "0.0.0.0:" + service.getLocalPort());
+        Process client = run(link, "perl", "-e", CLIENT, serviceAddress, "20000000");
+        try (Socket accepted = service.accept()) {
+            assertEquals(link.caller.address(), SandboxClients.shown(accepted.getInetAddress()));
+            assertEquals(20_000_000, accepted.getInputStream().transferTo(OutputStream.nullOutputStream()));
+            accepted.getOutputStream().write('!');
+        }
+        assertEquals("!", output(client));
+    }
+
+    @Test
+    void anOwnerOpensAndClosesAPortForRunningCode() throws Exception {
+        SandboxLink link = open("a");
+        assertEquals("refused", call(link, serviceAddress));
+
+        change("a", List.of(Destination.parse(serviceAddress).orElseThrow()), List.of());
+        Process client = run(link, "perl", "-e", CLIENT, serviceAddress, "1");
+        try (Socket accepted = service.accept()) {
+            assertEquals('x', accepted.getInputStream().read());
+            change("a", List.of(), List.of());
+            assertEquals("refused", call(link, serviceAddress));
+            assertEquals("", output(client));
+        }
+    }
+
+    @Test
+    void onlyTheNodeReachesAnInstanceAndOnlyWhileItsHubLives() throws Exception {
+        SandboxLink link = open("a");
+        link.serve(INSTANCE_PORT);
+        listen(link, "127.0.0.1:" + INSTANCE_PORT, "127.0.0.1:" + DECLARED_PORT, "0.0.0.0:8080");
+        SandboxLink neighbour = open("a");
+        listen(neighbour, "0.0.0.0:8080");
+
+        for (int round = 0; round < 20; round++) {
+            assertEquals("127.0.0.1", seenBy(INSTANCE_PORT));
+            assertEquals(hub.plan.caller().getHostAddress(), seenBy(DECLARED_PORT));
+        }
+        assertThrows(IOException.class, () -> seenBy(8080));
+        assertEquals("refused", call(neighbour, hub.plan.sandbox(link.number).getHostAddress() + ":8080"));
+        assertEquals("refused", call(neighbour, hub.plan.hub().getHostAddress() + ":" + AddressPlan.LISTENER_PORT));
+
+        hub.close();
+        link.lost().toCompletableFuture().get();
+        assertFalse(hub.isAlive());
+    }
+
+    @Test
+    void aPrivateNameServesItsProjectAndThoseThatItsPortIsSharedWith() throws Exception {
+        SandboxLink own = open("a");
+        SandboxLink other = open("b");
+        assertEquals("a reaches redis:6379", call(own, addressOf(own, "redis") + ":6379"));
+        assertEquals(Resolution.Other.UNKNOWN, hub.dispatcher.resolve(other.caller, "redis.of-a.internal"));
+        assertFalse(call(other, addressOf(own, "redis") + ":6379").contains("reaches"));
+
+        change("a", List.of(), List.of(new ProjectNetwork.SharedPort("of-a", "redis", 6379, "b")));
+        String address = addressOf(other, "redis.of-a.internal");
+        assertEquals("b reaches redis:6379", call(other, address + ":6379"));
+        assertFalse(call(other, address + ":6380").contains("reaches"));
+    }
+
+    @Test
+    void rulesMayBeLargerThanOneTransaction() throws Exception {
+        SandboxLink link = open("a");
+        change("a", IntStream.rangeClosed(1, 1_000)
+                .mapToObj(port -> Destination.parse("[2001:db8::/32]:" + port + "-2000").orElseThrow()).toList(), List.of());
+        change("a", List.of(), List.of());
+        assertEquals("a reaches redis:1", call(link, addressOf(link, "redis") + ":1"));
+    }
+
+    private Reach reach() {
+        return new Reach(new NetworkPolicy(List.of(), List.of(), projects), Set.of(), Set.copyOf(MachineAddresses.own()),
+                Map.of("127.0.0.1", List.of(NetUtil.LOCALHOST4)), new ResolverFile(List.of(), List.of(), List.of()));
+    }
+
+    private void change(String project, List<Destination> opened, List<ProjectNetwork.SharedPort> shared) throws IOException {
+        projects.put(project, new ProjectNetwork(Optional.of(List.of()), opened, shared));
+        hub.apply(this::reach);
+    }
+
+    private SandboxLink open(String project, HostPort... services) throws IOException {
+        RoleOptions options =
+                RoleOptions.NONE.withNetwork(new NetworkOptions(Map.of("ssh", DECLARED_PORT), List.of(), false, List.of()));
+        return hub.open(new InstanceSpec(InstanceKey.parse("of-" + project + "/web/0"), 1, "", RoleKind.WEB, "",
+                Isolation.PROCESS, Map.of(), 1, 1, options).withTenancy(new Tenancy(project, "", true, true)),
+                Set.of(services), this::reach);
+    }
+
+    private String addressOf(SandboxLink link, String name) {
+        return ((Resolution.Found) hub.dispatcher.resolve(link.caller, name)).addresses().iterator().next().getHostAddress();
+    }
+
+    private String seenBy(int port) throws Exception {
+        try (Socket socket =
+                ProbeSocket.open(hub.loops.next(), loop -> node.connector().connect(loop, INSTANCE_PORT, port), 60_000)) {
+            socket.setSoTimeout(60_000);
+            return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        }
+    }
+
+    private void listen(SandboxLink link, String... addresses) throws IOException {
+        Process server = run(link, Stream.concat(Stream.of("perl", "-e", SERVER), Stream.of(addresses)).toArray(String[]::new));
+        assertEquals("ready", server.inputReader(StandardCharsets.UTF_8).readLine());
+    }
+
+    private String call(SandboxLink link, String address) throws Exception {
+        return output(run(link, "perl", "-e", CLIENT, address, "0"));
+    }
+
+    private Process run(SandboxLink link, String... command) throws IOException {
+        processes.add(new ProcessBuilder(Stream.concat(link.prefix(List.of()).stream(), Stream.of(command)).toList())
+                .redirectErrorStream(true).start());
+        return processes.getLast();
+    }
+
+    private static String output(Process process) throws Exception {
+        process.waitFor();
+        return new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    }
+
+    /** Knows the role {@code redis} of project {@code a}, and tells each caller what it has asked for. */
+    private final class EchoingGateway implements PrivateGateway {
+
+        @Override
+        public CompletionStage<?> activate() {
+            return CompletableFuture.completedStage(null);
+        }
+
+        @Override
+        public Optional<Exposure> find(Caller caller, String deployment, String role) {
+            return Optional.of(new Exposure("a", false, NetworkOptions.NONE))
+                    .filter(any -> deployment.equals("of-a") && role.equals("redis"));
+        }
+
+        @Override
+        public void accept(Channel channel, Caller caller, Target target) {
+            String text = caller.project() + " reaches " + target.role() + ":" + target.port();
+            hub.loops.register(channel).addListener(registered -> channel
+                    .writeAndFlush(Unpooled.copiedBuffer(text, StandardCharsets.UTF_8)).addListener(ChannelFutureListener.CLOSE));
+        }
+
+        @Override
+        public void accept(Channel channel, Caller caller) {
+            throw new AssertionError("no test calls context.url");
+        }
+    }
+}
