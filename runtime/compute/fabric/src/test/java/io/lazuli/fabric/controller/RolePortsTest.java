@@ -96,7 +96,8 @@ class RolePortsTest {
     @Test
     void thePortsOfAllNodesAreReserved() {
         ReservedPorts reserved = new ReservedPorts(ConfigFactory.parseString(
-                "lazuli { ports { queue = 10001, metrics = 9100 }, host.ports { first = 20000, last = 24999 } }"), Set.of(0, 100));
+                "lazuli { ports { queue = 10001, metrics = 9100 }, host.ports { first = 20000, last = 24999 } }"),
+                Set.of(0, 100));
         assertEquals(List.of(100, 2222, 10_288), Stream.of(100, 2222, 9100, 10_081, 10_090, 10_188, 10_288, 20_000, 26_152)
                 .filter(port -> reserved.settingOf(port).isEmpty()).toList());
     }
