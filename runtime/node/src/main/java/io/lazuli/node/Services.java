@@ -29,6 +29,7 @@ import io.lazuli.fleet.settings.NodeSharedSettings;
 import io.lazuli.fleet.upgrade.NodeProcess;
 import io.lazuli.fleet.upgrade.NodeUpgrades;
 import io.lazuli.gateway.service.NodeGateway;
+import io.lazuli.gateway.service.NodePrivateGateway;
 import io.lazuli.gateway.service.NodeRelay;
 import io.lazuli.identity.service.NodeIdentity;
 import io.lazuli.identity.service.NodeIssuer;
@@ -111,6 +112,7 @@ public final class Services {
                 new NodeLoopbackGuard(),
                 new NodeFileDescriptors(),
                 new NodeGateway(),
+                new NodePrivateGateway(),
                 new NodeAcme(),
                 new NodeFrontEnds(),
                 new NodeWebDav(),

@@ -5,6 +5,7 @@ import io.lazuli.gateway.http.Page;
 import io.lazuli.gateway.http.Refusal;
 import io.lazuli.gateway.http.RequestDecoder;
 import io.lazuli.gateway.http.RequestHead;
+import io.lazuli.gateway.routing.Access;
 import io.lazuli.gateway.routing.RouteTable;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.net.listen.ClientAcceptor;
@@ -18,13 +19,14 @@ import io.netty.handler.codec.http.HttpContent;
 import io.netty.handler.codec.http.HttpRequest;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.LastHttpContent;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 
 /** The connection of one client. It takes one request at a time, and the next when the answer has left. */
-final class ClientConnection extends Connection {
+final class ClientConnection extends Connection implements BufferedConnection {
 
     /** Closing with unread bytes resets a connection, and the client could lose its answer. So they are read for so long. */
     private static final long LINGER_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -38,6 +40,8 @@ final class ClientConnection extends Connection {
     private final boolean requiresTls;
     private final RequestDecoder decoder;
     private final ForwardedHeaders forwarded;
+    /** Null for a client of the gateway's ports. */
+    private final PrivateClient privateClient;
     private State state = State.IDLE;
     /** When the state began, or a byte of a request under way last moved. */
     private long progressAtNanos;
@@ -52,13 +56,14 @@ final class ClientConnection extends Connection {
     private boolean extra;
     private Exchange exchange;
 
-    ClientConnection(ProxyLoop loop, Channel channel, boolean requiresTls) {
+    ClientConnection(ProxyLoop loop, Channel channel, boolean requiresTls, PrivateClient privateClient) {
+        this.privateClient = privateClient;
         this.loop = loop;
         this.requiresTls = requiresTls;
         this.channel = channel;
         decoder = new RequestDecoder(loop.limits.headBytes());
-        InetAddress address = ((InetSocketAddress) channel.remoteAddress()).getAddress();
-        forwarded = new ForwardedHeaders(address, loop.shared.settings.trustedProxies());
+        forwarded = privateClient != null ? new ForwardedHeaders(privateClient.address(), List.of()) : new ForwardedHeaders(
+                ((InetSocketAddress) channel.remoteAddress()).getAddress(), loop.shared.settings.trustedProxies());
         progressAtNanos = loop.nowNanos();
         channel.pipeline().addLast(decoder, this);
         ClientAcceptor.watchRequests(channel.pipeline().lastContext());
@@ -109,20 +114,30 @@ final class ClientConnection extends Connection {
 
     private void route() {
         RouteTable table = loop.shared.table;
+        Access access = privateClient != null ? privateClient.access()
+                : new Access("", false, OptionalInt.empty(), forwarded.clientOf(request.headers()));
+        RouteTable.Match found = access.byPrivateName() ? privateClient.match(table) : matchByAddress(table);
+        RouteTable.Match match = found != null && access.sees(found.role().info().exposure()) ? found : null;
+        boolean secure = TlsChannels.isSecure(channel);
+        boolean https = secure || forwarded.saysHttps(request.headers());
+        Optional<Page> own = secure || access.byPrivateName() ? Optional.empty()
+                : loop.shared.pages.ofPlainRequest(request, requiresTls && !https, match);
+        if (own.isPresent()) {
+            answer(own.get());
+        } else if (match == null) {
+            answer(access.byPrivateName() ? Pages.NO_PRIVATE_ROLE : loop.shared.pages.unrouted(request, table));
+        } else {
+            forwarded.addTo(request, secure, match.strippedPrefix(), requestId);
+            exchange = new Exchange(loop, this, request, requestId, match, https, access);
+            exchange.begin();
+        }
+    }
+
+    private RouteTable.Match matchByAddress(RouteTable table) {
         if (request.target().path().startsWith(RoleNetwork.ROLES_PATH) && table.namesGateway(request.target().host())) {
             request = request.withRoleSecretApart();
         }
-        RouteTable.Match match = table.match(request.target().host(), request.target().path());
-        boolean secure = TlsChannels.isSecure(channel);
-        boolean https = secure || forwarded.saysHttps(request.headers());
-        Optional<Page> own = secure ? Optional.empty() : loop.shared.pages.ofPlainRequest(request, requiresTls && !https, match);
-        if (own.isPresent() || match == null) {
-            answer(own.orElseGet(() -> loop.shared.pages.unrouted(request, table)));
-        } else {
-            forwarded.addTo(request, secure, match.strippedPrefix(), requestId);
-            exchange = new Exchange(loop, this, request, requestId, match, https);
-            exchange.begin();
-        }
+        return table.match(request.target().host(), request.target().path());
     }
 
     @Override
@@ -154,12 +169,14 @@ final class ClientConnection extends Connection {
 
     /** A held request leaves the port's connections to the roles that can answer. */
     void beginHold() {
-        ClientAcceptor.placeOf(channel).leave();
+        if (privateClient == null) {
+            ClientAcceptor.placeOf(channel).leave();
+        }
     }
 
     /** Closes the connection if there is no room for it any more. */
     void endHold() {
-        if (extra || !channel.isActive() || ClientAcceptor.placeOf(channel).tryReturn()) {
+        if (extra || privateClient != null || !channel.isActive() || ClientAcceptor.placeOf(channel).tryReturn()) {
             return;
         }
         extra = loop.shared.extraConnections.tryAcquire();
@@ -318,11 +335,18 @@ final class ClientConnection extends Connection {
         return state == State.LINGERING;
     }
 
-    long bufferedBytes() {
+    @Override
+    public void cut() {
+        TlsChannels.abort(channel);
+    }
+
+    @Override
+    public long bufferedBytes() {
         return backlogBytes() + decoder.bufferedBytes() + (exchange == null ? 0 : exchange.backlogBytes());
     }
 
-    long silentNanos(long nowNanos) {
+    @Override
+    public long silentNanos(long nowNanos) {
         return nowNanos - progressAtNanos;
     }
 

@@ -2,10 +2,13 @@ package io.lazuli.gateway;
 
 import io.lazuli.gateway.http.Page;
 import io.lazuli.gateway.http.RequestHead;
+import io.lazuli.gateway.http.ScopedCookies;
+import io.lazuli.gateway.routing.Access;
 import io.lazuli.gateway.routing.RouteTable;
 import io.lazuli.gateway.routing.ServedRole;
 import io.lazuli.gateway.routing.Upstream;
 import io.lazuli.gateway.signin.GuardedRequest;
+import io.lazuli.gateway.signin.Origins;
 import io.lazuli.host.EntityShortcut;
 import io.lazuli.host.SignInRule;
 import io.netty.buffer.ByteBuf;
@@ -36,6 +39,8 @@ final class Exchange implements RequestForwarder.Listener {
     private final RequestHead request;
     private final RouteTable.Match match;
     private final boolean https;
+    private final Access access;
+    private final boolean scopesCookies;
     private final Expectation expectation;
     private final long startNanos;
     private final ReplayBuffer replay;
@@ -54,14 +59,16 @@ final class Exchange implements RequestForwarder.Listener {
 
     /** @param https whether the browser speaks it, perhaps to a proxy */
     Exchange(ProxyLoop loop, ClientConnection client, RequestHead request, String requestId, RouteTable.Match match,
-            boolean https) {
+            boolean https, Access access) {
+        this.access = access;
         this.loop = loop;
         this.client = client;
         this.request = request;
         this.match = match;
         this.https = https;
         shared = loop.shared;
-        role = match.role();
+        role = access.narrow(match.role(), shared.table);
+        scopesCookies = !match.strippedPrefix().isEmpty() && role.info().exposure().hasOwnNetwork() && access.project().isEmpty();
         expectation = new Expectation(request, loop.times);
         startNanos = loop.nowNanos();
         replay = new ReplayBuffer(loop.limits, shared.replayBytes);
@@ -71,11 +78,25 @@ final class Exchange implements RequestForwarder.Listener {
     }
 
     void begin() {
-        if (role.signIn().isEmpty()) {
+        if (scopesCookies) {
+            ScopedCookies.keepOwn(request.headers(), role.info().deployment());
+        }
+        if (!mayReach(role)) {
+            fail(Pages.WRONG_NETWORK);
+        } else if (role.signIn().isEmpty()) {
             proceed(startNanos);
         } else {
             admit(role.signIn());
         }
+    }
+
+    private ServedRole currentRole() {
+        RouteTable table = shared.table;
+        return access.narrow(table.role(role.info()), table);
+    }
+
+    private boolean mayReach(ServedRole served) {
+        return access.reaches(served.info().exposure(), shared.table);
     }
 
     /** Until it has passed, the request neither counts as demand nor takes a place among those that wait. */
@@ -85,8 +106,9 @@ final class Exchange implements RequestForwarder.Listener {
             fail(Pages.NO_SIGN_IN);
             return;
         }
-        GuardedRequest visit =
-                new GuardedRequest(request, match, shared.origins.of(request.target(), shared.table, https, client.isLocal()));
+        Origins.Origin origin = access.byPrivateName() ? shared.origins.ofPrivateName(request.target())
+                : shared.origins.of(request.target(), shared.table, https, client.isLocal());
+        GuardedRequest visit = new GuardedRequest(request, match, origin);
         admission = new Admission(loop, visit, rules, startNanos);
         admission.decide(this::admitted, this::flushRequest);
     }
@@ -99,7 +121,7 @@ final class Exchange implements RequestForwarder.Listener {
             fail(ownAnswer.get());
         } else {
             enter(State.CHOOSING);
-            role = shared.table.role(role.info());
+            role = currentRole();
             proceed(loop.nowNanos());
         }
     }
@@ -140,11 +162,13 @@ final class Exchange implements RequestForwarder.Listener {
 
     /** Without a Ready instance a command waits, or is refused, as any request. */
     private void commandRead() {
-        role = shared.table.role(role.info());
+        role = currentRole();
         if (admitAgain(SignInRule.OFF)) {
             return;
         }
-        Optional<CompletionStage<EntityShortcut.Answer>> taken = role.ready().isEmpty() ? Optional.empty() : shared.entities
+        // The shortcut may end at any instance.
+        boolean barred = role.ready().isEmpty() || role.instances().size() != shared.table.role(role.info()).instances().size();
+        Optional<CompletionStage<EntityShortcut.Answer>> taken = barred ? Optional.empty() : shared.entities
                 .offer(role.info(), request.target().below(match.strippedPrefix()), ByteBufUtil.getBytes(replay.content()));
         if (taken.isEmpty()) {
             enter(State.CHOOSING);
@@ -199,13 +223,17 @@ final class Exchange implements RequestForwarder.Listener {
     }
 
     private void dispatchAgain() {
-        role = shared.table.role(role.info());
+        role = currentRole();
         dispatch(loop.nowNanos());
         flushRequest();
     }
 
     @Override
     public void connected() {
+        if (!access.reaches(forwarder.upstream().listed(), shared.table)) {
+            forwarder.tryAnother();
+            return;
+        }
         if (admitAgain(forwarder.upstream().listed().signIn())) {
             return;
         }
@@ -263,6 +291,9 @@ final class Exchange implements RequestForwarder.Listener {
         if (wait != null) {
             wait.answered();
         }
+        if (scopesCookies) {
+            ScopedCookies.mark(head.headers(), role.info().deployment());
+        }
         if (!interim) {
             amendForSignIn(head);
         }
@@ -304,7 +335,11 @@ final class Exchange implements RequestForwarder.Listener {
         ServedRole current = role;
         if (reviewedTable != shared.table) {
             reviewedTable = shared.table;
-            current = reviewedTable.role(role.info());
+            current = currentRole();
+            if (!mayReach(current) && (state == State.WAITING || answer.stream())) {
+                expel(Pages.WRONG_NETWORK);
+                return;
+            }
             // A WebSocket can be older than its role's rule.
             accounting.countIn(current.demand(), nowNanos);
         }
@@ -320,11 +355,11 @@ final class Exchange implements RequestForwarder.Listener {
             }
         } else if (answer.stream()) {
             if (forwarder.upstream().withdrawnFor(loop.times.streamGraceNanos(), nowNanos)
-                    || silentNanos >= loop.times.streamSilenceNanos() || !hasPassed(shared.table.role(role.info()).signIn())) {
+                    || silentNanos >= loop.times.streamSilenceNanos() || !hasPassed(currentRole().signIn())) {
                 endStream();
             }
         } else if (forwarder.upstream().availability() == Upstream.Availability.LOST && !replay.discarded()
-                && (state == State.CONNECTING || !shared.table.role(role.info()).ready().isEmpty())) {
+                && (state == State.CONNECTING || !currentRole().ready().isEmpty())) {
             forwarder.tryAnother();
         } else if (state == State.SENT && silentNanos >= loop.times.silenceNanos()) {
             boolean awaitsBody = !client.requestComplete() && backlogBytes() == 0 && !expectation.isOpen();

@@ -8,19 +8,16 @@ import io.lazuli.host.GatewayDemand;
 import io.lazuli.host.WebInstance;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.kernel.Clock;
-import io.lazuli.kernel.NameCache;
 import io.lazuli.net.listen.ChannelListener;
 import io.lazuli.net.listen.ClientAcceptor;
 import io.lazuli.net.listen.DescriptorBudget;
 import io.lazuli.net.listen.LoopbackPort;
+import io.lazuli.net.relay.SandboxConnector;
 import io.lazuli.net.tls.ServerCertificates;
+import io.lazuli.service.Samples;
+import io.lazuli.service.network.PortTunnels;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.EventExecutor;
-import io.vertx.core.Context;
-import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
-import io.vertx.core.dns.AddressResolverOptions;
-import io.vertx.core.file.FileSystemOptions;
 import io.vertx.core.internal.VertxInternal;
 import java.security.SecureRandom;
 import java.util.HashMap;
@@ -31,18 +28,16 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The HTTP proxy in front of web roles. Only {@link #close} blocks. Stages may complete on an event loop. */
+/** The proxy in front of web roles and TCP ports. Only {@link #close} blocks. Stages may complete on an event loop. */
 public final class Gateway implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Gateway.class);
-    private static final long CLOSE_TIMEOUT_SECONDS = 10;
 
     private final VertxInternal vertx;
     private final SharedState shared;
@@ -50,18 +45,18 @@ public final class Gateway implements AutoCloseable {
     private final ChannelListener ownListener;
     private final Optional<ChannelListener> sharedListener;
     private final Optional<ChannelListener> loopbackListener;
+    private final PrivatePorts privatePorts;
+    private final PublicPorts publicPorts;
 
     private Gateway(GatewaySettings settings, GatewayLocation location, Clock clock, Supplier<Optional<String>> obstacle) {
         shared = new SharedState(settings, location, clock, obstacle);
-        vertx = (VertxInternal) Vertx.vertx(new VertxOptions()
-                .setAddressResolverOptions(new AddressResolverOptions().setCacheMaxTimeToLive(NameCache.FOUND_SECONDS))
-                .setPreferNativeTransport(true).setEventLoopPoolSize(settings.eventLoops())
-                .setWorkerPoolSize(1).setInternalBlockingPoolSize(1)
-                .setFileSystemOptions(new FileSystemOptions().setClassPathResolvingEnabled(false).setFileCachingEnabled(false)));
+        vertx = NativeLoops.create(settings.eventLoops());
         SplittableRandom random = new SplittableRandom(new SecureRandom().nextLong());
         for (EventExecutor executor : vertx.nettyEventLoopGroup()) {
             loops.put(executor, new ProxyLoop(vertx, (EventLoop) executor, shared, random.split()));
         }
+        privatePorts = new PrivatePorts(vertx.nettyEventLoopGroup(), shared, loops);
+        publicPorts = new PublicPorts(vertx, shared, loops);
         int connections = settings.limits().connections();
         ClientAcceptor acceptor =
                 new ClientAcceptor("gateway", settings.security(), connections, settings.trustedProxies(), () -> false);
@@ -120,6 +115,32 @@ public final class Gateway implements AutoCloseable {
         shared.traffic = listener;
     }
 
+    /** The same for TCP ports. Its requests are the connections that have reached an instance. */
+    public void onPortTraffic(TrafficListener listener) {
+        shared.portTraffic = listener;
+    }
+
+    /** Until this is called, no instance of this node is reached that has its own network. */
+    public void reachSandboxesBy(SandboxConnector connector) {
+        shared.sandboxes = connector;
+    }
+
+    public PrivatePorts privatePorts() {
+        return privatePorts;
+    }
+
+    public PublicPorts publicPorts() {
+        return publicPorts;
+    }
+
+    public PortTunnels tunnels() {
+        return new GatewayTunnels(vertx, shared, privatePorts, loops);
+    }
+
+    public void addPortSamples(Samples samples) {
+        shared.portLimiter.addTo(samples);
+    }
+
     /** Replaces the observer, for requests that begin after the call. */
     public void observe(RequestObserver observer) {
         shared.observer = observer;
@@ -149,6 +170,7 @@ public final class Gateway implements AutoCloseable {
         shared.log.keepOnly(roles.stream().map(WebRoleInfo::deployment).collect(Collectors.toSet()));
         shared.table = shared.table.update(roles, instances, shared.clock.nanos());
         shared.holdLimiter.keepOnly(shared.table.onDemand().stream().map(ServedRole::demand).collect(Collectors.toSet()));
+        shared.portLimiter.keepOnly(port -> shared.table.find(port.deployment(), port.role()).isPresent());
         loops.values().forEach(ProxyLoop::reviewSoon);
     }
 
@@ -191,7 +213,7 @@ public final class Gateway implements AutoCloseable {
         // The listeners close first: a client that is told to connect again must reach another gateway.
         Stream<ChannelListener> listeners = Stream.of(Optional.of(ownListener), sharedListener, loopbackListener)
                 .flatMap(Optional::stream);
-        return all(listeners.map(ChannelListener::close)).thenCompose(closed -> {
+        return all(Stream.concat(listeners.map(ChannelListener::close), Stream.of(publicPorts.close()))).thenCompose(closed -> {
             shared.stopping = true;
             return all(loops.values().stream().map(loop -> loop.stop(quickly, sinceNanos)));
         });
@@ -204,9 +226,7 @@ public final class Gateway implements AutoCloseable {
     /** Closes all connections and ends the threads. Waits for that, unless it is called on one of them. */
     @Override
     public void close() {
-        CompletableFuture<Void> closed = vertx.close().toCompletionStage().toCompletableFuture();
-        if (!Context.isOnVertxThread()) {
-            closed.completeOnTimeout(null, CLOSE_TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
-        }
+        publicPorts.close();
+        NativeLoops.close(vertx);
     }
 }

@@ -1,6 +1,7 @@
 package io.lazuli.gateway;
 
 import com.typesafe.config.Config;
+import io.lazuli.gateway.tcp.PortLimits;
 import io.lazuli.kernel.AddressRange;
 import io.lazuli.kernel.SettingsReader;
 import io.lazuli.net.listen.PortSecurity;
@@ -16,7 +17,7 @@ import java.util.concurrent.TimeUnit;
  */
 public record GatewaySettings(
         int eventLoops, List<AddressRange> trustedProxies, Limits limits, Times times, PortSecurity security,
-        Optional<Relays> relays, Optional<String> roleHost, Hold hold, List<Integer> publicPorts) {
+        Optional<Relays> relays, Optional<String> roleHost, Hold hold, List<Integer> publicPorts, PortLimits ports) {
 
     private static final String ROLE_ENDPOINT = "lazuli.node.role-gateway-endpoint";
     private static final int MAX_DEFAULT_EVENT_LOOPS = 8;
@@ -90,7 +91,13 @@ public record GatewaySettings(
                         TimeUnit.MILLISECONDS.toNanos(keys.millisIn("hold.timeout", 0, TimeUnit.MINUTES.toMillis(10))),
                         keys.intIn("hold.max-requests", 0, MAX_COUNT),
                         keys.bytesIn("hold.memory", 0, 1L << 40)),
-                publicPorts(keys));
+                publicPorts(keys),
+                new PortLimits(
+                        keys.intIn("tcp.max-connections", 1, MAX_COUNT),
+                        keys.intIn("tcp.max-connections-per-port", 1, MAX_COUNT),
+                        keys.intIn("tcp.max-connections-per-client", 1, MAX_COUNT),
+                        keys.intIn("tcp.max-connections-per-project", 1, MAX_COUNT),
+                        nanos(keys, "tcp.half-closed-timeout")));
     }
 
     private static List<Integer> publicPorts(SettingsReader keys) {

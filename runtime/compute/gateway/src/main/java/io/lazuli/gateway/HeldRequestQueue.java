@@ -71,7 +71,7 @@ final class HeldRequestQueue {
         }
         int count = instances * Math.max(1, BATCH_REQUESTS / loop.shared.settings.eventLoops()) - released;
         List<InstanceWait> next = new ArrayList<>();
-        held.stream().limit(Math.max(0, count)).forEach(next::add);
+        held.stream().filter(InstanceWait::reachesReadyInstance).limit(Math.max(0, count)).forEach(next::add);
         released += next.size();
         next.forEach(InstanceWait::release);
     }

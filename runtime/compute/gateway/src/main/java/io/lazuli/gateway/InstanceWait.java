@@ -21,6 +21,7 @@ final class InstanceWait {
     private Slot slot = Slot.NONE;
     /** It outlasts the slot, until an answer begins. */
     private Hold hold;
+    private boolean reachesReadyInstance;
 
     /** @param onRelease dispatches the request when its {@link HeldRequestQueue} releases it */
     InstanceWait(ProxyLoop loop, ClientConnection client, RequestHead request, Runnable onRelease) {
@@ -33,6 +34,7 @@ final class InstanceWait {
 
     /** Takes or keeps a slot. Returns the refusal if the request may not wait. */
     Optional<Page> await(ServedRole role, int bufferedBytes, long waitedNanos, long nowNanos) {
+        reachesReadyInstance = !role.ready().isEmpty();
         if (role.demand() != null) {
             return holdOrRefuse(role, bufferedBytes, waitedNanos, nowNanos);
         }
@@ -93,7 +95,13 @@ final class InstanceWait {
         return slot == Slot.HOLD;
     }
 
+    /** As of the last review. A request that waits for one certain instance must not block its line. */
+    boolean reachesReadyInstance() {
+        return reachesReadyInstance;
+    }
+
     boolean mayStayHeld(ServedRole role, long waitedNanos, long nowNanos) {
+        reachesReadyInstance = !role.ready().isEmpty();
         return hold.isFor(role.demand()) && holdRefusal(role, waitedNanos, nowNanos).isEmpty();
     }
 

@@ -29,6 +29,8 @@ final class Pages {
     static final Page INVALID_CHUNK = Page.error(HttpResponseStatus.BAD_REQUEST, "The chunks of the body are not valid HTTP.");
     static final Page STOPPED = Page.error(HttpResponseStatus.SERVICE_UNAVAILABLE, "This gateway has stopped.");
     static final Page NO_SIGN_IN = Page.error(HttpResponseStatus.SERVICE_UNAVAILABLE, "The sign-in cannot be checked now.");
+    static final Page WRONG_NETWORK = Page.error(HttpResponseStatus.FORBIDDEN, "This role takes no requests from your network.");
+    static final Page NO_PRIVATE_ROLE = Page.error(HttpResponseStatus.NOT_FOUND, "No web role has this private name.");
 
     private static final String READY_PATH = "/ready";
     private static final String CHALLENGES_PATH = "/.well-known/acme-challenge/";

@@ -5,7 +5,6 @@ import io.lazuli.gateway.routing.RoleDemand;
 import io.lazuli.gateway.routing.ServedRole;
 import io.lazuli.gateway.signin.PrincipalHeaders;
 import io.lazuli.net.listen.ClientAcceptor;
-import io.lazuli.net.listen.TlsChannels;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.vertx.core.internal.VertxInternal;
@@ -24,6 +23,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
 
 /**
  * The connections of one event loop. A request and its connections stay on one loop, so they need no locks. No request
@@ -42,7 +42,8 @@ final class ProxyLoop {
     final SharedState shared;
     final GatewaySettings.Limits limits;
     final GatewaySettings.Times times;
-    final ConnectionPool pool;
+    final InstanceDialer dialer;
+    final ConnectionPool pool = new ConnectionPool();
     final MessageEncoder encoder = new MessageEncoder();
     final ShortcutCommands shortcutCommands = new ShortcutCommands();
     final PrincipalHeaders principalHeaders = new PrincipalHeaders();
@@ -50,6 +51,7 @@ final class ProxyLoop {
     private final EventLoop eventLoop;
     private final SplittableRandom random;
     private final Set<ClientConnection> clients = new LinkedHashSet<>();
+    private final Set<PortConnection> portConnections = new LinkedHashSet<>();
     private final Map<RoleDemand, HeldRequestQueue> queues = new HashMap<>();
     private final Semaphore refusedConnections = new Semaphore(MAX_REFUSED_CONNECTIONS);
     private final AtomicBoolean reviewRequested = new AtomicBoolean();
@@ -65,7 +67,7 @@ final class ProxyLoop {
         this.random = random;
         limits = shared.settings.limits();
         times = shared.settings.times();
-        pool = new ConnectionPool(vertx, eventLoop, times.connectNanos(), shared.settings.relays());
+        dialer = new InstanceDialer(vertx, eventLoop, shared);
         eventLoop.terminationFuture().addListener(ended -> stopped.complete(null));
     }
 
@@ -98,9 +100,21 @@ final class ProxyLoop {
     }
 
     private ClientConnection open(Channel channel, ClientAcceptor acceptor) {
-        ClientConnection client = new ClientConnection(this, channel, acceptor.security().requiresTls());
+        return add(new ClientConnection(this, channel, acceptor.security().requiresTls(), null));
+    }
+
+    void add(PortConnection connection) {
+        portConnections.add(connection);
+        setTimer();
+    }
+
+    void remove(PortConnection connection) {
+        portConnections.remove(connection);
+    }
+
+    ClientConnection add(ClientConnection client) {
         clients.add(client);
-        channel.closeFuture().addListener(closed -> clients.remove(client));
+        client.channel().closeFuture().addListener(closed -> clients.remove(client));
         setTimer();
         return client;
     }
@@ -139,7 +153,7 @@ final class ProxyLoop {
 
     /** A gateway without connections does not wake up. */
     private void setTimer() {
-        if (!timerSet && !(clients.isEmpty() && pool.isEmpty())) {
+        if (!timerSet && !(clients.isEmpty() && pool.isEmpty() && portConnections.isEmpty())) {
             timerSet = true;
             eventLoop.schedule(() -> {
                 timerSet = false;
@@ -157,13 +171,20 @@ final class ProxyLoop {
             review(client, nowNanos);
             bufferedBytes += client.bufferedBytes();
         }
+        for (PortConnection connection : List.copyOf(portConnections)) {
+            connection.review(nowNanos);
+            if (stopping && (stoppingQuickly || nowNanos - stoppingSinceNanos >= STOP_TIMEOUT_NANOS)) {
+                connection.cut();
+            }
+            bufferedBytes += connection.bufferedBytes();
+        }
         queues.values().removeIf(HeldRequestQueue::isEmpty);
         List.copyOf(queues.values()).forEach(line -> line.release(nowNanos));
         long excessBytes = bufferedBytes - limits.bufferMemoryBytes() / shared.settings.eventLoops();
         if (excessBytes > 0) {
             shed(excessBytes, nowNanos);
         }
-        if (stopping && clients.stream().allMatch(ClientConnection::lingers)) {
+        if (stopping && portConnections.isEmpty() && clients.stream().allMatch(ClientConnection::lingers)) {
             stopped.complete(null);
         }
     }
@@ -181,12 +202,13 @@ final class ProxyLoop {
     }
 
     private void shed(long excessBytes, long nowNanos) {
-        Iterator<ClientConnection> slowest = clients.stream().filter(client -> client.bufferedBytes() > 0)
+        Iterator<BufferedConnection> slowest = Stream.<BufferedConnection>concat(clients.stream(), portConnections.stream())
+                .filter(client -> client.bufferedBytes() > 0)
                 .sorted(Comparator.comparingLong(client -> -client.silentNanos(nowNanos))).toList().iterator();
         for (long left = excessBytes; left > 0 && slowest.hasNext(); ) {
-            ClientConnection client = slowest.next();
+            BufferedConnection client = slowest.next();
             left -= client.bufferedBytes();
-            TlsChannels.abort(client.channel());
+            client.cut();
         }
     }
 }

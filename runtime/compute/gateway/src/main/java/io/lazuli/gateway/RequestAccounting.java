@@ -31,13 +31,7 @@ final class RequestAccounting {
     /** @param demand null to count the request nowhere */
     void countIn(RoleDemand demand, long nowNanos) {
         if (demand != counted) {
-            if (counted != null) {
-                counted.ended(nowNanos);
-            }
-            counted = demand;
-            if (demand != null) {
-                demand.began(nowNanos);
-            }
+            counted = RoleDemand.move(counted, demand, nowNanos);
         }
     }
 

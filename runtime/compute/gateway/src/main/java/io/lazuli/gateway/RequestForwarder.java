@@ -9,7 +9,6 @@ import io.lazuli.gateway.routing.ServedRole;
 import io.lazuli.gateway.routing.Upstream;
 import io.lazuli.host.WebInstance;
 import io.netty.buffer.ByteBuf;
-import io.netty.channel.ChannelFuture;
 import io.netty.handler.codec.http.EmptyHttpHeaders;
 import io.netty.handler.codec.http.HttpResponse;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -106,20 +105,14 @@ final class RequestForwarder {
         }
         UpstreamConnection created = new UpstreamConnection();
         connection = created;
-        ChannelFuture connected = loop.pool.connect(created, upstream);
-        if (connected.isDone()) {
-            // If no socket could be made, a listener would be called on another thread.
-            client.channel().eventLoop().execute(() -> connectEnded(created));
-        } else {
-            connected.addListener(done -> connectEnded(created));
-        }
+        loop.dialer.connect(upstream.listed(), upstream.id().port(), created::attach, () -> connectEnded(created));
     }
 
     private void connectEnded(UpstreamConnection created) {
         if (connection != created) {
             return;
         }
-        if (created.channel().isActive()) {
+        if (created.isActive()) {
             listener.connected();
             listener.flushRequest();
         } else {

@@ -3,9 +3,11 @@ package io.lazuli.gateway;
 import io.lazuli.gateway.routing.RouteTable;
 import io.lazuli.gateway.signin.Origins;
 import io.lazuli.gateway.signin.SignInCheck;
+import io.lazuli.gateway.tcp.PortLimiter;
 import io.lazuli.host.EntityShortcut;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.config.JvmFacts;
+import io.lazuli.net.relay.SandboxConnector;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
@@ -17,6 +19,7 @@ import java.util.stream.Stream;
 final class SharedState {
 
     final GatewaySettings settings;
+    final GatewayLocation location;
     final Clock clock;
     final Pages pages;
     final Origins origins;
@@ -25,19 +28,24 @@ final class SharedState {
     final HeldRequestLimiter holdLimiter;
     /** For connections that were held, found the port nearly full afterwards, and end with their answer. */
     final Semaphore extraConnections;
+    final PortLimiter portLimiter;
     final AtomicLong replayBytes = new AtomicLong();
     volatile RequestObserver observer = RequestObserver.NONE;
     volatile EntityShortcut entities = EntityShortcut.NONE;
     /** Null until the gateway has been given identities. */
     volatile SignInCheck signIn;
+    volatile SandboxConnector sandboxes = SandboxConnector.NONE;
     volatile RouteTable table;
     volatile boolean stopping;
     volatile boolean majority = true;
     volatile TrafficListener traffic = (deployment, requests, bytesIn, bytesOut) -> { };
+    volatile TrafficListener portTraffic = (deployment, connections, bytesIn, bytesOut) -> { };
 
     SharedState(GatewaySettings settings, GatewayLocation location, Clock clock, Supplier<Optional<String>> obstacle) {
         this.settings = settings;
+        this.location = location;
         this.clock = clock;
+        portLimiter = new PortLimiter(settings.ports(), settings.security().descriptors());
         pages = new Pages(location, settings.security(), () -> stopping ? Optional.of("this node is stopping") : obstacle.get());
         origins = new Origins(Stream.concat(Stream.of(location.port(), location.sharedPort()), settings.publicPorts().stream())
                 .filter(port -> port > 0).map(String::valueOf).collect(Collectors.toSet()),

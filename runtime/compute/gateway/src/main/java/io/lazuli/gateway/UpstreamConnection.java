@@ -2,16 +2,12 @@ package io.lazuli.gateway;
 
 import io.lazuli.gateway.http.AnswerDecoder;
 import io.lazuli.gateway.http.RequestHead;
-import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInitializer;
 import io.netty.channel.epoll.EpollChannelOption;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /** A connection to an instance. It serves one request, or waits in the pool. */
 final class UpstreamConnection extends Connection {
@@ -20,18 +16,18 @@ final class UpstreamConnection extends Connection {
     private Channel channel;
     private RequestForwarder forwarder;
     private long expiresAtNanos;
+    private boolean closed;
 
-    /** @param first adds the handlers that stand before HTTP */
-    ChannelFuture connect(Bootstrap bootstrap, Consumer<Channel> first) {
-        ChannelFuture connected = bootstrap.handler(new ChannelInitializer<>() {
-            @Override
-            protected void initChannel(Channel created) {
-                first.accept(created);
-                created.pipeline().addLast(decoder, UpstreamConnection.this);
-            }
-        }).connect();
-        channel = connected.channel();
-        return connected;
+    void attach(Channel created) {
+        channel = created;
+        channel.pipeline().addLast(decoder, this);
+        if (closed) {
+            close();
+        }
+    }
+
+    boolean isActive() {
+        return channel != null && channel.isActive();
     }
 
     @Override
@@ -57,7 +53,8 @@ final class UpstreamConnection extends Connection {
 
     void close() {
         forwarder = null;
-        if (channel.isRegistered()) {
+        closed = true;
+        if (channel != null && channel.isRegistered()) {
             channel.close();
         }
     }

@@ -36,6 +36,7 @@ abstract class GatewayFixture {
 
     final ManualClock clock = new ManualClock(1_000_000);
     final AtomicBoolean nodeReady = new AtomicBoolean(true);
+    final FakeSandboxes sandboxes = new FakeSandboxes();
     Origin first;
     Origin second;
     Gateway gateway;

@@ -8,9 +8,9 @@ import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.net.certificate.CaDirectory;
+import io.lazuli.net.certificate.Identity;
 import io.lazuli.net.certificate.KeyStores;
 import io.lazuli.net.listen.ClientPorts;
-import io.lazuli.net.listen.Listeners;
 import io.lazuli.net.relay.PortRelay;
 import io.lazuli.net.tls.CloudTls;
 import io.lazuli.net.tls.ServerCertificates;
@@ -18,7 +18,6 @@ import io.lazuli.net.tls.TlsMode;
 import io.lazuli.net.tls.TlsSettings;
 import io.netty.channel.EventLoopGroup;
 import io.vertx.core.Vertx;
-import io.vertx.core.VertxOptions;
 import io.vertx.core.internal.VertxInternal;
 import java.io.IOException;
 import java.net.Socket;
@@ -41,7 +40,7 @@ final class SecureWay {
     private final CaDirectory ca;
     private final int relayPort;
     private final CloudTls tls;
-    private final Vertx relayLoops = Listeners.vertx(new VertxOptions().setEventLoopPoolSize(1));
+    private final Vertx relayLoops = NativeLoops.create(1);
 
     SecureWay(GatewayFixture fixture, Path directory, TlsMode mode) throws Exception {
         this.mode = mode;
@@ -54,7 +53,7 @@ final class SecureWay {
         relayPort = fixture.reservePort();
         GatewayFixture.await(
                 new PortRelay("instances", relayLoops, tls.nodes().orElseThrow(), new HostPort(LOOPBACK, relayPort),
-                        port -> true)
+                        port -> true, fixture.sandboxes)
                 .listen());
     }
 
@@ -69,10 +68,19 @@ final class SecureWay {
     }
 
     Socket connect() throws IOException {
+        return connect(fixture.port);
+    }
+
+    SSLSocket connect(int port) throws IOException {
         SSLSocket socket = (SSLSocket) KeyStores.context(Optional.empty(), KeyStores.trusting(ca.authorities()))
-                .getSocketFactory().createSocket(LOOPBACK, fixture.port);
+                .getSocketFactory().createSocket(LOOPBACK, port);
         socket.startHandshake();
         return socket;
+    }
+
+    /** A certificate that clients trust. */
+    Identity issue(String host) throws IOException {
+        return ca.issue(new NodeId("other"), List.of(host), Instant.now().plus(Duration.ofDays(1)));
     }
 
     String instanceHost() {

@@ -122,6 +122,10 @@ final class Wire implements AutoCloseable {
         return line.substring(0, line.length() - 2);
     }
 
+    void shutdownOutput() throws IOException {
+        socket.shutdownOutput();
+    }
+
     void reset() throws IOException {
         socket.setSoLinger(true, 0);
         close();

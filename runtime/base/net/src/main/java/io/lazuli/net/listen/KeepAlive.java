@@ -20,5 +20,8 @@ public final class KeepAlive {
         channel.config().setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPIDLE), IDLE_SECONDS);
         channel.config().setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPINTERVAL), INTERVAL_SECONDS);
         channel.config().setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_KEEPCOUNT), PROBES);
+        channel.config().setOption(EpollChannels.option("TCP_KEEPIDLE"), IDLE_SECONDS);
+        channel.config().setOption(EpollChannels.option("TCP_KEEPINTVL"), INTERVAL_SECONDS);
+        channel.config().setOption(EpollChannels.option("TCP_KEEPCNT"), PROBES);
     }
 }

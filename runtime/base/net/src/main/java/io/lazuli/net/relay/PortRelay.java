@@ -15,10 +15,12 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
+import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ScheduledFuture;
 import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
 import java.net.InetSocketAddress;
+import java.nio.ByteBuffer;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -28,10 +30,13 @@ import java.util.function.IntPredicate;
  * Lets other nodes reach this node's servers, which listen on loopback. A caller proves itself by mutual TLS
  * and sends a server's port in two bytes. The relay answers with one byte when it has reached the server, and then passes
  * bytes on in both directions. So a request leaves a caller only for a server that is there.
+ *
+ * <p>For a server in a sandbox's own network the caller sends port 0, and then the two ports of {@link SandboxConnector#connect}.
  */
 public final class PortRelay {
 
     static final byte REACHED = 1;
+    static final int SANDBOX = 0;
 
     /** Far more than all callers of a cloud open to one node; each takes two file descriptors. */
     private static final int MAX_CONNECTIONS = 16_384;
@@ -40,6 +45,7 @@ public final class PortRelay {
     private final VertxInternal vertx;
     private final PeerAcceptor acceptor;
     private final IntPredicate isOfServers;
+    private final SandboxConnector sandboxes;
     private final long portTimeoutMillis;
     private final Semaphore connections = new Semaphore(MAX_CONNECTIONS);
     private final RefusalLog log;
@@ -50,6 +56,13 @@ public final class PortRelay {
      * @param isOfServers whether a port on loopback is one that they get
      */
     public PortRelay(String name, Vertx vertx, NodeTls tls, HostPort bound, IntPredicate isOfServers) {
+        this(name, vertx, tls, bound, isOfServers, SandboxConnector.NONE);
+    }
+
+    /** Also leads into sandboxes, for which {@code vertx} must have the epoll transport. */
+    public PortRelay(
+            String name, Vertx vertx, NodeTls tls, HostPort bound, IntPredicate isOfServers, SandboxConnector sandboxes) {
+        this.sandboxes = sandboxes;
         this.vertx = (VertxInternal) vertx;
         this.acceptor = new PeerAcceptor(name, tls);
         this.log = new RefusalLog(name);
@@ -86,8 +99,7 @@ public final class PortRelay {
     private final class PortReader extends ChannelInboundHandlerAdapter {
 
         private ScheduledFuture<?> timeout;
-        private int missingBytes = Short.BYTES;
-        private int port;
+        private final ByteBuffer preamble = ByteBuffer.allocate(3 * Short.BYTES);
 
         @Override
         public void handlerAdded(ChannelHandlerContext context) {
@@ -99,17 +111,28 @@ public final class PortRelay {
         @Override
         public void channelRead(ChannelHandlerContext context, Object message) {
             ByteBuf bytes = (ByteBuf) message;
-            boolean early = bytes.readableBytes() > missingBytes;
-            for (; bytes.isReadable() && !early; missingBytes--) {
-                port = port << Byte.SIZE | bytes.readUnsignedByte();
+            while (bytes.isReadable() && !isComplete()) {
+                preamble.put(bytes.readByte());
             }
+            boolean early = bytes.isReadable();
             bytes.release();
-            if (early || missingBytes == 0 && !isOfServers.test(port)) {
+            boolean inSandbox = portAt(0) == SANDBOX;
+            if (early || (isComplete() && !isOfServers.test(portAt(inSandbox ? 1 : 0)))) {
                 log.refused(context.channel().remoteAddress(), "it asks for no port of a server");
                 TlsChannels.abort(context.channel());
-            } else if (missingBytes == 0) {
-                connect(context);
+            } else if (isComplete() && inSandbox) {
+                connectToSandbox(context, portAt(1), portAt(2));
+            } else if (isComplete()) {
+                connect(context, portAt(0));
             }
+        }
+
+        private boolean isComplete() {
+            return !preamble.hasRemaining() || (preamble.position() == Short.BYTES && portAt(0) != SANDBOX);
+        }
+
+        private int portAt(int index) {
+            return Short.toUnsignedInt(preamble.getShort(index * Short.BYTES));
         }
 
         @Override
@@ -118,11 +141,47 @@ public final class PortRelay {
             TlsChannels.abort(context.channel());
         }
 
-        private void connect(ChannelHandlerContext context) {
+        private void connectToSandbox(ChannelHandlerContext context, int instancePort, int port) {
+            Channel caller = context.channel();
+            Future<Channel> connected = sandboxes.connect(caller.eventLoop(), instancePort, port);
+            connected.addListener(done -> {
+                timeout.cancel(false);
+                if (!connected.isSuccess() || !connected.getNow().isActive()) {
+                    TlsChannels.abort(caller);
+                } else if (!caller.isActive()) {
+                    connected.getNow().close();
+                } else {
+                    context.pipeline().remove(this);
+                    caller.write(caller.alloc().buffer(1).writeByte(REACHED));
+                    join(caller, connected.getNow(), port == instancePort);
+                    caller.flush();
+                }
+            });
+        }
+
+        private static void join(Channel caller, Channel server, boolean http) {
+            if (http) {
+                RelayedConnection both = new RelayedConnection(caller);
+                caller.pipeline().addLast(both.fromPeer());
+                server.pipeline().addLast(both.fromProgram());
+                server.config().setOption(ChannelOption.TCP_NODELAY, true);
+                server.config().setOption(ChannelOption.SO_RCVBUF, StreamEnd.SOCKET_BUFFER_BYTES);
+                server.config().setAutoClose(false).setAutoRead(true);
+            } else {
+                StreamEnd callerEnd = new StreamEnd();
+                StreamEnd serverEnd = new StreamEnd();
+                callerEnd.attach(caller);
+                serverEnd.attach(server);
+                callerEnd.join(serverEnd);
+            }
+        }
+
+        private void connect(ChannelHandlerContext context, int port) {
             Channel caller = context.channel();
             RelayedConnection both = new RelayedConnection(caller);
             new Bootstrap().group(caller.eventLoop()).channelFactory(vertx.transport().channelFactory(false)).disableResolver()
                     .option(ChannelOption.TCP_NODELAY, true).option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
+                    .option(ChannelOption.SO_RCVBUF, vertx.isNativeTransportEnabled() ? StreamEnd.SOCKET_BUFFER_BYTES : null)
                     // A server may answer and close during an upload. The write fails then, and the answer is still read.
                     .option(ChannelOption.AUTO_CLOSE, false).handler(both.fromProgram())
                     .connect(new InetSocketAddress(LoopbackPort.HOST, port)).addListener((ChannelFuture connected) -> {

@@ -5,6 +5,7 @@ import io.lazuli.net.listen.PeerAcceptor;
 import io.lazuli.net.listen.TlsChannels;
 import io.lazuli.net.tls.NodeTls;
 import io.netty.buffer.ByteBuf;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
@@ -24,16 +25,27 @@ public final class RelayCall extends ChannelInboundHandlerAdapter {
 
     private final NodeTls tls;
     private final HostPort relay;
-    private final int serverPort;
+    private final int[] preamble;
+    private final boolean halfCloses;
     private final long timeoutNanos;
     private ChannelPromise ready;
 
     /** @param timeoutNanos from the connection until the relay has reached the server */
     public RelayCall(NodeTls tls, HostPort relay, int serverPort, long timeoutNanos) {
+        this(tls, relay, timeoutNanos, false, serverPort);
+    }
+
+    private RelayCall(NodeTls tls, HostPort relay, long timeoutNanos, boolean halfCloses, int... preamble) {
         this.tls = tls;
         this.relay = relay;
-        this.serverPort = serverPort;
+        this.preamble = preamble;
+        this.halfCloses = halfCloses;
         this.timeoutNanos = timeoutNanos;
+    }
+
+    /** The ports are those of {@link SandboxConnector#connect}. A call to a declared port needs a {@link StreamEnd}. */
+    public static RelayCall toSandbox(NodeTls tls, HostPort relay, int instancePort, int port, long timeoutNanos) {
+        return new RelayCall(tls, relay, timeoutNanos, port != instancePort, PortRelay.SANDBOX, instancePort, port);
     }
 
     public void addTo(Channel channel) {
@@ -57,7 +69,7 @@ public final class RelayCall extends ChannelInboundHandlerAdapter {
                     .schedule(() -> TlsChannels.abort(channel), timeoutNanos, TimeUnit.NANOSECONDS);
             ready.addListener(over -> timeout.cancel(false));
             channel.closeFuture().addListener(closed -> ready.trySuccess());
-            channel.writeAndFlush(channel.alloc().buffer(Short.BYTES).writeShort(serverPort));
+            channel.writeAndFlush(Unpooled.copyShort(preamble));
         });
         return ready;
     }
@@ -69,19 +81,24 @@ public final class RelayCall extends ChannelInboundHandlerAdapter {
             context.fireChannelRead(bytes);
             return;
         }
-        boolean reached = bytes.readableBytes() == 1 && bytes.readByte() == PortRelay.REACHED;
-        bytes.release();
-        if (reached) {
-            ready.trySuccess();
-        } else {
+        if (!bytes.isReadable() || bytes.readByte() != PortRelay.REACHED || (bytes.isReadable() && !halfCloses)) {
+            bytes.release();
             TlsChannels.abort(context.channel());
+            return;
+        }
+        ready.trySuccess();
+        if (bytes.isReadable()) {
+            // The server has spoken first.
+            context.fireChannelRead(bytes);
+        } else {
+            bytes.release();
         }
     }
 
     /** Only the closing alert marks a regular end. Without it, an answer that ends with its connection is incomplete. */
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (!(event instanceof SslCloseCompletionEvent closed)) {
+        if (halfCloses || !(event instanceof SslCloseCompletionEvent closed)) {
             context.fireUserEventTriggered(event);
         } else if (closed.isSuccess()) {
             // Later, because what came before the alert may not have been passed on yet.

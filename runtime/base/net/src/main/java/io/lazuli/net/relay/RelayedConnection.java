@@ -1,5 +1,6 @@
 package io.lazuli.net.relay;
 
+import io.lazuli.net.listen.EpollChannels;
 import io.lazuli.net.listen.TlsChannels;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
@@ -7,6 +8,7 @@ import io.netty.channel.ChannelFutureListener;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.channel.socket.nio.NioChannelOption;
 import io.netty.util.concurrent.ScheduledFuture;
@@ -24,6 +26,7 @@ public final class RelayedConnection {
     private static final Logger LOG = LoggerFactory.getLogger(RelayedConnection.class);
     /** For so long after one end has gone, the other may take what was left for it. */
     private static final long LINGER_SECONDS = 10;
+    private static final ChannelOption<Boolean> EPOLL_QUICKACK = EpollChannels.option("TCP_QUICKACK");
 
     private final Channel peer;
     private Channel program;
@@ -51,6 +54,7 @@ public final class RelayedConnection {
                 if (program.isActive()) {
                     // A server without TCP_NODELAY holds the rest of its answer back until this part is acknowledged.
                     program.config().setOption(NioChannelOption.of(ExtendedSocketOptions.TCP_QUICKACK), true);
+                    program.config().setOption(EPOLL_QUICKACK, true);
                 }
             }
 

@@ -3,9 +3,13 @@ package io.lazuli.net.relay;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
 import io.netty.util.concurrent.Future;
+import java.io.IOException;
 
 /** The way into the sandboxes of this node that have their own network. They have no port on the machine. Any thread. */
 public interface SandboxConnector {
+
+    /** Of a node that has no such sandboxes. */
+    SandboxConnector NONE = (loop, instancePort, port) -> loop.newFailedFuture(new IOException("this node has no sandboxes"));
 
     /**
      * Connects to an instance. HTTP comes from the sandbox's loopback, and a declared port is called from another address.
@@ -13,7 +17,7 @@ public interface SandboxConnector {
      * @param loop of the epoll transport; listeners of the result run on it
      * @param instancePort the port under which the node lists the instance
      * @param port {@code instancePort} for its HTTP, or one that it declares
-     * @return a connected channel without handlers that does not read yet. It fails with an {@link java.io.IOException} if there
+     * @return a connected channel without handlers that does not read yet. It fails with an {@link IOException} if there
      *     is no such instance or port, or after 2 s
      */
     Future<Channel> connect(EventLoop loop, int instancePort, int port);

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -23,7 +24,12 @@ record CertificateChoice(
 
     /** One that was given for this host. One that is valid goes first, and then one without a wildcard. */
     Optional<Identity> given(String host, Instant now) {
-        return Stream.concat(configured.stream(), Stream.ofNullable(ordered.get(host)))
+        return given(host, now, any -> true);
+    }
+
+    /** The same among those that may be used. */
+    Optional<Identity> given(String host, Instant now, Predicate<Identity> usable) {
+        return Stream.concat(configured.stream(), Stream.ofNullable(ordered.get(host))).filter(usable)
                 .filter(identity -> Certificates.covers(identity.certificate(), host))
                 .min(Comparator.<Identity, Boolean>comparing(identity -> !identity.isValidAt(now))
                         .thenComparing(identity -> !Certificates.names(identity.certificate()).contains(host)));

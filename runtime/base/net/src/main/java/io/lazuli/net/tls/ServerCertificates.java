@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLException;
 import org.slf4j.Logger;
@@ -46,7 +47,7 @@ public final class ServerCertificates {
     private static final int MAX_SESSIONS = 4_096;
     private static final Pattern ACME_TOKEN = Pattern.compile("[A-Za-z0-9_-]{16,256}");
 
-    private record ContextKey(List<X509Certificate> chain, String protocol) {}
+    private record ContextKey(List<X509Certificate> chain, String protocol, boolean nativeEngine) {}
 
     private final boolean nativeEngine;
     private final Clock clock;
@@ -128,7 +129,23 @@ public final class ServerCertificates {
         } catch (IllegalArgumentException malformed) {
             host = "";
         }
-        return contextOf(choose(host).orElseThrow(() -> new SSLException("this node has no certificate")), protocol);
+        return contextOf(choose(host).orElseThrow(() -> new SSLException("this node has no certificate")), protocol,
+                nativeEngine);
+    }
+
+    /**
+     * For a port whose bytes a deployment chooses. It never has a fallback or the node's own certificate. The JDK encrypts,
+     * because Netty's native engine ends both directions at the first closing alert. Not for event loops.
+     *
+     * @param reservedHosts for none of which the certificate may be valid
+     */
+    public Optional<SslContext> contextOnlyFor(String host, Set<String> reservedHosts) throws SSLException {
+        Instant now = Instant.ofEpochMilli(clock.epochMillis());
+        CertificateChoice known = choice;
+        Predicate<Identity> usable = identity -> !known.node().map(Identity::chain).equals(Optional.of(identity.chain()))
+                && reservedHosts.stream().noneMatch(reserved -> Certificates.covers(identity.certificate(), reserved));
+        Optional<Identity> chosen = known.given(host, now, usable).or(() -> issue(host, now).filter(usable));
+        return chosen.isEmpty() ? Optional.empty() : Optional.of(contextOf(chosen.get(), "", false));
     }
 
     private Optional<Identity> choose(String host) {
@@ -148,17 +165,17 @@ public final class ServerCertificates {
         });
     }
 
-    private synchronized SslContext contextOf(Identity identity, String protocol) throws SSLException {
-        ContextKey key = new ContextKey(identity.chain(), protocol);
+    private synchronized SslContext contextOf(Identity identity, String protocol, boolean natively) throws SSLException {
+        ContextKey key = new ContextKey(identity.chain(), protocol, natively);
         SslContext context = contexts.get(key);
         if (context == null) {
-            if (contexts.isEmpty() && nativeEngine && !OpenSsl.isAvailable()) {
+            if (contexts.isEmpty() && natively && !OpenSsl.isAvailable()) {
                 LOG.info("the JDK encrypts for clients, because BoringSSL cannot be loaded: {}",
                         OpenSsl.unavailabilityCause().toString());
             }
             // The garbage collector frees a native context, when its last connection has ended.
             context = SslContextBuilder.forServer(identity.key(), identity.chainArray())
-                    .sslProvider(nativeEngine && OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK)
+                    .sslProvider(natively && OpenSsl.isAvailable() ? SslProvider.OPENSSL : SslProvider.JDK)
                     .trustManager(Trust.PUBLIC_ROOTS).sessionCacheSize(MAX_SESSIONS)
                     .applicationProtocolConfig(protocol.isEmpty() ? null : new ApplicationProtocolConfig(
                             ApplicationProtocolConfig.Protocol.ALPN,

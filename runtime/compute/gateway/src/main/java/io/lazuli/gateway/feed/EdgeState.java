@@ -6,6 +6,7 @@ import io.lazuli.kernel.NodeId;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** Whether an edge node wants traffic: what {@code /ready} says. Written by its {@link GatewayFeed}, read by any thread. */
@@ -13,6 +14,7 @@ public final class EdgeState {
 
     private final NodeId node;
     private final Supplier<Optional<String>> ofServices;
+    private final CompletableFuture<Void> informed = new CompletableFuture<>();
     private volatile Set<NodeId> drainedNodes = Set.of();
     private volatile boolean hasInstances;
     private volatile boolean listening;
@@ -54,6 +56,11 @@ public final class EdgeState {
     /** The node has begun to stop. */
     public void leave() {
         leaving = true;
+    }
+
+    /** Completes when the gateway knows the cloud's roles. */
+    public CompletableFuture<Void> informed() {
+        return informed;
     }
 
     NodeId node() {

@@ -82,6 +82,7 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
     private final NodeWarnings warnings;
     private final Supplier<Optional<StoreVoters>> voters;
     private final CatalogCounters counters;
+    private final Optional<Runnable> bindPublicPorts;
     private final MajorityWatch majority = new MajorityWatch();
     private final Cluster cluster;
     private final ActorRef<WebReport> subscriber;
@@ -90,20 +91,24 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
     private final Set<WebInstance> awaitedIdle = new HashSet<>();
     private final BroadcastPace pace = new BroadcastPace();
     private long ticksAsMember;
+    private boolean informed;
     private boolean boundOrBinding;
     private boolean reportsDemand;
 
+    /** @param bindPublicPorts is empty for a gateway without listeners, which serves only the sandboxes of its node */
     public static Behavior<Command> create(Gateway gateway, EdgeState state, NodeWarnings warnings,
-            Supplier<Optional<StoreVoters>> voters, CatalogCounters counters) {
+            Supplier<Optional<StoreVoters>> voters, CatalogCounters counters, Optional<Runnable> bindPublicPorts) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(Tick.NOW, TICK);
-            return new GatewayFeed(context, timers, gateway, state, warnings, voters, counters);
+            return new GatewayFeed(context, timers, gateway, state, warnings, voters, counters, bindPublicPorts);
         }));
     }
 
     private GatewayFeed(ActorContext<Command> context, TimerScheduler<Command> timers, Gateway gateway, EdgeState state,
-            NodeWarnings warnings, Supplier<Optional<StoreVoters>> voters, CatalogCounters counters) {
+            NodeWarnings warnings, Supplier<Optional<StoreVoters>> voters, CatalogCounters counters,
+            Optional<Runnable> bindPublicPorts) {
         super(context);
+        this.bindPublicPorts = bindPublicPorts;
         this.timers = timers;
         this.gateway = gateway;
         this.state = state;
@@ -211,7 +216,13 @@ public final class GatewayFeed extends AbstractBehavior<GatewayFeed.Command> {
     }
 
     private void listenIfInformed() {
-        if (!boundOrBinding && !state.isLeaving() && isMember() && isInformed()) {
+        informed = informed || (isMember() && isInformed());
+        if (!informed) {
+            return;
+        }
+        state.informed().complete(null);
+        bindPublicPorts.ifPresent(Runnable::run);
+        if (bindPublicPorts.isPresent() && !boundOrBinding && !state.isLeaving()) {
             boundOrBinding = true;
             getContext().pipeToSelf(
                     gateway.listen().thenRun(state::listens).thenCompose(own -> gateway.listenShared()),

@@ -3,14 +3,18 @@ package io.lazuli.gateway.http;
 import io.lazuli.host.Route;
 import io.lazuli.host.WebInstance;
 import io.lazuli.kernel.AddressRange;
+import io.lazuli.net.listen.SandboxClients;
 import io.netty.handler.codec.http.HttpHeaders;
 import io.netty.util.AsciiString;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
+import java.net.URI;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
 /** Tells applications who is at the other end of one client connection. Only a trusted proxy may speak for others. */
@@ -34,20 +38,46 @@ public final class ForwardedHeaders {
     private static final Pattern BY_HTTPS = Pattern.compile("(?i)([^,]*;)?\\s*proto=\"?https");
     private static final Pattern USABLE_ID = Pattern.compile("[!-~]{1,64}");
     private static final Pattern QUOTABLE = Pattern.compile("[A-Za-z0-9._~:\\[\\]-]+");
+    private static final Pattern FORWARDED_FOR = Pattern.compile("(?i)^(?:.*;)?\\s*for=\"?([^\";]*).*");
+    private static final Pattern WITH_PORT = Pattern.compile("^(?:\\[(.*)]|([0-9.]+))(?::[0-9]+)?$");
 
+    private final List<AddressRange> trustedProxies;
+    private final Supplier<Optional<InetAddress>> peer;
     private final String address;
     private final boolean trusted;
     private final boolean local;
 
-    public ForwardedHeaders(InetAddress client, List<AddressRange> trustedProxies) {
+    public ForwardedHeaders(InetAddress remote, List<AddressRange> trustedProxies) {
+        InetAddress client = SandboxClients.shown(remote);
+        this.trustedProxies = trustedProxies;
+        peer = () -> Optional.of(client);
         address = NetUtil.toAddressString(client);
-        trusted = trustedProxies.stream().anyMatch(range -> range.contains(client));
+        trusted = SandboxClients.isTrustedProxy(client, trustedProxies);
         local = client.isLoopbackAddress() && !trusted;
     }
 
     /** Whether the client runs on this machine, and is no proxy. */
     public boolean isLocal() {
         return local;
+    }
+
+    /** Tells on demand who has sent a request, also through trusted proxies. It must be called before {@link #addTo}. */
+    public Supplier<Optional<InetAddress>> clientOf(HttpHeaders headers) {
+        List<String> lines = trusted ? headers.getAll(headers.contains(FOR) ? FOR : FORWARDED) : List.of();
+        return lines.isEmpty() ? peer : () -> lastUntrusted(lines);
+    }
+
+    /** Proxies append, so the client may have written all that stands before the entry of the outermost one. */
+    private Optional<InetAddress> lastUntrusted(List<String> lines) {
+        Optional<InetAddress> client = Optional.empty();
+        for (String entry : List.of(String.join(",", lines).split(",", -1)).reversed()) {
+            String node = FORWARDED_FOR.matcher(entry).replaceFirst("$1").strip();
+            client = AddressRange.address(WITH_PORT.matcher(node).replaceFirst("$1$2")).map(SandboxClients::shown);
+            if (client.isEmpty() || !SandboxClients.isTrustedProxy(client.get(), trustedProxies)) {
+                break;
+            }
+        }
+        return client;
     }
 
     /** The id that a trusted proxy gave the request, else {@code newId}. */

@@ -21,6 +21,17 @@ public final class RoleDemand {
         originNanos = nowNanos;
     }
 
+    /** Counts a request or connection in {@code to} instead of {@code from}, and returns the former. Either may be null. */
+    public static RoleDemand move(RoleDemand from, RoleDemand to, long nowNanos) {
+        if (from != null) {
+            from.ended(nowNanos);
+        }
+        if (to != null) {
+            to.began(nowNanos);
+        }
+        return to;
+    }
+
     public synchronized void began(long nowNanos) {
         countUntil(nowNanos);
         underWay++;

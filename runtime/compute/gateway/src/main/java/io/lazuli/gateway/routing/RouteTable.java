@@ -2,23 +2,29 @@ package io.lazuli.gateway.routing;
 
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceState;
+import io.lazuli.host.PublicPort;
 import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.Route;
 import io.lazuli.host.WebInstance;
 import io.lazuli.host.WebRoleInfo;
+import io.lazuli.kernel.AddressRange;
 import io.netty.util.NetUtil;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -39,6 +45,9 @@ public final class RouteTable {
      */
     public record Match(ServedRole role, String strippedPrefix, String routePrefix) {}
 
+    /** A public port, and the role that has it. */
+    public record Published(WebRoleInfo role, PublicPort port) {}
+
     private record Entry(String prefix, Match match) {
 
         boolean takes(String path) {
@@ -56,6 +65,8 @@ public final class RouteTable {
     private final Map<String, List<Entry>> entriesByHost = new HashMap<>();
     /** Also those that are no longer listed, while they have requests. */
     private final Map<Upstream.Id, Upstream> upstreams = new HashMap<>();
+    private final Map<Integer, Published> published = new HashMap<>();
+    private final Map<List<String>, List<AddressRange>> parsedNetworks = new ConcurrentHashMap<>();
 
     /**
      * An empty table.
@@ -82,6 +93,9 @@ public final class RouteTable {
             if (info.staged()) {
                 info.roleGenerations().forEach(
                         generation -> next.stagedCallers.add(info.deployment() + RoleNetwork.CALLER_MARK + generation));
+            } else if (info.exposure().hasOwnNetwork()) {
+                info.exposure().options().published()
+                        .forEach(port -> next.published.putIfAbsent(port.port(), new Published(info, port)));
             }
         }
         infos.forEach(info -> next.addRoutes(next.role(info)));
@@ -168,6 +182,36 @@ public final class RouteTable {
     public ServedRole role(WebRoleInfo info) {
         ServedRole role = roles.get(name(info));
         return role != null ? role : ServedRole.withoutInstances(info);
+    }
+
+    /** The role of the running version. */
+    public Optional<ServedRole> find(String deployment, String role) {
+        return Optional.ofNullable(roles.get(name(deployment, role)));
+    }
+
+    /** For a caller of the same deployment. A staged one gets the staged role, if there is one. */
+    public Optional<ServedRole> find(String deployment, String role, long callerGeneration) {
+        return Optional.ofNullable(roles.get(name(deployment, role) + STAGED))
+                .filter(staged -> stagedCallers.contains(deployment + RoleNetwork.CALLER_MARK + callerGeneration))
+                .or(() -> find(deployment, role));
+    }
+
+    /** By their numbers. Staged versions have none. */
+    public Map<Integer, Published> published() {
+        return Collections.unmodifiableMap(published);
+    }
+
+    /** The deployments that have a route with this host. */
+    public Set<String> deploymentsAt(String host) {
+        return entriesByHost.getOrDefault(host.toLowerCase(Locale.ROOT), List.of()).stream()
+                .map(entry -> entry.match().role().info().deployment()).collect(Collectors.toSet());
+    }
+
+    /** Whether the client is in one of the networks, or none is listed. */
+    public boolean allows(List<String> clientNetworks, InetAddress client) {
+        return clientNetworks.isEmpty() || parsedNetworks
+                .computeIfAbsent(clientNetworks, all -> all.stream().flatMap(text -> AddressRange.parse(text).stream()).toList())
+                .stream().anyMatch(range -> range.contains(client));
     }
 
     public Set<String> hosts() {

@@ -1,5 +1,6 @@
 package io.lazuli.gateway.routing;
 
+import io.lazuli.host.Exposure;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.SignInRule;
 import io.lazuli.host.WebInstance;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -20,10 +22,11 @@ import java.util.stream.Stream;
  * @param cookieName of its {@link Affinity}; empty unless one of its instances asks for that
  * @param demand null unless the role is on demand
  * @param signIn the rules of the role and of its Ready instances, but none that is off
+ * @param open whether the role and all its instances serve HTTP to everybody
  */
 public record ServedRole(
         WebRoleInfo info, List<WebInstance> instances, List<Upstream> ready, OptionalLong servedAtNanos, boolean crashed,
-        AtomicInteger turn, String cookieName, RoleDemand demand, List<SignInRule> signIn) {
+        AtomicInteger turn, String cookieName, RoleDemand demand, List<SignInRule> signIn, boolean open) {
 
     /** The longest wait for an instance that has crashed or refuses connections. It may never serve again. */
     static final long FAULT_WAIT_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -32,7 +35,7 @@ public record ServedRole(
 
     static ServedRole withoutInstances(WebRoleInfo info) {
         return new ServedRole(info, List.of(), List.of(), OptionalLong.empty(), false, new AtomicInteger(), "", null,
-                rules(info, List.of()));
+                rules(info, List.of()), isOpen(info.exposure()));
     }
 
     ServedRole update(WebRoleInfo nextInfo, List<WebInstance> nextInstances, List<Upstream> nextReady, long nowNanos) {
@@ -41,7 +44,19 @@ public record ServedRole(
                 nextInstances.isEmpty() ? !cookieName.isEmpty() : nextInstances.stream().anyMatch(WebInstance::cookieAffinity);
         return new ServedRole(nextInfo, nextInstances, nextReady, serves() ? OptionalLong.of(nowNanos) : servedAtNanos,
                 nextInstances.stream().anyMatch(this::showsCrash), turn, affinity ? Affinity.cookieName(nextInfo) : "",
-                nextDemand(nextInfo, nowNanos), rules(nextInfo, nextReady));
+                nextDemand(nextInfo, nowNanos), rules(nextInfo, nextReady),
+                isOpen(nextInfo.exposure()) && nextInstances.stream().map(WebInstance::exposure).allMatch(ServedRole::isOpen));
+    }
+
+    private static boolean isOpen(Exposure exposure) {
+        return exposure.isRouted() && exposure.options().clientNetworks().isEmpty();
+    }
+
+    /** The role with only these of its instances. */
+    public ServedRole only(Predicate<WebInstance> usable) {
+        return instances.stream().allMatch(usable) ? this : new ServedRole(info, instances.stream().filter(usable).toList(),
+                ready.stream().filter(upstream -> usable.test(upstream.listed())).toList(), servedAtNanos, crashed, turn,
+                cookieName, demand, signIn, open);
     }
 
     private static List<SignInRule> rules(WebRoleInfo info, List<Upstream> ready) {

@@ -15,6 +15,9 @@ record RoleUrls(GatewayLocation place, TlsMode tls) {
     private static final int HTTPS_PORT = 443;
 
     List<String> of(WebRoleInfo role) {
+        if (!role.exposure().isRouted()) {
+            return List.of();
+        }
         List<Route> all = role.allRoutes(place.cloudDomain());
         List<Route> named = all.stream().filter(route -> !route.host().endsWith("." + WebRoleInfo.LOCAL_DOMAIN)).toList();
         // No path leads to a staged version, so its name is the only way to it.

@@ -40,6 +40,11 @@ public record Origins(Set<String> ports, boolean requiresTls, boolean developmen
         }
     }
 
+    /** At a private name the host does not choose the role, so it may be that of another application. */
+    public Origin ofPrivateName(RequestTarget target) {
+        return new Origin(false, target.host(), target.port(), "Browsers cannot sign in at a private name. Send a token.");
+    }
+
     /**
      * @param target which a role takes
      * @param localClient whether the client runs on the gateway's machine, and is no proxy

@@ -97,9 +97,9 @@ final class PriceSheetParser {
         List<String> forms = switch (meter) {
             case INSTANCES -> List.of("/ROLE", "/(ROLE|*)/MIB");
             case STORAGE -> List.of("/(" + SERVICES + "|workflow|database)", "/blob/(hot|cool|cold|archive)");
-            case TRANSACTIONS -> List.of("/(" + SERVICES + "|workflow|gateway)",
+            case TRANSACTIONS -> List.of("/(" + SERVICES + "|workflow|gateway|ports)",
                     "/(" + SERVICES + "|*)/(read|list|write|delete|other)", "/workflow/(write|delete)");
-            case INGRESS, EGRESS -> List.of("/(" + SERVICES + "|gateway)");
+            case INGRESS, EGRESS -> List.of("/(" + SERVICES + "|gateway|ports)");
         };
         String pattern = String.join("|", forms).replace("*", "\\*").replace("ROLE", "[a-z0-9-]+").replace("MIB", "[1-9]\\d*");
         require(item.matches(meter.id() + "(" + pattern + ")?"),

@@ -1,0 +1,11 @@
+package io.lazuli.gateway;
+
+/** A connection of a client that its event loop may cut to free memory. */
+interface BufferedConnection {
+
+    long bufferedBytes();
+
+    long silentNanos(long nowNanos);
+
+    void cut();
+}

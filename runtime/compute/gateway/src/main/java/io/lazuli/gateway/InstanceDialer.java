@@ -1,0 +1,107 @@
+package io.lazuli.gateway;
+
+import io.lazuli.host.WebInstance;
+import io.lazuli.kernel.HostPort;
+import io.lazuli.net.listen.LoopbackPort;
+import io.lazuli.net.relay.RelayCall;
+import io.lazuli.net.relay.SandboxConnector;
+import io.lazuli.net.relay.StreamEnd;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInitializer;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.util.NetUtil;
+import io.netty.util.concurrent.Future;
+import io.vertx.core.internal.VertxInternal;
+import java.net.InetAddress;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** Makes the connections of one event loop to instances: directly, into a sandbox, or through the relay of their node. */
+final class InstanceDialer {
+
+    private static final int MIN_READ_BYTES = 2 * 1024;
+    private static final int FIRST_READ_BYTES = 16 * 1024;
+    private static final int MAX_READ_BYTES = 128 * 1024;
+    private static final AdaptiveRecvByteBufAllocator READ_SIZES =
+            new AdaptiveRecvByteBufAllocator(MIN_READ_BYTES, FIRST_READ_BYTES, MAX_READ_BYTES);
+    /** An instance may answer and close during an upload. The write fails then, and the answer is still read. */
+    private static final Map<ChannelOption<?>, Object> OPTIONS = Map.of(ChannelOption.AUTO_CLOSE, false,
+            ChannelOption.TCP_NODELAY, true, ChannelOption.SO_RCVBUF, StreamEnd.SOCKET_BUFFER_BYTES,
+            ChannelOption.RECVBUF_ALLOCATOR, READ_SIZES);
+
+    private final VertxInternal vertx;
+    private final EventLoop eventLoop;
+    private final SharedState shared;
+    private final long timeoutNanos;
+    private final Optional<GatewaySettings.Relays> relays;
+
+    InstanceDialer(VertxInternal vertx, EventLoop eventLoop, SharedState shared) {
+        this.vertx = vertx;
+        this.eventLoop = eventLoop;
+        this.shared = shared;
+        timeoutNanos = shared.settings.times().connectNanos();
+        relays = shared.settings.relays();
+    }
+
+    /**
+     * Begins one attempt.
+     *
+     * @param port that of the instance for its HTTP, or one that it declares
+     * @param attach adds the last handlers, if a channel could be made
+     * @param ended is run later on the loop. The attempt has succeeded if the channel is active then
+     */
+    void connect(WebInstance instance, int port, Consumer<Channel> attach, Runnable ended) {
+        Future<?> attempt = begin(instance, port, attach);
+        if (attempt.isDone()) {
+            // If no socket could be made, a listener would be called on another thread.
+            eventLoop.execute(ended);
+        } else {
+            attempt.addListener(done -> ended.run());
+        }
+    }
+
+    private Future<?> begin(WebInstance instance, int port, Consumer<Channel> attach) {
+        boolean local = instance.host().equals(relays.map(GatewaySettings.Relays::own).orElse(shared.location.host()));
+        boolean ownNetwork = instance.exposure().hasOwnNetwork();
+        if (relays.isPresent() && !local) {
+            HostPort relay = HostPort.parse(instance.host());
+            RelayCall call = ownNetwork ? RelayCall.toSandbox(relays.get().tls(), relay, instance.port(), port, timeoutNanos)
+                    : new RelayCall(relays.get().tls(), relay, port, timeoutNanos);
+            return call.after(dial(relay.host(), relay.port(), channel -> {
+                call.addTo(channel);
+                attach.accept(channel);
+            }));
+        }
+        if (!ownNetwork) {
+            return dial(relays.isPresent() ? LoopbackPort.HOST : instance.host(), port, attach);
+        }
+        Future<Channel> connected = (local ? shared.sandboxes : SandboxConnector.NONE).connect(eventLoop, instance.port(), port);
+        return connected.addListener(done -> {
+            if (connected.isSuccess() && connected.getNow().isActive()) {
+                connected.getNow().config().setAutoRead(true).setOptions(OPTIONS);
+                attach.accept(connected.getNow());
+            }
+        });
+    }
+
+    ChannelFuture dial(String host, int port, Consumer<Channel> attach) {
+        Bootstrap bootstrap = new Bootstrap().group(eventLoop).channelFactory(vertx.transport().channelFactory(false))
+                .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, (int) TimeUnit.NANOSECONDS.toMillis(timeoutNanos))
+                .handler(new ChannelInitializer<>() {
+                    @Override
+                    protected void initChannel(Channel created) {
+                        created.config().setOptions(OPTIONS);
+                        attach.accept(created);
+                    }
+                });
+        InetAddress literal = NetUtil.createInetAddressFromIpAddressString(host);
+        return literal != null ? bootstrap.disableResolver().connect(literal, port)
+                : bootstrap.resolver(vertx.nameResolver().nettyAddressResolverGroup()).connect(host, port);
+    }
+}

@@ -1,0 +1,257 @@
+package io.lazuli.gateway;
+
+import io.lazuli.gateway.routing.Attempts;
+import io.lazuli.gateway.routing.RoleDemand;
+import io.lazuli.gateway.routing.RouteTable;
+import io.lazuli.gateway.routing.ServedRole;
+import io.lazuli.gateway.routing.Upstream;
+import io.lazuli.gateway.tcp.PortCounters;
+import io.lazuli.gateway.tcp.PortRefusal;
+import io.lazuli.gateway.tcp.PortRoute;
+import io.lazuli.host.WebInstance;
+import io.lazuli.net.relay.StreamEnd;
+import io.netty.channel.Channel;
+import io.netty.util.concurrent.Future;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The state machine of one connection to a TCP port, from its wait for an instance to its end. Runs on its event loop. */
+final class PortConnection implements BufferedConnection {
+
+    private static final Logger LOG = LoggerFactory.getLogger(PortConnection.class);
+    /** The last bytes of an instance may arrive after the news of its end. */
+    private static final long LOST_GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private enum State { NEW, WAITING, CONNECTING, JOINED, ENDED }
+
+    private final ProxyLoop loop;
+    private final SharedState shared;
+    private final Channel channel;
+    private final PortRoute route;
+    private final PortCounters counters;
+    private final Runnable releaseLimits;
+    private final StreamEnd client = new StreamEnd();
+    private final Attempts attempts = new Attempts();
+    private final CompletableFuture<Void> joined = new CompletableFuture<>();
+    private State state = State.NEW;
+    /** Both are set during an attempt, and after its success. */
+    private Upstream upstream;
+    private StreamEnd instance;
+    /** Where it counts as under way, and as held; null if nowhere. */
+    private RoleDemand counted;
+    private RoleDemand held;
+    private RouteTable reviewedTable;
+    private long progressAtNanos;
+    private long reportedBytesIn;
+    private long reportedBytesOut;
+
+    PortConnection(ProxyLoop loop, Channel channel, PortRoute route, Runnable releaseLimits) {
+        this.loop = loop;
+        this.channel = channel;
+        this.route = route;
+        this.releaseLimits = releaseLimits;
+        shared = loop.shared;
+        counters = shared.portLimiter.countersOf(route.key());
+        progressAtNanos = loop.nowNanos();
+    }
+
+    /**
+     * Takes the channel over. The result completes when an instance has accepted, or fails with a message for people.
+     *
+     * @param handshake until it has succeeded, the client wakes no role
+     */
+    CompletionStage<Void> begin(Future<?> handshake) {
+        loop.add(this);
+        channel.closeFuture().addListener(closed -> endIfClosed());
+        client.attach(channel);
+        handshake.addListener(done -> {
+            if (done.isSuccess() && state == State.NEW) {
+                dispatch(loop.nowNanos());
+            }
+        });
+        return joined;
+    }
+
+    private void dispatch(long nowNanos) {
+        state = State.WAITING;
+        RouteTable table = shared.table;
+        ServedRole role = table.role(route.role()).only(listed -> portOf(listed, table).isPresent());
+        countIn(role.demand(), nowNanos);
+        upstream = attempts.acquire(role, null, nowNanos);
+        if (upstream != null) {
+            connect(upstream.listed(), table);
+        } else if (attempts.waitedNanos(nowNanos) >= maxWaitNanos(role, nowNanos)) {
+            refuse(PortRefusal.NO_INSTANCE, role.ready().isEmpty() ? "has no ready instance" : "accepts no connection");
+        } else if (role.demand() != null && held == null) {
+            if (shared.holdLimiter.tryEnter(role.demand(), 0)) {
+                held = role.demand();
+            } else {
+                refuse(PortRefusal.LIMIT, "has too many connections that wait");
+            }
+        }
+    }
+
+    /** The number of the instance itself stands for its HTTP, which nobody may reach past the gateway's rules. */
+    private Optional<Integer> portOf(WebInstance listed, RouteTable table) {
+        return route.portOf(listed, table).filter(port -> port != listed.port());
+    }
+
+    private long maxWaitNanos(ServedRole role, long nowNanos) {
+        if (role.demand() == null) {
+            return role.waitNanos(loop.times.instanceWaitNanos(), nowNanos);
+        }
+        return shared.majority || role.expectsInstance() ? role.holdNanos(shared.settings.hold().timeoutNanos(), nowNanos) : 0;
+    }
+
+    private void connect(WebInstance listed, RouteTable table) {
+        state = State.CONNECTING;
+        StreamEnd attempt = new StreamEnd();
+        instance = attempt;
+        portOf(listed, table).ifPresentOrElse(port -> loop.dialer.connect(listed, port, created -> {
+            attempt.attach(created);
+            created.closeFuture().addListener(closed -> endIfClosed());
+        }, () -> connectEnded(attempt, listed)), this::tryAnother);
+    }
+
+    private void connectEnded(StreamEnd attempt, WebInstance listed) {
+        if (attempt != instance) {
+            return;
+        }
+        if (!attempt.isActive() || !upstream.listed().exposure().equals(listed.exposure())) {
+            tryAnother();
+            return;
+        }
+        state = State.JOINED;
+        leaveHold();
+        progressAtNanos = loop.nowNanos();
+        shared.portTraffic.passed(route.role().deployment(), 1, 0, 0);
+        joined.complete(null);
+        attempt.write(route.headerFor(listed));
+        client.join(attempt);
+    }
+
+    private void tryAnother() {
+        attempts.failed(upstream, loop.nowNanos());
+        leaveUpstream();
+        dispatch(loop.nowNanos());
+    }
+
+    /** Acts on the time that has passed, and on changes of instances. A failure ends only this connection. */
+    void review(long nowNanos) {
+        try {
+            switch (state) {
+                case NEW, ENDED -> { }
+                case WAITING -> dispatch(nowNanos);
+                case CONNECTING -> {
+                    if (upstream.availability() == Upstream.Availability.LOST) {
+                        tryAnother();
+                    }
+                }
+                case JOINED -> reviewJoined(nowNanos);
+            }
+        } catch (RuntimeException e) {
+            LOG.warn("Closing the connection with {}", channel.remoteAddress(), e);
+            cut();
+        }
+    }
+
+    private void reviewJoined(long nowNanos) {
+        reportTraffic(nowNanos);
+        if (reviewedTable != shared.table) {
+            reviewedTable = shared.table;
+            countIn(reviewedTable.role(route.role()).demand(), nowNanos);
+        }
+        boolean lost = upstream.availability() == Upstream.Availability.LOST && !instance.hasInputEnded()
+                && upstream.withdrawnFor(LOST_GRACE_NANOS, nowNanos);
+        boolean halfClosed = client.hasInputEnded() || instance.hasInputEnded();
+        if (lost || (halfClosed && silentNanos(nowNanos) >= shared.settings.ports().halfClosedNanos())) {
+            cut();
+        }
+    }
+
+    private void reportTraffic(long nowNanos) {
+        long bytesIn = client.receivedBytes() - reportedBytesIn;
+        long bytesOut = instance.receivedBytes() - reportedBytesOut;
+        if (bytesIn + bytesOut > 0) {
+            progressAtNanos = nowNanos;
+            reportedBytesIn += bytesIn;
+            reportedBytesOut += bytesOut;
+            counters.passed(bytesIn, bytesOut);
+            shared.portTraffic.passed(route.role().deployment(), 0, bytesIn, bytesOut);
+        }
+    }
+
+    /** The reason follows the name of the role. */
+    void refuse(PortRefusal refusal, String reason) {
+        if (state != State.ENDED) {
+            counters.refused(refusal);
+            PortCounters.Key key = route.key();
+            joined.completeExceptionally(
+                    new IOException(key.deployment() + "/" + key.role() + " " + reason + " for port " + key.port()));
+            cut();
+        }
+    }
+
+    @Override
+    public void cut() {
+        client.reset();
+        if (instance != null) {
+            instance.reset();
+        }
+    }
+
+    @Override
+    public long bufferedBytes() {
+        return client.bufferedBytes() + (instance == null ? 0 : instance.bufferedBytes());
+    }
+
+    @Override
+    public long silentNanos(long nowNanos) {
+        return nowNanos - progressAtNanos;
+    }
+
+    private void endIfClosed() {
+        if (state == State.ENDED || channel.isOpen() || (state == State.JOINED && instance.isActive())) {
+            return;
+        }
+        if (state == State.JOINED) {
+            reportTraffic(loop.nowNanos());
+        } else {
+            joined.completeExceptionally(new IOException("the connection has ended before an instance took it"));
+        }
+        state = State.ENDED;
+        countIn(null, loop.nowNanos());
+        loop.remove(this);
+        releaseLimits.run();
+        leaveUpstream();
+    }
+
+    private void countIn(RoleDemand demand, long nowNanos) {
+        if (demand != counted) {
+            leaveHold();
+            counted = RoleDemand.move(counted, demand, nowNanos);
+        }
+    }
+
+    private void leaveHold() {
+        if (held != null) {
+            shared.holdLimiter.leave(held, 0);
+            held = null;
+        }
+    }
+
+    private void leaveUpstream() {
+        if (upstream != null) {
+            StreamEnd left = instance;
+            instance = null;
+            upstream.release();
+            upstream = null;
+            left.reset();
+        }
+    }
+}

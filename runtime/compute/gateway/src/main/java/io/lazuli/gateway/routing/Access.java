@@ -1,0 +1,48 @@
+package io.lazuli.gateway.routing;
+
+import io.lazuli.host.Exposure;
+import io.lazuli.host.WebInstance;
+import java.net.InetAddress;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.function.Supplier;
+
+/**
+ * Decides which roles and instances the sender of one request reaches.
+ *
+ * @param project whose private roles it reaches; empty for none
+ * @param byPrivateName whether it reaches nothing but that project
+ * @param index of the only instance that it reaches
+ * @param client gives its address, or none if a trusted proxy has named no valid one
+ */
+public record Access(String project, boolean byPrivateName, OptionalInt index, Supplier<Optional<InetAddress>> client) {
+
+    /** Whether the sender may learn that the role exists. */
+    public boolean sees(Exposure exposure) {
+        return isOfProject(exposure) ? exposure.http() : !byPrivateName && exposure.isRouted();
+    }
+
+    public boolean reaches(Exposure exposure, RouteTable table) {
+        List<String> networks = exposure.options().clientNetworks();
+        return sees(exposure) && (networks.isEmpty() || isOfProject(exposure)
+                || client.get().filter(address -> table.allows(networks, address)).isPresent());
+    }
+
+    public boolean reaches(WebInstance instance, RouteTable table) {
+        return (index.isEmpty() || index.getAsInt() == instance.key().index()) && reaches(instance.exposure(), table);
+    }
+
+    /** The role with the instances that the sender reaches. */
+    public ServedRole narrow(ServedRole role, RouteTable table) {
+        if (role.open() && !byPrivateName) {
+            return role;
+        }
+        boolean reachesRole = reaches(role.info().exposure(), table);
+        return role.only(instance -> reachesRole && reaches(instance, table));
+    }
+
+    private boolean isOfProject(Exposure exposure) {
+        return exposure.hasOwnNetwork() && exposure.project().equals(project);
+    }
+}

@@ -1,0 +1,38 @@
+package io.lazuli.gateway;
+
+import io.lazuli.net.relay.SandboxConnector;
+import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.Channel;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
+import io.netty.channel.epoll.EpollSocketChannel;
+import io.netty.util.concurrent.Future;
+import io.netty.util.concurrent.Promise;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Leads the ports of sandboxes to servers of the test on loopback. */
+final class FakeSandboxes implements SandboxConnector {
+
+    private final Map<List<Integer>, Integer> servers = new ConcurrentHashMap<>();
+
+    void serve(int instancePort, int port, int serverPort) {
+        servers.put(List.of(instancePort, port), serverPort);
+    }
+
+    @Override
+    public Future<Channel> connect(EventLoop loop, int instancePort, int port) {
+        Integer serverPort = servers.get(List.of(instancePort, port));
+        if (serverPort == null) {
+            return NONE.connect(loop, instancePort, port);
+        }
+        Promise<Channel> connected = loop.newPromise();
+        new Bootstrap().group(loop).channel(EpollSocketChannel.class).option(ChannelOption.AUTO_READ, false)
+                .handler(new ChannelInboundHandlerAdapter()).connect(GatewayFixture.LOOPBACK, serverPort)
+                .addListener((ChannelFuture done) -> connected.setSuccess(done.channel()));
+        return connected;
+    }
+}

@@ -1,0 +1,172 @@
+package io.lazuli.gateway;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.lazuli.host.Exposure;
+import io.lazuli.host.GatewayDemand;
+import io.lazuli.host.InstanceState;
+import io.lazuli.host.WebRoleInfo;
+import io.lazuli.service.network.PortTunnels;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicLongArray;
+import org.junit.jupiter.api.Test;
+
+class PrivatePortTest extends NetworkFixture {
+
+    /** More than the sockets on the way take, so that writes have to wait. */
+    private static final int MANY_BYTES = 24 << 20;
+
+    @Test
+    void aServerMaySpeakFirstAndEachDirectionEndsByItself() throws Exception {
+        start("", TCP);
+        for (boolean clientEndsFirst : List.of(true, false)) {
+            Wire client = call(DECLARED);
+            Wire server = first.accept().send("hello");
+            assertEquals("hello", client.read(5));
+            Wire early = clientEndsFirst ? client : server;
+            Wire late = clientEndsFirst ? server : client;
+            early.send("last").shutdownOutput();
+            assertEquals("last", late.rest());
+
+            FutureTask<Wire> sent = new FutureTask<>(() -> late.send(new byte[MANY_BYTES]));
+            Thread.ofPlatform().start(sent);
+            for (int round = 0; round < 3; round++) {
+                settle();
+            }
+            early.skip(MANY_BYTES);
+            sent.get().send("end").close();
+            assertEquals("end", early.rest());
+        }
+    }
+
+    @Test
+    void aResetIsPassedOnAsOne() throws Exception {
+        start("", TCP);
+        Wire client = call(DECLARED);
+        joined(client, first).reset();
+        assertReset(client);
+
+        client = call(DECLARED);
+        Wire server = joined(client, first);
+        client.reset();
+        assertReset(server);
+    }
+
+    @Test
+    void aConnectionWakesARoleAndLosesNothingWhileItIsHeld() throws Exception {
+        start("", TCP);
+        List<WebRoleInfo> roles = List.of(SHOP.withExposure(TCP).withOnDemand(true));
+        gateway.update(roles, List.of());
+        CompletableFuture<Void> holding = new CompletableFuture<>();
+        gateway.onHolding(() -> holding.complete(null));
+        Wire client = call(DECLARED).send("early");
+        client.shutdownOutput();
+        await(holding);
+        settle();
+
+        gateway.update(roles, List.of(ready(first, TCP)));
+        assertEquals("early", first.accept().rest());
+        passMillis(5_000);
+        assertEquals(new GatewayDemand.RoleRequests("shop", "web", 1, 0, 1), gateway.loads().getFirst().requests());
+        gateway.update(roles, List.of(ready(first, TCP)));
+        passMillis(600_000);
+        assertReset(client);
+    }
+
+    @Test
+    void aDrainWaitsForOpenConnectionsWhichAreMetered() throws Exception {
+        start("", TCP);
+        AtomicLongArray metered = new AtomicLongArray(3);
+        gateway.onPortTraffic((deployment, connections, bytesIn, bytesOut) -> {
+            metered.addAndGet(0, connections);
+            metered.addAndGet(1, bytesIn);
+            metered.addAndGet(2, bytesOut);
+        });
+        Wire client = call(DECLARED);
+        Wire server = joined(client, first);
+        list(TCP, listed(first, InstanceState.STOPPING, TCP));
+        CompletableFuture<Void> idle = gateway.idle(ready(first, TCP)).toCompletableFuture();
+        passMillis(60_000);
+        server.send("bye").close();
+        assertEquals("bye", client.rest());
+        assertFalse(idle.isDone());
+        client.close();
+        await(idle);
+        assertEquals("[1, 2, 3]", metered.toString());
+    }
+
+    @Test
+    void connectionsPassInstancesThatRefuseAndAreCutWithALostOne() throws Exception {
+        start("", TCP);
+        list(TCP, at(reservePort(), first.ready(), TCP), ready(second, TCP));
+        joined(call(DECLARED), second);
+        Wire client = call(DECLARED);
+        joined(client, second);
+        list(TCP, ready(first, TCP));
+        joined(call(DECLARED), first);
+        passMillis(1_000);
+        assertReset(client);
+    }
+
+    @Test
+    void onlyDeclaredPortsOfTheProjectAreReachedWithinItsLimit() throws Exception {
+        start("tcp.max-connections-per-project = 1, instance-wait = 0", TCP);
+        assertReset(call(ready(first, TCP).port()));
+        assertReset(call("other", OptionalInt.empty(), DECLARED));
+        assertReset(call(TEAM, OptionalInt.of(1), DECLARED));
+        list(TCP, ready(first, PUBLIC_WEB), ready(second, new Exposure("other", false, TCP.options())));
+        assertReset(call(DECLARED));
+
+        list(TCP, ready(first, TCP));
+        joined(call(DECLARED), first);
+        assertReset(call(DECLARED));
+    }
+
+    @Test
+    void aTunnelCarriesTcpAndHttpAndExplainsItsFailures() throws Exception {
+        start("instance-wait = 0", tcp(true));
+        PortTunnels.Tunnel tunnel = open("redis");
+        await(tunnel.write(new byte[] {'a'}));
+        tunnel.shutdownOutput();
+        Wire server = first.accept();
+        assertEquals("a", server.rest());
+        server.send("b").close();
+        assertArrayEquals(new byte[] {'b'}, await(tunnel.read()).orElseThrow());
+        assertEquals(Optional.empty(), await(tunnel.read()));
+        tunnel.close();
+
+        PortTunnels.Tunnel http = open("80");
+        await(http.write("GET / HTTP/1.1\r\nHost: localhost\r\n\r\n".getBytes(StandardCharsets.US_ASCII)));
+        first.asked().ok("");
+        assertEquals('H', await(http.read()).orElseThrow()[0]);
+
+        assertEquals("shop/web has no port 1; it has http (80), redis (6379)",
+                assertThrows(ExecutionException.class, () -> open("1")).getCause().getMessage());
+        list(TCP);
+        assertEquals("shop/web has no ready instance for port 6379",
+                assertThrows(ExecutionException.class, () -> open("redis")).getCause().getMessage());
+    }
+
+    private PortTunnels.Tunnel open(String name) throws Exception {
+        return await(gateway.tunnels().open(
+                new PortTunnels.Target(TEAM, "shop", "web", OptionalInt.empty(), name), InetAddress.getLoopbackAddress()));
+    }
+
+    static Wire joined(Wire client, Origin origin) throws IOException {
+        client.send("hi");
+        Wire server = origin.accept();
+        assertEquals("hi", server.read(2));
+        return server;
+    }
+}
