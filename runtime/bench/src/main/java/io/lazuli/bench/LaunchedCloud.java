@@ -203,7 +203,7 @@ final class LaunchedCloud {
     String lazuli(String... arguments) throws IOException, InterruptedException {
         List<String> line = new ArrayList<>(List.of(distribution.resolve("bin/lazuli").toString()));
         line.addAll(List.of(arguments));
-        line.add("--data=" + data);
+        line.add(line.contains("--") ? line.indexOf("--") : line.size(), "--data=" + data);
         Path log = data.resolveSibling(data.getFileName() + ".log");
         ProcessBuilder builder = new ProcessBuilder(line).redirectErrorStream(true).redirectOutput(log.toFile());
         builder.environment().keySet().removeAll(List.of("LAZULI_NODE_OPTS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -30,31 +31,41 @@ final class SandboxLoad {
         this.directory = directory;
     }
 
-    /** The first start of each side does not count: it fetches the package. */
     void measure(int starts, SpeedTable table) throws IOException, InterruptedException {
         cloud.up();
         Path jar = RolePackages.extended(cloud.sample("cart"), List.of(Greeter.class),
                 sample -> CONF.formatted(Greeter.class.getName()), directory.resolve("sandbox.jar"));
         cloud.lazuli("project", "create", "plain", "--no-sandbox");
-        cloud.lazuli("project", "create", "boxed");
+        cloud.lazuli("project", "create", "boxed", "--no-network");
         for (String project : PROJECTS) {
             cloud.lazuli("deploy", jar.toString(), "--name", project, "--project", project);
         }
+        compareStarts(PROJECTS, List.of("host", "program"), "in a sandbox", starts, table);
+        cloud.remove();
+    }
+
+    /**
+     * The first start of each side does not count: it fetches the package.
+     *
+     * @param deployments two that have no instances
+     * @param difference what the second has
+     */
+    void compareStarts(List<String> deployments, List<String> roles, String difference, int starts, SpeedTable table)
+            throws IOException, InterruptedException {
         AdminClient admin = cloud.adminClient();
-        for (String role : List.of("host", "program")) {
-            Map<String, List<Long>> millis = Map.of("plain", new ArrayList<>(), "boxed", new ArrayList<>());
+        for (String role : roles) {
+            Map<String, List<Long>> millis = new HashMap<>();
             for (int round = 0; round <= starts; round++) {
-                for (String project : round % 2 == 0 ? PROJECTS : PROJECTS.reversed()) {
-                    millis.get(project).add(startMillis(admin, project, role));
+                for (String name : round % 2 == 0 ? deployments : deployments.reversed()) {
+                    millis.computeIfAbsent(name, first -> new ArrayList<>()).add(startMillis(admin, name, role));
                 }
             }
-            String what = "from `scale` to Ready, " + (role.equals("host") ? "a role host" : "a program");
-            double plain = medianSeconds(millis.get("plain"));
-            double boxed = medianSeconds(millis.get("boxed"));
-            table.seconds(what, cloud.nodes(), plain);
-            table.seconds(what + " in a sandbox", cloud.nodes(), boxed, SpeedTable.ratio(boxed, plain, "the time without"));
+            String what = "from `scale` to Ready, " + (role.equals("program") ? "a program" : "a role host");
+            double without = medianSeconds(millis.get(deployments.getFirst()));
+            double with = medianSeconds(millis.get(deployments.getLast()));
+            table.seconds(what, cloud.nodes(), without);
+            table.seconds(what + " " + difference, cloud.nodes(), with, SpeedTable.ratio(with, without, "the time without"));
         }
-        cloud.remove();
     }
 
     private static long startMillis(AdminClient admin, String deployment, String role) throws IOException, InterruptedException {
@@ -65,7 +76,7 @@ final class SandboxLoad {
         return millis;
     }
 
-    private static void scale(AdminClient admin, String deployment, String role, int count, Predicate<JsonNode> reached)
+    static void scale(AdminClient admin, String deployment, String role, int count, Predicate<JsonNode> reached)
             throws IOException, InterruptedException {
         admin.post("/deployments/" + deployment + "/scale", Map.of(role, count));
         long deadlineNanos = System.nanoTime() + TIMEOUT.toNanos();

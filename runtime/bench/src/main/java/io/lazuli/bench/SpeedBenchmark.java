@@ -39,7 +39,7 @@ public final class SpeedBenchmark implements Callable<Integer> {
 
     enum Part {
         START, PEER, ENTITIES, QUEUE_ROLE, BLOBS, SWAP, GATEWAY, TLS, WORKFLOWS, SLEEPERS, SANDBOX, DECISION, DATABASE, TOKEN,
-        SIGN_IN, RESTORE, ARCHIVE, CHANGES, STEP_COST
+        SIGN_IN, RESTORE, ARCHIVE, CHANGES, STEP_COST, NETWORK
     }
 
     @Option(names = "--distribution", required = true, description = "The distribution to measure.")
@@ -59,7 +59,7 @@ public final class SpeedBenchmark implements Callable<Integer> {
 
     @Option(names = "--parts", split = ",",
             description = "What to measure. GATEWAY needs nginx and wrk, SANDBOX bubblewrap, DATABASE pgbench and haproxy."
-                    + " ARCHIVE needs pgbench. TLS and the parts after it run only if named.")
+                    + " ARCHIVE needs pgbench, NETWORK wrk. TLS and the parts after it run only if named.")
     private Set<Part> parts = EnumSet.range(Part.START, Part.GATEWAY);
 
     @Option(names = "--nodes", split = ",", defaultValue = "1,3", description = "The sizes of the clouds.")
@@ -138,6 +138,10 @@ public final class SpeedBenchmark implements Callable<Integer> {
             }
             if (parts.contains(Part.SANDBOX)) {
                 new SandboxLoad(cloud(distribution, nodes), directory).measure(STARTS_PER_ROUND * roundCount, table);
+            }
+            if (parts.contains(Part.NETWORK) && nodes == 1) {
+                new NetworkLoad(cloud(distribution, nodes), directory, connections, table)
+                        .measure(rounds, STARTS_PER_ROUND * roundCount);
             }
             if (parts.contains(Part.DATABASE)) {
                 new DatabaseLoad(cloud(distribution, nodes), directory, servers, table).measure(rounds);
