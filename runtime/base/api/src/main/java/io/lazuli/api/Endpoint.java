@@ -35,7 +35,7 @@ public record Endpoint<Q extends Record, R>(
         DOWNLOAD,
         /** The answer is a stream of server-sent events, of all {@link Feed}s. */
         EVENTS,
-        /** The server passes on what is not JSON: pages, metrics, the storage protocol. */
+        /** The server passes on what is not JSON: pages, metrics, the storage protocol, WebSockets. */
         OPAQUE
     }
 
@@ -109,6 +109,11 @@ public record Endpoint<Q extends Record, R>(
      */
     public Optional<Resource> resourceOf(RawRequest raw, Optional<String> project) {
         return target.of(path, raw, project);
+    }
+
+    /** For a route of the server itself. It throws an {@link ApiException} if a declared name or range is broken. */
+    public Q read(RawRequest raw) {
+        return RequestReader.read(request, raw);
     }
 
     /** The same, not below {@link #BASE}. */

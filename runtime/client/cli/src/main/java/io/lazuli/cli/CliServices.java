@@ -7,6 +7,7 @@ import io.lazuli.cli.billing.BillingCommands;
 import io.lazuli.cli.blob.BlobCommand;
 import io.lazuli.cli.certs.CertsCommand;
 import io.lazuli.cli.command.CliService;
+import io.lazuli.cli.connect.ConnectCommand;
 import io.lazuli.cli.database.DatabaseCli;
 import io.lazuli.cli.demo.DemoCommand;
 import io.lazuli.cli.deployment.DeploymentCommands;
@@ -55,7 +56,7 @@ public final class CliServices {
             commands(JobCommands.ALL),
             commands(EntityCommands.ALL),
             commands(ProjectCommands.ALL),
-            commands(List.of(RestartCommand.class, LogsCommand.class)),
+            commands(List.of(RestartCommand.class, LogsCommand.class, ConnectCommand.class)),
             commands(List.of(RemoveCommand.class)),
             commands(List.of(AccountCommand.class)),
             commands(List.of(QueueCommand.class)),

@@ -7,12 +7,14 @@ import io.lazuli.admin.live.LiveStreams;
 import io.lazuli.admin.proxy.StorageProxy;
 import io.lazuli.admin.settings.AdminSettings;
 import io.lazuli.admin.settings.ConsoleSetup;
+import io.lazuli.admin.tunnel.Tunnels;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.RouteTable;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.net.listen.ClientAcceptor;
 import io.lazuli.net.listen.DescriptorBudget;
 import io.lazuli.net.listen.Listeners;
+import io.lazuli.service.network.PortTunnels;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -23,6 +25,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 
 /**
  * The server of the management API, {@code /api/v1}; every node that runs it answers for the whole cloud. It serves the routes
@@ -43,11 +46,12 @@ public final class AdminApi {
     private Context serverLoop;
 
     private AdminApi(Vertx vertx, AdminSettings settings, String host, RouteTable routes, MetricsEndpoint metrics,
-            ConsoleSetup console, Authority authority) {
+            ConsoleSetup console, Authority authority, Supplier<PortTunnels> ports) {
         this.settings = settings;
         this.storage = new StorageProxy(vertx, console, host);
         this.live = new LiveStreams(settings, routes);
-        this.router = new ApiRouter(vertx, settings, console, routes, new ApiRouter.Parts(metrics, storage, live), authority);
+        this.router = new ApiRouter(vertx, settings, console, routes,
+                new ApiRouter.Parts(metrics, storage, live, new Tunnels(settings, authority.projects(), ports)), authority);
     }
 
     /**
@@ -59,13 +63,15 @@ public final class AdminApi {
      */
     public static CompletionStage<AdminApi> start(
             Vertx vertx, AdminSettings settings, String host, int port, RouteTable routes, MetricsEndpoint metrics,
-            ConsoleSetup console, Authority authority) {
+            ConsoleSetup console, Authority authority, Supplier<PortTunnels> ports) {
         AdminAccess.checkBinding(settings, host);
         routes.seal();
-        AdminApi api = new AdminApi(vertx, settings, host, routes, metrics, console, authority);
+        AdminApi api = new AdminApi(vertx, settings, host, routes, metrics, console, authority, ports);
         HttpServerOptions options = new HttpServerOptions()
                 .setMaxInitialLineLength(MAX_URI_BYTES)
                 .setMaxHeaderSize(MAX_HEADER_BYTES)
+                .setPerMessageWebSocketCompressionSupported(false)
+                .setPerFrameWebSocketCompressionSupported(false)
                 .setIdleTimeoutUnit(TimeUnit.MILLISECONDS)
                 .setIdleTimeout((int) settings.idleTimeoutMillis());
         ClientAcceptor acceptor = settings.port().newAcceptor("admin").withUse(DescriptorBudget.Use.MANAGEMENT);

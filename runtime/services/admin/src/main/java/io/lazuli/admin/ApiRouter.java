@@ -15,6 +15,7 @@ import io.lazuli.admin.proxy.StorageProxy;
 import io.lazuli.admin.proxy.StorageTarget;
 import io.lazuli.admin.settings.AdminSettings;
 import io.lazuli.admin.settings.ConsoleSetup;
+import io.lazuli.admin.tunnel.Tunnels;
 import io.lazuli.admin.upload.PackageUploads;
 import io.lazuli.api.Answer;
 import io.lazuli.api.ApiException;
@@ -31,6 +32,7 @@ import io.lazuli.api.identity.UserApi;
 import io.lazuli.api.monitor.VisibleMetrics;
 import io.lazuli.api.openapi.OpenApi;
 import io.lazuli.api.server.ServerApi;
+import io.lazuli.api.server.TunnelApi;
 import io.lazuli.api.storage.AccountApi;
 import io.lazuli.console.ConsoleFiles;
 import io.lazuli.security.identity.RoleGrant;
@@ -77,7 +79,7 @@ final class ApiRouter implements Handler<HttpServerRequest> {
             AccessApi.REMOVE_GRANT, RoleGrant.DATA_GRANTER);
 
     /** The parts of the server that answer by themselves. None of them counts for {@code max-requests}. */
-    record Parts(MetricsEndpoint metrics, StorageProxy storage, LiveStreams live) {}
+    record Parts(MetricsEndpoint metrics, StorageProxy storage, LiveStreams live, Tunnels tunnels) {}
 
     private final AdminSettings settings;
     private final AdminAccess access;
@@ -117,6 +119,7 @@ final class ApiRouter implements Handler<HttpServerRequest> {
         addService(new RouteTable.Route<>(ServerApi.OPENAPI, (request, call) -> describe(vertx, feeds)));
         addService(new RouteTable.Route<>(AccessApi.WHOAMI, (request, call) ->
                 CompletableFuture.completedStage(new Answer<>(200, ((HttpCall) call).requestContext().identity()))));
+        addTunnels(parts.tunnels());
         services.routes().forEach(this::addService);
         addRefusals();
     }
@@ -178,6 +181,14 @@ final class ApiRouter implements Handler<HttpServerRequest> {
                 storage.serve(context, target, recorder).onFailure(failure -> answers.fail(context, failure));
             });
         });
+    }
+
+    private void addTunnels(Tunnels tunnels) {
+        addService(new RouteTable.Route<>(TunnelApi.CHECK, tunnels::check));
+        endpoint(TunnelApi.OPEN).handler(step(context -> {
+            HttpCall call = callOf(context, Answers.NO_TIMEOUT);
+            tunnels.open(context, TunnelApi.OPEN.read(call), call, recorder).onFailure(failure -> answers.fail(context, failure));
+        }));
     }
 
     private void addConsole(SessionRoutes sessions, IssuerSignIn issuer) {

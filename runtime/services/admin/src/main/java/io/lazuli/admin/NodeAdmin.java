@@ -30,6 +30,7 @@ import io.lazuli.service.Steps;
 import io.lazuli.service.StopStage;
 import io.lazuli.service.UploadDirectory;
 import io.lazuli.service.audit.AuditTrail;
+import io.lazuli.service.network.PortTunnels;
 import io.lazuli.service.periodic.Periodic;
 import io.lazuli.service.projects.Projects;
 import io.vertx.core.Vertx;
@@ -97,8 +98,8 @@ public final class NodeAdmin implements Service {
         int port = ADMIN.number(config);
         AdminSettings settings = AdminSettings.of(config, security.of(ADMIN.name()), node.require(AdminToken.class));
         AdminApi admin = Steps.await(AdminApi.start(node.require(Vertx.class), settings, place.bindHost(), port,
-                routes, node.require(MetricsEndpoint.class), console, authority), BIND_TIMEOUT_MILLIS,
-                "the management API at port " + port);
+                routes, node.require(MetricsEndpoint.class), console, authority, () -> node.require(PortTunnels.class)),
+                BIND_TIMEOUT_MILLIS, "the management API at port " + port);
         node.onStop(StopStage.UNBIND, admin::stop);
         if (CONSOLE.number(config) != 0) {
             openToBrowsers(admin, CONSOLE.number(config));

@@ -52,6 +52,7 @@ abstract class AdminTest {
 
     final FakeCloud cloud = new FakeCloud();
     final FakeAuthority store = new FakeAuthority();
+    final FakePorts ports = new FakePorts();
     Authority authority;
     AdminApi api;
 
@@ -81,7 +82,7 @@ abstract class AdminTest {
         authority = store.ofNode(console().clock());
         return get(AdminApi.start(vertx, settings, "127.0.0.1", 0, routes(),
                 new MetricsEndpoint(List.of(), PORT, Clock.system(), () -> CompletableFuture.completedStage("up 1\n")), console(),
-                authority));
+                authority, () -> ports));
     }
 
     RouteTable routes() {

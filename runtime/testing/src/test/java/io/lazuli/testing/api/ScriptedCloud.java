@@ -147,8 +147,8 @@ final class ScriptedCloud implements AutoCloseable {
         ScriptedAuthority.routes(script).addTo(routes);
         ScriptedWorkflows workflows = new ScriptedWorkflows(script);
         new WorkflowRoutes(workflows.hubs(), workflows.workflows(), workflows.bulk()).addTo(routes);
-        api = AdminApi.start(vertx, settings, "127.0.0.1", 0, routes, metrics, console, ScriptedAccess.authority(routes, clock))
-                .toCompletableFuture().join();
+        api = AdminApi.start(vertx, settings, "127.0.0.1", 0, routes, metrics, console, ScriptedAccess.authority(routes, clock),
+                ScriptedPorts::new).toCompletableFuture().join();
     }
 
     int storagePort() {

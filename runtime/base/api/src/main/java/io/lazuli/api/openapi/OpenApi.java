@@ -33,6 +33,7 @@ public final class OpenApi {
     private static final Set<Transport> ANY_TYPE = Set.of(Transport.OPAQUE, Transport.DOWNLOAD);
     private static final String SERVER_AREA = "server";
     private static final Map<Integer, String> MEANINGS = Map.of(
+            101, "A WebSocket is open",
             200, "Done", 201, "Created", 202, "Accepted: it is durable and will happen", 503, "Not ready");
 
     private final Schemas schemas = new Schemas();

@@ -13,6 +13,7 @@ import io.lazuli.api.access.AccessApi;
 import io.lazuli.api.backup.TransferApi;
 import io.lazuli.api.fleet.UpgradeApi;
 import io.lazuli.api.monitor.StatusApi;
+import io.lazuli.api.server.TunnelApi;
 import io.lazuli.api.storage.AccountApi;
 import io.lazuli.api.storage.QueueApi;
 import io.lazuli.backup.remote.RemoteCloud;
@@ -36,6 +37,7 @@ import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpResponse.BodySubscribers;
+import java.net.http.WebSocketHandshakeException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,6 +57,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import javax.net.ssl.SSLHandshakeException;
 
@@ -74,6 +77,8 @@ public final class AdminClient {
     private static final Duration SLOW_TIMEOUT = Duration.ofSeconds(35);
     /** For the largest package on a slow line. {@link FileBody} ends an upload that stands still. */
     private static final Duration UPLOAD_TIMEOUT = Duration.ofHours(2);
+    /** A node holds a connection while its role wakes. */
+    private static final Duration TUNNEL_TIMEOUT = Duration.ofMinutes(2);
     private static final Pattern NAMES_PROJECT = Pattern.compile("[?&](project|deployment)=");
     private static final int NOT_FOUND = 404;
     private static final int NOT_IMPLEMENTED = 501;
@@ -304,6 +309,34 @@ public final class AdminClient {
         return cutOff.get();
     }
 
+    /** Opens one connection to a private port. It fails as {@link #call} does. */
+    public TunnelConnection connect(TunnelApi.OfPort port) {
+        return renewingToken(() -> connectOnce(naming(TunnelApi.OPEN.uri(port))));
+    }
+
+    private TunnelConnection connectOnce(String path) {
+        List<String> failures = new ArrayList<>();
+        for (String endpoint : endpoints) {
+            try {
+                return new TunnelConnection(http, request(endpoint, path, TUNNEL_TIMEOUT).build());
+            } catch (WebSocketHandshakeException e) {
+                AdminException refusal = refusal(e.getResponse().statusCode(), Objects.toString(e.getResponse().body(), ""));
+                if (!mayPass("GET", refusal)) {
+                    throw refusal;
+                }
+                failures.add(endpoint + ": " + refusal.getMessage());
+            } catch (ConnectException | HttpConnectTimeoutException e) {
+                failures.add(endpoint + " does not answer");
+            } catch (IOException e) {
+                failures.add(endpoint + ": " + handshakeFailure(e));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new CliException("interrupted");
+            }
+        }
+        throw new CliException(String.join(", ", failures));
+    }
+
     /** For tests, which read the API as other clients do. The path is below {@link Endpoint#BASE}. */
     public JsonNode get(String path) {
         return send("GET", Endpoint.BASE + path, BodyPublishers.noBody(), "", quickTimeout);
@@ -387,16 +420,20 @@ public final class AdminClient {
         return send(new Outgoing(method, path, body, contentType, new Attempts()), timeout, answer);
     }
 
-    /** A token may end sooner than this machine thinks: the clocks differ, or the issuer's keys were revoked. */
     private JsonNode send(Outgoing outgoing, Duration timeout, BodyHandler<String> answer) {
+        return renewingToken(() -> sendOnce(outgoing, timeout, answer));
+    }
+
+    /** A token may end sooner than this machine thinks: the clocks differ, or the issuer's keys were revoked. */
+    private <R> R renewingToken(Supplier<R> request) {
         Optional<String> sent = tokenText();
         try {
-            return sendOnce(outgoing, timeout, answer);
+            return request.get();
         } catch (AdminException e) {
             if (e.status() != HttpURLConnection.HTTP_UNAUTHORIZED || sent.filter(text -> token.get().renew(text)).isEmpty()) {
                 throw e;
             }
-            return sendOnce(outgoing, timeout, answer);
+            return request.get();
         }
     }
 

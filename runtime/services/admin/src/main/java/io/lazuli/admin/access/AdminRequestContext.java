@@ -42,6 +42,7 @@ public final class AdminRequestContext {
     private volatile Optional<Subject> subject = Optional.empty();
     private volatile Optional<AuditEntry.Kind> recordedAs = Optional.empty();
     private Optional<Runnable> orderlyEnd = Optional.empty();
+    private Runnable endWatch = () -> { };
     private Future<?> work = Future.succeededFuture();
 
     private AdminRequestContext() {}
@@ -111,6 +112,15 @@ public final class AdminRequestContext {
     /** Names what goes on although the client has left. It must complete on the request's event loop. */
     public void worksUntil(Future<?> end) {
         work = end;
+    }
+
+    /** Stops the checks of the caller's right. Only a WebSocket needs this, because the router does not see its end. */
+    public void endWatch() {
+        endWatch.run();
+    }
+
+    void onEndWatch(Runnable end) {
+        endWatch = end;
     }
 
     Future<?> work() {

@@ -248,11 +248,14 @@ public final class Gate {
         }
 
         void begin() {
-            context.addEndHandler(end -> {
-                over = true;
-                context.vertx().cancelTimer(timer);
-            });
+            context.addEndHandler(end -> stop());
+            AdminRequestContext.of(context).onEndWatch(this::stop);
             schedule();
+        }
+
+        private void stop() {
+            over = true;
+            context.vertx().cancelTimer(timer);
         }
 
         private void schedule() {
