@@ -47,6 +47,7 @@ public enum Prerequisite {
     PRLIMIT("Install the package util-linux.", "command -v prlimit"),
     PYTHON("Install the package python3.", "command -v python3"),
     RCLONE("Install the package rclone.", "command -v rclone"),
+    REDIS("Install the package redis-server.", "command -v redis-server && command -v redis-cli"),
     SS("Install the package iproute2.", "command -v ss"),
     SYSTEMD_ANALYZE("Install the package systemd.", "command -v systemd-analyze"),
     USER_NAMESPACES("Allow user namespaces on Linux.", "unshare --user --map-root-user --mount true"),

@@ -43,6 +43,15 @@ record GatewayTunnels(VertxInternal vertx, SharedState shared, PrivatePorts port
         }
     }
 
+    @Override
+    public int numberOf(Target target) {
+        try {
+            return resolve(target).port();
+        } catch (IOException noSuchPort) {
+            return 0;
+        }
+    }
+
     private PrivateGateway.Target resolve(Target target) throws IOException {
         String name = target.deployment() + "/" + target.role();
         ServedRole role = shared.table.find(target.deployment(), target.role())

@@ -54,6 +54,11 @@ final class FakePorts implements PortTunnels {
     }
 
     @Override
+    public int numberOf(PortTunnels.Target target) {
+        return 6379;
+    }
+
+    @Override
     public CompletionStage<PortTunnels.Tunnel> open(PortTunnels.Target target, InetAddress client) {
         Instance instance = new Instance(target, new LinkedBlockingQueue<>(), new LinkedBlockingQueue<>(),
                 new CompletableFuture<>(), new CompletableFuture<>());

@@ -18,6 +18,11 @@ final class ScriptedPorts implements PortTunnels {
     }
 
     @Override
+    public int numberOf(PortTunnels.Target target) {
+        return 7;
+    }
+
+    @Override
     public CompletionStage<PortTunnels.Tunnel> open(PortTunnels.Target target, InetAddress client) {
         return target.port().equals("echo") ? CompletableFuture.completedStage(new Echo())
                 : CompletableFuture.failedStage(new IOException("no instance is Ready"));

@@ -39,6 +39,9 @@ public interface PortTunnels {
     /** Returns why there is no such port, for people; empty if there is one. It wakes no role. */
     Optional<String> problem(Target target);
 
+    /** The port's number, or 0 if it has a {@link #problem}. */
+    int numberOf(Target target);
+
     /**
      * Completes when an instance has accepted, or at once for HTTP. Meanwhile a role at zero is woken, for at most
      * {@code lazuli.gateway.hold.timeout}. It fails with an {@link java.io.IOException} whose message is for people.

@@ -50,7 +50,7 @@ public final class Tunnels {
     }
 
     public CompletionStage<Answer<TunnelApi.PrivatePort>> check(TunnelApi.OfPort port, Call call) {
-        return find(port, call).thenApply(target -> new Answer<>(200, new TunnelApi.PrivatePort(0)));
+        return find(port, call).thenApply(target -> new Answer<>(200, new TunnelApi.PrivatePort(ports.get().numberOf(target))));
     }
 
     /** Completes when the WebSocket is open. The caller answers what it throws or fails with. */
