@@ -746,3 +746,15 @@ tests:
         exp_alerts:
           - exp_labels: {job: lazuli, severity: warning, instance: "a"}
             exp_annotations: {summary: "a fails over 5 % of the requests of drives. See 'lazuli doctor'."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_network_problem{job="lazuli", instance="a"}'
+        values: 0+0x9 1+0x60
+    alert_rule_test:
+      - {alertname: LazuliNetworkProblem, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliNetworkProblem
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, instance: "a"}
+            exp_annotations: {summary: "a cannot give sandboxes their own networks. See 'lazuli doctor'."}

@@ -400,6 +400,13 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} fails over 5 % of the requests of drives. See 'lazuli doctor'."
 
+      - alert: LazuliNetworkProblem
+        expr: lazuli_network_problem > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} cannot give sandboxes their own networks. See 'lazuli doctor'."
+
       - alert: LazuliAuditLogStalled
         expr: lazuli_audit_waiting > 0
         for: 10m

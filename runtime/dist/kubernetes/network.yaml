@@ -32,6 +32,7 @@ spec:
 ---
 # Only nodes may reach the ports between nodes. Without the component "tls" these have no authentication.
 # The first rule names no ports, so it also covers the database servers at 9500 to 9899.
+# Add the ports that deployments publish to it and to the Service for clients.
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
 metadata:

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 public record AddressRange(int addressBytes, BigInteger prefix, int hostBits) {
 
     private static final Pattern CIDR = Pattern.compile("([0-9A-Fa-f:.]+)(?:/([0-9]{1,3}))?");
+    private static final Pattern ZEROS = Pattern.compile("(?:^|:)(0(?::0)+)(?::|$)");
     private static final Pattern IPV4 = Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}");
     private static final Pattern IPV6 = Pattern.compile("[0-9A-Fa-f]*:[0-9A-Fa-f:.]+");
 
@@ -94,7 +95,10 @@ public record AddressRange(int addressBytes, BigInteger prefix, int hostBits) {
 
     /** The form that {@link #parse} reads. A single address has no length. */
     public String text() {
-        return addressAt(0).getHostAddress().replaceFirst("(^|:)0(:0)+(:|$)", "::")
+        String full = addressAt(0).getHostAddress();
+        // RFC 5952 shortens the first of the longest runs of zeros.
+        return ZEROS.matcher(full).results().reduce((one, next) -> next.group(1).length() > one.group(1).length() ? next : one)
+                .map(run -> full.substring(0, run.start()) + "::" + full.substring(run.end())).orElse(full)
                 + (hostBits == 0 ? "" : "/" + (Byte.SIZE * addressBytes - hostBits));
     }
 

@@ -1,6 +1,7 @@
 package io.lazuli.cluster;
 
 import io.lazuli.cluster.joining.Arrival;
+import io.lazuli.cluster.joining.JoinCheck;
 import io.lazuli.cluster.membership.Downing;
 import io.lazuli.cluster.membership.Entering;
 import io.lazuli.cluster.membership.OtherClusters;
@@ -9,6 +10,7 @@ import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.service.Descriptor;
+import io.lazuli.service.Hooks;
 import io.lazuli.service.Service;
 import io.lazuli.service.ServiceContext;
 import io.lazuli.storage.store.LeaderBoard;
@@ -46,6 +48,11 @@ public final class NodeMembership implements Service {
             node.require(ReadyNotice.class).whenMember();
         }
 
+        // A node that knows others refuses nobody, because the store may need the one that comes back.
+        if (arrival.directory().members().stream().allMatch(arrival.own()::equals)) {
+            JoinCheck.guardGrowth(node.system(),
+                    () -> node.all(Hooks.GrowthCheck.class).stream().flatMap(check -> check.obstacle().stream()).findFirst());
+        }
         LeaderBoard leaders = node.stores().leaderBoard();
         ActorRef<Downing.Command> downing =
                 node.spawn(Downing.create(leaders, node::leadsStore, arrival.stableAfterMillis(), Clock.system()), "downing");

@@ -37,11 +37,6 @@ public record ClusterMembers(ActorSystem<?> system) {
                 .sorted(Comparator.comparing(MemberFacts::node)).toList();
     }
 
-    /** Their values of {@code lazuli.ports.cluster}. */
-    public Stream<Integer> clusterPorts() {
-        return all().flatMap(member -> member.address().getPort().stream());
-    }
-
     /** Their values of {@code lazuli.node.host}. */
     public Stream<String> hosts() {
         return all().flatMap(member -> member.address().getHost().stream());

@@ -208,6 +208,11 @@ public final class Hooks {
     /** Adds a topic to what {@code lazuli doctor} can ask a node. The answer is a record or map, and may block. */
     public record DiagnosisTopic(String name, Supplier<Object> answer) {}
 
+    /** Says why a cloud of one node takes no second one. It does not block. */
+    public interface GrowthCheck {
+        Optional<String> obstacle();
+    }
+
     /** Names the hosts that this node's gateway routes now, in lower case. */
     public interface RoutedHosts {
         Set<String> hosts();

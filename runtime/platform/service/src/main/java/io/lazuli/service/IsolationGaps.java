@@ -34,11 +34,12 @@ public record IsolationGaps(Config config, Supplier<List<String>> nodesOfRoot) i
         List<Finding> gaps = new ArrayList<>();
         if (!config.hasPath(ADMIN_TOKEN) || config.getString(ADMIN_TOKEN).isEmpty()) {
             gaps.add(new Finding(ADMIN_TOKEN + " is not set",
-                    "every program on the machine of a node owns the cloud, also a role in a sandbox",
+                    "every program on the machine of a node owns the cloud, also a role in a sandbox on the shared network",
                     development ? SECURE : "set it on all edge nodes, and restart them"));
         }
         if (!TlsSettings.isBetweenNodes(config)) {
-            gaps.add(new Finding("there is no TLS between the nodes", "every role can join as a node, and then owns the cloud",
+            gaps.add(new Finding("there is no TLS between the nodes",
+                    "every role on the shared network can join as a node, and then owns the cloud",
                     tlsRemedy(config)));
         }
         if (DevelopmentMode.isOpen(config)) {

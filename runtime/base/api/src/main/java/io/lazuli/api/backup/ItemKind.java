@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 /**
  * What an {@link Item} is. A service may define a kind of its own. The name is part of the backup format, and says all that a
  * backup needs to know of the kind. A restore goes through the kinds in their natural order, in which an item follows what it
- * needs: projects, accounts with their data, secrets, databases, deployments, the billing, other kinds by name, access, the
- * audit log, and last the archives of databases, which are large and which nothing needs.
+ * needs: the network, projects, accounts with their data, secrets, databases, deployments, the billing, other kinds by name,
+ * access, the audit log, and last the archives of databases, which are large and which nothing needs.
  *
  * @param name 1 to 40 of A-Z, 0-9 and _, with a letter first. It begins with {@code ACCOUNT_} if the items lie in accounts
  */
@@ -29,6 +29,8 @@ public record ItemKind(@JsonValue String name) implements Comparable<ItemKind> {
     /** A hub of workflows. */
     public static final ItemKind HUB = new ItemKind("ACCOUNT_HUB");
     public static final ItemKind PROJECT = new ItemKind("PROJECT");
+    /** The public ports and the closed list of the cloud. */
+    public static final ItemKind NETWORK = new ItemKind("NETWORK");
     /** One secret with its versions. Its name is {@code PROJECT/NAME}. */
     public static final ItemKind SECRET = new ItemKind("SECRET");
     /** A SQL database. */
@@ -48,7 +50,7 @@ public record ItemKind(@JsonValue String name) implements Comparable<ItemKind> {
 
     private static final List<ItemKind> OF_ACCOUNTS = List.of(ACCOUNT, QUEUE, TABLE, CONTAINER);
     private static final List<ItemKind> FIRST =
-            List.of(PROJECT, ACCOUNT, QUEUE, TABLE, CONTAINER, SECRET, DATABASE, DEPLOYMENT, BILLING);
+            List.of(NETWORK, PROJECT, ACCOUNT, QUEUE, TABLE, CONTAINER, SECRET, DATABASE, DEPLOYMENT, BILLING);
     private static final List<ItemKind> LAST = List.of(ACCESS, AUDIT, ARCHIVE);
 
     /** @throws IllegalArgumentException if that is no name of a kind */

@@ -9,6 +9,7 @@ import io.lazuli.api.Name;
 import io.lazuli.api.Named;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Target;
+import io.lazuli.api.access.IsolationApi;
 import java.util.List;
 import java.util.Map;
 
@@ -19,6 +20,8 @@ public final class NetworkApi {
     public static final String ALL = "all";
     /** As the only entry of an egress list or of the public ports, it allows nothing. */
     public static final String NONE = "none";
+    /** The topic of a diagnosis that has the {@link Examined} networks. */
+    public static final String TOPIC = "networks";
 
     public static final Endpoint<Empty, Networks> SHOW = Endpoint.get(
             "/network", Permission.READ, Empty.class, Networks.class,
@@ -102,4 +105,11 @@ public final class NetworkApi {
 
     /** @param host the private name of the role */
     public record Shared(String host, int port, String with) {}
+
+    /**
+     * @param projects how many have their own network
+     * @param faults what keeps those from working
+     * @param notes what an owner may have meant
+     */
+    public record Examined(int projects, List<IsolationApi.Finding> faults, List<IsolationApi.Finding> notes) {}
 }

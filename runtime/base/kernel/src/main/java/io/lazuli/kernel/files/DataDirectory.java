@@ -23,6 +23,8 @@ public final class DataDirectory {
 
     /** In the directory that {@code lazuli recover} has written: the name that its cloud must have. */
     public static final String CLOUD_NAME_FILE = "cloud-name";
+    /** Exists while a project of the node's cloud has its own network. */
+    public static final String NETWORKS_FILE = "own-networks";
 
     /** The folder with the versions of Lazuli that {@code lazuli upgrade} has brought. */
     public static final String VERSIONS = "versions";

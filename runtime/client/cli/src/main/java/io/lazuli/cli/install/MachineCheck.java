@@ -12,9 +12,12 @@ import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Checks whether this machine can have a new node. It changes nothing. */
@@ -68,6 +71,11 @@ final class MachineCheck {
         if (node.has(NodeSpec.COMPUTE) && Programs.find("bwrap").isEmpty()) {
             warnings.add("this machine lacks bubblewrap, so it cannot run the roles of projects with a sandbox");
         }
+        List<String> lacking = node.has(NodeSpec.COMPUTE) ? lackingForNetworks() : List.of();
+        if (!lacking.isEmpty()) {
+            warnings.add("this machine lacks " + String.join(", ", lacking)
+                    + ", so it cannot run the roles of projects with their own network");
+        }
         if (node.has(NodeSpec.STORAGE)) {
             JoinRules.postgresWarning(PostgresProgram.all("postgres", System.getenv()).map(PostgresProgram::version)
                     .filter(major -> major >= OLDEST_POSTGRES).toList(), peers).ifPresent(warnings::add);
@@ -84,5 +92,16 @@ final class MachineCheck {
             warnings.add(node.host() + " is a loopback address, so no other machine can join");
         }
         return warnings;
+    }
+
+    private static List<String> lackingForNetworks() throws IOException {
+        Map<String, String> packages =
+                Map.of("ip", "iproute2", "nft", "nftables", "slirp4netns", "slirp4netns", "nsenter", "util-linux");
+        Path tun = Path.of("/dev/net/tun");
+        // Root can open it in any case, but installs the node for another user.
+        boolean usable = Files.isWritable(tun) && !Collections.disjoint(Files.getPosixFilePermissions(tun),
+                Set.of(PosixFilePermission.GROUP_WRITE, PosixFilePermission.OTHERS_WRITE));
+        return Stream.concat(packages.keySet().stream().filter(name -> Programs.find(name).isEmpty()).map(packages::get).sorted(),
+                usable ? Stream.empty() : Stream.of("a " + tun + " that the node's user can open")).toList();
     }
 }

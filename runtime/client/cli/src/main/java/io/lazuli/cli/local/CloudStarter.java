@@ -118,6 +118,7 @@ public final class CloudStarter {
     private Result startLocked(OptionalInt nodes, OptionalInt portOffset, boolean succeeds, long timeoutMillis) {
         long begin = System.nanoTime();
         List<String> warnings = new ArrayList<>(LostConf.restore(cloud, portOffset));
+        tls.requireForNetworks(cloud.nodes(), count(cloud.nodes(), nodes));
         tls.configure(cloud, cloud.nodes(), succeeds);
         security.ifPresentOrElse(wanted -> wanted.configure(cloud), () -> LocalSecurity.requireIntact(cloud));
         List<LocalNode> existing = cloud.nodes();

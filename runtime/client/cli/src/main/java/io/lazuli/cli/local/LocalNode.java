@@ -83,6 +83,15 @@ public record LocalNode(Path directory, NodeConf conf) {
         }
     }
 
+    /** Whether a project had its own network when this node last ran. */
+    boolean hasOwnNetworks() {
+        try {
+            return Files.exists(dataDirectory().resolve(DataDirectory.NETWORKS_FILE));
+        } catch (IOException toldByTheNode) {
+            return false;
+        }
+    }
+
     /** The live process of this node, if there is one. */
     public Optional<ProcessHandle> process() {
         return rememberedProcess().or(() -> NodeProcesses.processOf(this));

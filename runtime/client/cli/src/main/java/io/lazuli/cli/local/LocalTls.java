@@ -36,6 +36,17 @@ public record LocalTls(Optional<Boolean> betweenNodes, Optional<TlsMode> clients
 
     private static final String FILE = "tls.conf";
 
+    /** Refuses to bring a cloud with the networks of projects to several nodes without TLS. It changes nothing. */
+    void requireForNetworks(List<LocalNode> existing, int count) {
+        boolean present = existing.stream().allMatch(node -> node.conf().tls().betweenNodes());
+        boolean changes = present || count > existing.size();
+        if (count > 1 && changes && !betweenNodes.orElse(present) && existing.stream().anyMatch(LocalNode::hasOwnNetworks)) {
+            throw new CliException("a project of this cloud has its own network, so several nodes need TLS between them; "
+                    + (present ? "leave out --no-tls" : "run 'lazuli down', and then 'lazuli up --tls --nodes " + count + "'")
+                    + ", or turn the networks off with 'lazuli project set NAME --no-network'");
+        }
+    }
+
     /** Before nodes are added. */
     void configure(CloudDirectory cloud, List<LocalNode> existing, boolean keepsFormer) {
         Path file = cloud.root().resolve(FILE);

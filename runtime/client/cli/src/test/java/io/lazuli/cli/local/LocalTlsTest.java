@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.cli.terminal.CliException;
+import io.lazuli.kernel.files.DataDirectory;
 import io.lazuli.net.certificate.CaDirectory;
 import io.lazuli.net.certificate.Issuer;
 import io.lazuli.net.certificate.Pem;
@@ -55,6 +56,24 @@ class LocalTlsTest {
     void aCaForProductionIsNotHandedToTheNodesOfThisMachine() throws IOException {
         new CloudDirectory(root).certificates().create(List.of(), Instant.now());
         assertTrue(assertThrows(CliException.class, () -> up(LocalTls.UNCHANGED)).getMessage().contains("has not made"));
+    }
+
+    @Test
+    void aCloudWithOwnNetworksHasSeveralNodesOnlyWithTls() throws IOException {
+        CloudDirectory cloud = new CloudDirectory(root);
+        up(LocalTls.UNCHANGED);
+        LocalTls.UNCHANGED.requireForNetworks(cloud.nodes(), 3);
+        Files.createFile(root.resolve("node-1").resolve(DataDirectory.NETWORKS_FILE));
+        LocalTls.UNCHANGED.requireForNetworks(cloud.nodes(), 1);
+        assertTrue(assertThrows(CliException.class, () -> LocalTls.UNCHANGED.requireForNetworks(cloud.nodes(), 3))
+                .getMessage().contains("'lazuli up --tls --nodes 3'"));
+
+        LocalTls on = new LocalTls(Optional.of(true), Optional.empty());
+        on.requireForNetworks(cloud.nodes(), 3);
+        up(on);
+        cloud.add(2, PortPlan.ports(2, 0), 2);
+        LocalTls off = new LocalTls(Optional.of(false), Optional.empty());
+        assertThrows(CliException.class, () -> off.requireForNetworks(cloud.nodes(), 2));
     }
 
     private NodeConf.Tls up(LocalTls wanted) {

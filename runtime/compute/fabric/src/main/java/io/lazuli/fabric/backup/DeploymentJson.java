@@ -27,6 +27,7 @@ public final class DeploymentJson {
 
     private static final Pattern SETTING =
             Pattern.compile("[^.]+\\." + Pattern.quote(Overrides.SETTINGS) + "(.*)", Pattern.DOTALL);
+    private static final String VERSIONS_WITH_NETWORK = "versionsWithNetwork";
 
     private DeploymentJson() {}
 
@@ -44,6 +45,11 @@ public final class DeploymentJson {
             deployment.missingSettings().forEach(versions.get(versions.size() - 1).<ArrayNode>withArray("secretSettings")::add);
         });
         return new Item(ItemKind.DEPLOYMENT, "", name, properties, secrets, "");
+    }
+
+    /** A release without the networks of projects ignores unknown fields, but refuses an item that lacks {@code versions}. */
+    static void keepFromEarlierReleases(Item item) {
+        item.properties().set(VERSIONS_WITH_NETWORK, item.properties().remove("versions"));
     }
 
     private static void write(ObjectNode json, ObjectNode secrets, HistoryEntry version) {
@@ -67,7 +73,8 @@ public final class DeploymentJson {
     static Optional<SavedDeployment> saved(Item item, String requestId) {
         List<HistoryEntry> versions = new ArrayList<>();
         List<String> missing = new ArrayList<>();
-        for (JsonNode json : item.properties().required("versions")) {
+        String field = item.properties().has(VERSIONS_WITH_NETWORK) ? VERSIONS_WITH_NETWORK : "versions";
+        for (JsonNode json : item.properties().required(field)) {
             if (!missing.isEmpty()) {
                 versions.removeLast();
                 missing.clear();

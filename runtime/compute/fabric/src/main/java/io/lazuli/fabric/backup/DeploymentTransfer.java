@@ -10,6 +10,7 @@ import io.lazuli.api.backup.Page;
 import io.lazuli.api.backup.RestoreOptions;
 import io.lazuli.fabric.SavedDeployments;
 import io.lazuli.fabric.api.FabricErrorCode;
+import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.Requester;
@@ -18,7 +19,10 @@ import io.lazuli.fabric.api.SavedDeployment;
 import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.packages.StoredPackages;
+import io.lazuli.fabric.project.ProjectTable;
+import io.lazuli.fabric.project.StoredProjects;
 import io.lazuli.kernel.Blocking;
+import io.lazuli.kernel.Failures;
 import io.lazuli.service.backup.AttemptRows;
 import io.lazuli.service.backup.FrozenRows;
 import io.lazuli.service.backup.ItemTransfer;
@@ -31,6 +35,7 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiPredicate;
 import java.util.random.RandomGenerator;
@@ -75,11 +80,13 @@ public final class DeploymentTransfer implements ItemTransfer {
     private final FabricService fabric;
     private final PackageContents packages;
     private final BiPredicate<FrozenRows, String> hasOtherState;
+    private final SavedSharing sharing;
     private final RandomGenerator random = new SecureRandom();
 
     /** @param hasOtherState whether other services keep something for a deployment. That is restored with its item */
     public DeploymentTransfer(RowStore store, LeaderBoard leaders, FabricService fabric, StoredPackages packages,
-            BiPredicate<FrozenRows, String> hasOtherState) {
+            BiPredicate<FrozenRows, String> hasOtherState, StoredProjects projects) {
+        this.sharing = new SavedSharing(projects);
         this.store = store;
         this.leaders = leaders;
         this.fabric = fabric;
@@ -111,6 +118,8 @@ public final class DeploymentTransfer implements ItemTransfer {
                 .filter(state -> SavedDeployments.of(state).isPresent() || (state.disposal() == StoredState.Disposal.KEEP
                         && (hasJournals(rows.store(), state.name()) || hasOtherState.test(rows, state.name()))))
                 .map(DeploymentTransfer::item).toList();
+        ProjectTable table = StoredProjects.frozen(rows);
+        items.forEach(item -> SavedSharing.addTo(item, table));
         return new Page<>(items, names.size() < PAGE_DEPLOYMENTS ? "" : names.getLast());
     }
 
@@ -121,6 +130,7 @@ public final class DeploymentTransfer implements ItemTransfer {
         }
         if (state.tenancy().network()) {
             item.properties().put(NETWORK, true);
+            DeploymentJson.keepFromEarlierReleases(item);
         }
         return item;
     }
@@ -187,7 +197,15 @@ public final class DeploymentTransfer implements ItemTransfer {
     public void check(Item item, RestoreOptions options) {
         requireOwnName(item);
         DeploymentJson.saved(item, options.id()).filter(saved -> packages.keepIfStored(saved.current().packageDigest()))
-                .ifPresent(saved -> FabricCalls.await(fabricOf(item).restores().check(item.name(), saved)));
+                .ifPresent(saved -> FabricCalls.await(fabricOf(item).restores().check(item.name(), saved)
+                        .exceptionallyCompose(failure -> options.replace() && mayBeMended(item, failure)
+                                ? CompletableFuture.completedStage(null) : CompletableFuture.failedStage(failure))));
+    }
+
+    /** The same restore may yet bring the network or the public ports. {@link #finish} checks again before it replaces. */
+    private static boolean mayBeMended(Item item, Throwable failure) {
+        return item.properties().path(NETWORK).asBoolean() && Failures.cause(failure) instanceof FabricException refused
+                && (refused.code() == FabricErrorCode.NETWORK_REQUIRED || refused.code() == FabricErrorCode.PORT_REFUSED);
     }
 
     @Override
@@ -248,6 +266,7 @@ public final class DeploymentTransfer implements ItemTransfer {
                 }
                 saved.ifPresent(deployment -> create(fabricOf(item), name, parsed.attempt(), deployment));
             }
+            saved.ifPresent(deployment -> sharing.restore(item, projectOf(item)));
             attempt.advance(AttemptRows.Phase.FINISHED, 0);
         }
         journals.discard(false);

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.cluster.typed.Cluster;
 
@@ -21,7 +22,7 @@ import org.apache.pekko.cluster.typed.Cluster;
  *
  * @param offsets from this node's ports to those of each node
  */
-record ReservedPorts(Config config, Set<Integer> offsets) {
+public record ReservedPorts(Config config, Set<Integer> offsets) {
 
     private static final String PORTS = "lazuli.ports";
     private static final List<String> RANGES = List.of("lazuli.host.ports", "lazuli.database.ports");
@@ -29,7 +30,7 @@ record ReservedPorts(Config config, Set<Integer> offsets) {
     private static final Map<Port, Port> DERIVED_FROM = Map.of(
             PortTable.CONSOLE, PortTable.ADMIN, PortTable.INSTANCES, PortTable.CHUNK, PortTable.DATABASE_TUNNEL, PortTable.CHUNK);
 
-    static ReservedPorts of(ActorSystem<?> system) {
+    public static ReservedPorts of(ActorSystem<?> system) {
         Cluster cluster = Cluster.get(system);
         int own = cluster.selfMember().address().getPort().orElse(0);
         Set<Integer> offsets = new HashSet<>(Set.of(0));
@@ -44,6 +45,16 @@ record ReservedPorts(Config config, Set<Integer> offsets) {
         }
         return RANGES.stream().filter(config::hasPath)
                 .filter(key -> new PortRange(port(key + ".first"), port(key + ".last")).contains(number)).findFirst();
+    }
+
+    /** The lowest number of the range that the nodes have, with its setting, for people. */
+    public Optional<String> firstIn(PortRange range) {
+        IntStream ofServices = ofThisNode().flatMap(own -> offsets.stream().mapToInt(offset -> own + offset));
+        Stream<Integer> ofRanges =
+                RANGES.stream().filter(config::hasPath).map(key -> Math.max(range.first(), port(key + ".first")));
+        return Stream.concat(Stream.concat(ofServices.boxed(), ofRanges), PortTable.sharedNumbers(config).stream())
+                .filter(range::contains).sorted()
+                .flatMap(number -> settingOf(number).map(setting -> number + " (" + setting + ")").stream()).findFirst();
     }
 
     private IntStream ofThisNode() {

@@ -86,10 +86,11 @@ public record ProjectTable(SortedMap<String, ProjectEntry> entries, CloudNetwork
     }
 
     public static ProjectEntry entry(String name, JsonNode json) {
-        return ProjectEntry.open(name, json.required("account").asText(), json.required("sandbox").asBoolean(),
+        boolean network = json.path("network").path("on").asBoolean();
+        return ProjectEntry.open(name, json.required("account").asText(), network || json.required("sandbox").asBoolean(),
                 new Quotas(json.required("maxInstances").asInt(), json.required("maxMemoryMib").asLong()),
                 json.required("createdAtMillis").asLong())
-                .withNetwork(json.path("network").path("on").asBoolean()).withRules(NetworkJson.rules(json.path("network")));
+                .withNetwork(network).withRules(NetworkJson.rules(json.path("network")));
     }
 
     public NetworkPolicy networkPolicy() {

@@ -4,10 +4,13 @@ import io.lazuli.api.Resource;
 import io.lazuli.fabric.api.FabricAsking;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
+import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevel;
+import io.lazuli.service.backup.FrozenRows;
 import io.lazuli.service.documents.Documents;
+import io.lazuli.service.documents.StoredDocuments;
 import io.lazuli.service.projects.ProjectData;
 import java.util.List;
 import java.util.Optional;
@@ -37,6 +40,11 @@ public record StoredProjects(Documents documents, FormatLevel level, Clock clock
     @Override
     public CompletionStage<ProjectTable> read() {
         return explained(documents.read(ProjectTable.DOCUMENT).thenApply(ProjectTable::of));
+    }
+
+    /** The projects as a backup has frozen them. It blocks. */
+    public static ProjectTable frozen(FrozenRows rows) {
+        return ProjectTable.of(Blocking.await(new StoredDocuments(rows.store(), Runnable::run).read(ProjectTable.DOCUMENT)));
     }
 
     /** @param change free of side effects */

@@ -41,6 +41,11 @@ public record ComputeNodes(ActorSystem<?> system) {
         return problems(NodeAgentProtocol.TryNetwork::new, NETWORK_TRIAL_TIMEOUT, NodeReport::networkProblem);
     }
 
+    /** The same without a new trial. */
+    public CompletionStage<SortedMap<NodeId, String>> knownNetworkProblems() {
+        return problems(NodeAgentProtocol.Report::new, TIMEOUT, NodeReport::networkProblem);
+    }
+
     /** Makes each node apply the stored rules of networks. The result is as that of {@link #networkProblems}. */
     public CompletionStage<SortedMap<NodeId, String>> applyNetworkPolicy() {
         return problems(NodeAgentProtocol.ApplyNetworkPolicy::new, POLICY_TIMEOUT, NodeReport::networkProblem);

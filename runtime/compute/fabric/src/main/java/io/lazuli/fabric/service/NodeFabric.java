@@ -131,7 +131,8 @@ public final class NodeFabric implements Service {
         node.provide(UploadDirectory.class, new UploadDirectory(packages.scratch()));
 
         node.backup(ItemKind.DEPLOYMENT, new DeploymentTransfer(node.rows(), leaders, fabric, packages,
-                (rows, name) -> node.all(Hooks.DeploymentData.class).stream().anyMatch(data -> data.existsIn(rows, name))));
+                (rows, name) -> node.all(Hooks.DeploymentData.class).stream().anyMatch(data -> data.existsIn(rows, name)),
+                projects));
         node.onDrain(fabric::setDrained);
         node.health(storeServes -> Hooks.HealthCheck.probe("roles", fabric.deployments()));
         node.routes(routes -> {

@@ -36,6 +36,7 @@ import org.slf4j.LoggerFactory;
  * chunks/   bytes of blobs                  clock    what the node knows of time ({@link TimeMemory})
  * format-level  see {@link NodeFormats}      cloud-name  only after a recovery
  * voter-name    see {@link VoterName}        *.copy      see {@link MirroredFile}
+ * own-networks  while a project has one
  * </pre>
  */
 public final class NodeDirectory implements AutoCloseable {

@@ -5,6 +5,7 @@ import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.FormatWatch;
 import io.lazuli.kernel.files.FormatLevelFile;
 import io.lazuli.kernel.files.MirroredFile;
+import io.lazuli.net.tls.TlsSettings;
 import io.lazuli.service.NodeStartException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -22,7 +23,9 @@ import org.apache.pekko.actor.typed.Behavior;
 public final class NodeFormats {
 
     private static final String FILE = "format-level";
-    private static final String REFUSED_AT_THE_DOOR = "the cloud refuses this node: its version of Lazuli"
+    private static final String NEEDS_TLS = "either a project has its own network, and then several nodes need TLS between"
+            + " them (set lazuli.tls.nodes = required on all nodes); or ";
+    private static final String OTHER_VERSION = "its version of Lazuli"
             + " understands the formats of level " + FormatLevel.UNDERSTOOD + " and cannot work with the version of the"
             + " other nodes; start it with theirs (their logs say more)";
 
@@ -78,8 +81,10 @@ public final class NodeFormats {
             if (reason instanceof Refused refused) {
                 return Optional.of(refused.sentence());
             }
+            // Pekko does not tell a node why it is refused.
+            String causes = (TlsSettings.isBetweenNodes(system.settings().config()) ? "" : NEEDS_TLS) + OTHER_VERSION;
             return reason.equals(CoordinatedShutdown.incompatibleConfigurationDetectedReason())
-                    ? Optional.of(REFUSED_AT_THE_DOOR) : Optional.empty();
+                    ? Optional.of("the cloud refuses this node: " + causes) : Optional.empty();
         });
     }
 

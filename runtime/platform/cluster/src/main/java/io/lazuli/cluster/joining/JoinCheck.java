@@ -4,6 +4,8 @@ import com.typesafe.config.Config;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.FormatRange;
+import io.lazuli.service.ClusterMembers;
+import io.lazuli.service.Hooks;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +40,16 @@ public final class JoinCheck extends JoinConfigCompatChecker {
     /** The levels of the actor systems that are members, by {@link #LIFE}. */
     private static final Map<String, FormatLevel> MEMBERS = new ConcurrentHashMap<>();
 
+    /** What keeps further nodes out, by {@link #LIFE}. */
+    private static final Map<String, Hooks.GrowthCheck> GUARDS = new ConcurrentHashMap<>();
+
+    /** Makes {@code system} refuse others while it is the only member and the check names an obstacle. */
+    public static void guardGrowth(ActorSystem<?> system, Hooks.GrowthCheck check) {
+        String life = system.settings().config().getString(LIFE);
+        GUARDS.put(life, () -> check.obstacle().filter(obstacle -> new ClusterMembers(system).facts().size() == 1));
+        system.getWhenTerminated().whenComplete((done, failure) -> GUARDS.remove(life));
+    }
+
     /** {@code system} is the end that joins, until it is a member. */
     public static void joins(ActorSystem<?> system) {
         String life = system.settings().config().getString(LIFE);
@@ -57,7 +69,9 @@ public final class JoinCheck extends JoinConfigCompatChecker {
     public ConfigValidation check(Config other, Config own) {
         Set<String> roles = other.hasPath(ROLES) ? Set.copyOf(other.getStringList(ROLES)) : Set.of();
         Optional<FormatLevel> member = Optional.ofNullable(own.hasPath(LIFE) ? MEMBERS.get(own.getString(LIFE)) : null);
-        return check(member, FormatRange.ofClusterRoles(roles));
+        return member.map(level -> GUARDS.get(own.getString(LIFE))).flatMap(Hooks.GrowthCheck::obstacle)
+                .<ConfigValidation>map(obstacle -> new Invalid(scala(List.of(obstacle))))
+                .orElseGet(() -> check(member, FormatRange.ofClusterRoles(roles)));
     }
 
     /** @param member the cloud's level if this end is a member; empty if it joins */

@@ -69,7 +69,10 @@ const PAGES = [
   { title: 'Events', path: '/events', icon: 'events', group: 'Watch', words: 'history', allowed: seesAny },
   { title: 'Usage', path: '/usage', icon: 'chart', group: 'Cost', words: 'quotas', allowed: seesAny },
   { title: 'Bills', path: '/bills', icon: 'bill', group: 'Cost', words: 'budgets prices cost', allowed: seesAny },
-  { title: 'Projects', path: '/projects', icon: 'project', group: 'Teams', words: 'teams sandbox quotas', allowed: seesAny },
+  {
+    title: 'Projects', path: '/projects', icon: 'project', group: 'Teams', allowed: seesAny,
+    words: 'teams sandbox quotas network egress',
+  },
   {
     title: 'Identities', path: '/identities', icon: 'user', group: 'Teams', allowed: seesCloud,
     words: 'users people groups clients providers issuer sign-in invite',

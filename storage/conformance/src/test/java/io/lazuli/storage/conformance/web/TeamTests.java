@@ -36,6 +36,7 @@ abstract class TeamTests extends ConsoleTests {
         closeTheWarningThatTeamsAreNotKeptApart();
         open("/projects/garden");
         assertThat(page.getByText("of at most 7")).isVisible();
+        assertThat(page.getByText("Its code shares the network of the nodes")).isVisible();
         open("/storage");
         assertThat(row("devstoreaccount1")).isVisible();
         page.getByLabel("Project shown").selectOption("garden");

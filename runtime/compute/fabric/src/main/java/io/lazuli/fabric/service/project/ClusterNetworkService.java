@@ -4,7 +4,10 @@ import io.lazuli.api.Call;
 import io.lazuli.api.Caller;
 import io.lazuli.api.Permission;
 import io.lazuli.api.network.NetworkApi;
+import io.lazuli.fabric.api.FabricErrorCode;
+import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.Holding;
+import io.lazuli.fabric.controller.ReservedPorts;
 import io.lazuli.fabric.project.CloudNetwork;
 import io.lazuli.fabric.project.NetworkService;
 import io.lazuli.fabric.project.ProjectEntry;
@@ -105,7 +108,11 @@ record ClusterNetworkService(CloudProjects projects, NetworkSupport support, Cal
         List<String> warnings = ranges.stream().allMatch(range -> range.first() >= FIRST_UNPRIVILEGED_PORT) ? List.of()
                 : List.of("an edge node needs the capability CAP_NET_BIND_SERVICE for a port below " + FIRST_UNPRIVILEGED_PORT);
         return change(before -> projects.inventory().thenCompose(inventory -> {
-            NodePorts.of(support.node()).requireOutside(ranges);
+            ReservedPorts reserved = ReservedPorts.of(support.node().system());
+            ranges.forEach(range -> reserved.firstIn(range).ifPresent(port -> {
+                throw new FabricException(FabricErrorCode.NETWORK_REFUSED,
+                        "the nodes need port " + port + "; choose other public ports than " + range);
+            }));
             inventory.requirePublishedWithin(ranges);
             return projects.stored().change(table -> table.withNetwork(new CloudNetwork(ranges, table.network().closed())));
         }).thenApply(table -> new NetworkApi.Changed(NetworkReplies.texts(ranges), warnings)));

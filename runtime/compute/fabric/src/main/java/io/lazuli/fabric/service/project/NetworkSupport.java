@@ -19,7 +19,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Finds out whether the cloud can give a project its own network, and has the nodes apply changed rules. */
-record NetworkSupport(ServiceContext node, ComputeNodes nodes) {
+record NetworkSupport(ServiceContext node, ComputeNodes nodes, NetworkMarker marker) {
+
+    static final String NO_TLS = "the cloud has several nodes and no TLS between them";
 
     private static final long LEVEL_POLL_MILLIS = 100;
     private static final int MAX_LEVEL_POLLS = 100;
@@ -61,16 +63,20 @@ record NetworkSupport(ServiceContext node, ComputeNodes nodes) {
     }
 
     CompletionStage<Verdict> examine() {
-        if (lacksTls()) {
-            return CompletableFuture.completedStage(Verdict.lacking("the cloud has several nodes and no TLS between them; "
-                    + IsolationGaps.tlsRemedy(node.config())));
-        }
-        return reachesLevel(MAX_LEVEL_POLLS).thenCompose(reached -> reached
-                ? nodes.networkProblems().thenApply(answers -> Verdict.of(nodes.members(), answers))
-                : CompletableFuture.completedStage(Verdict.lacking(StoredProjects.NODES_LACK_NETWORKS)));
+        return examineCluster().thenCompose(verdict -> verdict.obstacle().isPresent() ? CompletableFuture.completedStage(verdict)
+                : nodes.networkProblems().thenApply(answers -> Verdict.of(nodes.members(), answers)));
     }
 
-    private boolean lacksTls() {
+    /** The same without a look at the machines. */
+    CompletionStage<Verdict> examineCluster() {
+        if (lacksTls()) {
+            return CompletableFuture.completedStage(Verdict.lacking(NO_TLS + "; " + IsolationGaps.tlsRemedy(node.config())));
+        }
+        return reachesLevel(MAX_LEVEL_POLLS)
+                .thenApply(reached -> reached ? Verdict.NO_OBJECTION : Verdict.lacking(StoredProjects.NODES_LACK_NETWORKS));
+    }
+
+    boolean lacksTls() {
         return !TlsSettings.isBetweenNodes(node.config()) && new ClusterMembers(node.system()).facts().size() > 1;
     }
 
@@ -92,13 +98,18 @@ record NetworkSupport(ServiceContext node, ComputeNodes nodes) {
                 CompletableFuture.delayedExecutor(LEVEL_POLL_MILLIS, TimeUnit.MILLISECONDS, node.blocking()));
     }
 
+    /** To be called when a project has got or lost its network. */
+    CompletionStage<Void> noteUse() {
+        return CompletableFuture.runAsync(marker::refresh, Thread::startVirtualThread);
+    }
+
     /** Completes when the stored rules hold for running code, with a warning for each node on which they may not. */
     CompletionStage<List<String>> apply() {
         return nodes.applyNetworkPolicy().thenApply(answers -> Stream.concat(problems(answers), silent(nodes.members(), answers)
                 .map(silent -> silent + " has not answered; its code has the former rules until it reaches the store")).toList());
     }
 
-    private static Stream<String> problems(SortedMap<NodeId, String> answers) {
+    static Stream<String> problems(SortedMap<NodeId, String> answers) {
         return answers.entrySet().stream().filter(answer -> !answer.getValue().isEmpty())
                 .map(answer -> answer.getKey().value() + " cannot give a sandbox its own network: " + answer.getValue());
     }

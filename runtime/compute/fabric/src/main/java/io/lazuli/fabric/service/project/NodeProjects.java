@@ -2,6 +2,7 @@ package io.lazuli.fabric.service.project;
 
 import io.lazuli.api.Caller;
 import io.lazuli.api.backup.ItemKind;
+import io.lazuli.api.network.NetworkApi;
 import io.lazuli.fabric.account.AccountOwners;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.project.ProjectTable;
@@ -12,6 +13,7 @@ import io.lazuli.fabric.service.ComputeNodes;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.service.Descriptor;
+import io.lazuli.service.Hooks;
 import io.lazuli.service.IsolationGaps;
 import io.lazuli.service.RowKind;
 import io.lazuli.service.Service;
@@ -37,7 +39,7 @@ public final class NodeProjects implements Service {
         return Descriptor.named("projects")
                 .storing(RowKind.documents(ProjectTable.DOCUMENT, new RowKind.BackedUp(ItemKind.PROJECT)),
                         RowKind.documents(StoredProjects.UPLOADS, new RowKind.Transient("a client sends its package again")))
-                .backingUp(ItemKind.PROJECT);
+                .backingUp(ItemKind.PROJECT, ItemKind.NETWORK);
     }
 
     @Override
@@ -46,7 +48,8 @@ public final class NodeProjects implements Service {
         CloudProjects projects = new CloudProjects(node.require(StoredProjects.class), fabric, node.require(AccountOwners.class),
                 node.require(DatabaseOwners.class), node.require(ConfiguredAccounts.class).home().account());
         ComputeNodes nodes = new ComputeNodes(node.system());
-        NetworkSupport networks = new NetworkSupport(node, nodes);
+        NetworkMarker marker = new NetworkMarker(node, projects.stored());
+        NetworkSupport networks = new NetworkSupport(node, nodes, marker);
         ProjectChanges changes = new ProjectChanges(projects, nodes, new AccountContents(node), IsolationGaps.of(node), networks);
         ProjectReconciler reconciler = new ProjectReconciler(changes);
         node.provide(Projects.class, projects);
@@ -56,8 +59,13 @@ public final class NodeProjects implements Service {
         node.provide(LivingDeployments.class, fabric::living);
         node.repeat(
                 new Periodic.OnLeader("project-upkeep", UPKEEP_INTERVAL, FormatLevel.TEAMS, reconciler::run, reconciler::resign));
+        node.provide(Hooks.GrowthCheck.class, marker);
+        node.repeat(new Periodic.OnEveryNode("network-marker", UPKEEP_INTERVAL, marker::refresh));
+        node.provide(Hooks.DiagnosisTopic.class,
+                new Hooks.DiagnosisTopic(NetworkApi.TOPIC, () -> NetworkFindings.of(projects, networks)));
         node.metrics("projects", reconciler::sample);
-        node.backup(ItemKind.PROJECT, new ProjectTransfer(projects));
+        node.backup(ItemKind.PROJECT, new ProjectTransfer(projects, changes));
+        node.backup(ItemKind.NETWORK, new CloudNetworkTransfer(projects, networks));
         node.routes(routes -> {
             routes.findOwnersBy(() -> projects.ownership().thenApply(Ownership::projects));
             Moves moves = new Moves(projects, () -> node.all(Departure.class));

@@ -18,6 +18,7 @@ import io.lazuli.service.IsolationGaps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -81,7 +82,8 @@ record ProjectChanges(
 
     /** Lets the nodes know a new network before code starts in it. One that misses this reads the rules by itself. */
     private CompletionStage<List<String>> applied(boolean network, List<String> warnings) {
-        return network ? networks.apply().thenApply(told -> warnings) : CompletableFuture.completedStage(warnings);
+        return networks.noteUse().thenCompose(
+                noted -> network ? networks.apply().thenApply(told -> warnings) : CompletableFuture.completedStage(warnings));
     }
 
     private static List<String> both(List<String> first, List<String> second) {
@@ -124,11 +126,14 @@ record ProjectChanges(
         projects.stored().requireLevel();
         String name = request.project();
         boolean restarts = request.sandbox() != null || request.network() != null;
+        Set<String> released =
+                Boolean.FALSE.equals(request.sandbox()) || Boolean.FALSE.equals(request.network()) ? Set.of(name) : Set.of();
         return projects.inventory().thenCompose(inventory -> check(inventory, request)).thenCompose(warnings -> projects.stored()
                 .change(table -> table.changed(name, entry -> changed(entry, request)))
                 .thenCompose(table -> !restarts ? CompletableFuture.completedStage(warnings)
                         : applied(table.get(name).network(), warnings).thenCompose(told -> projects.inventory())
-                                .thenCompose(this::align).thenApply(aligned -> withWarningsOf(table.get(name), warnings))));
+                                .thenCompose(inventory -> align(inventory, released))
+                                .thenApply(aligned -> withWarningsOf(table.get(name), warnings))));
     }
 
     private CompletionStage<List<String>> check(Inventory inventory, ProjectApi.Change request) {
@@ -155,10 +160,16 @@ record ProjectChanges(
         return request.network() == null ? changed : changed.withNetwork(request.network());
     }
 
-    /** Gives each deployment the sandbox, the network and the account that its project has now. One that fails stops no other. */
-    CompletionStage<Void> align(Inventory inventory) {
+    /**
+     * Gives each deployment the sandbox, the network and the account that its project has now. One that fails stops no other.
+     *
+     * @param released the projects whose deployments may lose their network. Only a request allows that, because a recovery may
+     *     have lost the stored setting
+     */
+    CompletionStage<Void> align(Inventory inventory, Set<String> released) {
         return CompletableFuture.allOf(inventory.table().listed().stream().flatMap(entry -> inventory.holdingsOf(entry.name())
                         .filter(one -> one.standing() == Holding.ClaimState.DEPLOYED && !one.tenancy().equals(entry.tenancy()))
+                        .filter(one -> entry.network() || !one.tenancy().network() || released.contains(entry.name()))
                         .map(one -> projects.fabric().as(Requester.within(entry.name())).setTenancy(one.name(), entry.tenancy())))
                 .map(CompletionStage::toCompletableFuture).toArray(CompletableFuture<?>[]::new));
     }
@@ -177,8 +188,8 @@ record ProjectChanges(
                         throw new FabricException(FabricErrorCode.UNAVAILABLE, "project '" + name + "' has changed; try again");
                     }
                     return table.entries().containsKey(name) ? clearAway(table.entries().get(name))
-                            : CompletableFuture.completedStage(null);
-                });
+                            : CompletableFuture.<Void>completedStage(null);
+                }).thenCompose(removed -> networks.noteUse());
     }
 
     private CompletionStage<Void> requireEmpty(String name, boolean deleteData) {

@@ -8,6 +8,7 @@ import io.lazuli.kernel.Blocking;
 import io.lazuli.service.Samples;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Completes the changes of projects that a crash or a race has interrupted, and caches their usage for the metrics. */
 final class ProjectReconciler {
@@ -37,7 +38,7 @@ final class ProjectReconciler {
         inventory.table().entries().values().stream().filter(entry -> entry.phase() == Phase.REMOVED)
                 .forEach(entry -> Blocking.await(changes.clearAway(entry)));
         reopenAbandoned(inventory.table());
-        Blocking.await(changes.align(inventory));
+        Blocking.await(changes.align(inventory, Set.of()));
     }
 
     private void reopenAbandoned(ProjectTable table) {

@@ -1,5 +1,6 @@
 package io.lazuli.fabric.service.project;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.lazuli.api.Name;
 import io.lazuli.api.Resource;
 import io.lazuli.api.backup.BackupException;
@@ -13,16 +14,16 @@ import io.lazuli.api.backup.TransferJson;
 import io.lazuli.fabric.backup.FabricCalls;
 import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectTable;
-import io.lazuli.kernel.Blocking;
+import io.lazuli.fabric.project.StoredProjects;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.backup.FrozenRows;
 import io.lazuli.service.backup.ItemTransfer;
-import io.lazuli.service.documents.StoredDocuments;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /** Projects, each an item without entries. The default project has one only if it was changed. */
-record ProjectTransfer(CloudProjects projects) implements ItemTransfer {
+record ProjectTransfer(CloudProjects projects, ProjectChanges changes) implements ItemTransfer {
 
     private static final int PAGE_PROJECTS = 100;
 
@@ -34,14 +35,22 @@ record ProjectTransfer(CloudProjects projects) implements ItemTransfer {
     @Override
     public Page<Item> items(FrozenRows rows, String account, String cursor) {
         List<Item> items = stored(rows).stream().filter(entry -> entry.name().compareTo(cursor) > 0).limit(PAGE_PROJECTS)
-                .map(entry -> new Item(ItemKind.PROJECT, "", entry.name(), ProjectTable.json(entry), TransferJson.object(), ""))
+                .map(entry -> new Item(ItemKind.PROJECT, "", entry.name(), properties(entry), TransferJson.object(), ""))
                 .toList();
         return new Page<>(items, items.size() < PAGE_PROJECTS ? "" : items.getLast().name());
     }
 
+    /**
+     * Shared ports are saved with their deployments. A network implies the sandbox. Without that field an earlier version refuses
+     * the item, which it would otherwise restore on the shared network.
+     */
+    private static ObjectNode properties(ProjectEntry entry) {
+        ObjectNode json = ProjectTable.json(entry.withRules(entry.rules().withShared(List.of())));
+        return entry.network() ? json.remove(List.of("sandbox")) : json;
+    }
+
     private static List<ProjectEntry> stored(FrozenRows rows) {
-        return ProjectTable.of(Blocking.await(new StoredDocuments(rows.store(), Runnable::run).read(ProjectTable.DOCUMENT)))
-                .listed().stream().filter(entry -> !entry.equals(ProjectEntry.DEFAULT)).toList();
+        return StoredProjects.frozen(rows).listed().stream().filter(entry -> !entry.equals(ProjectEntry.DEFAULT)).toList();
     }
 
     @Override
@@ -64,6 +73,12 @@ record ProjectTransfer(CloudProjects projects) implements ItemTransfer {
             throw new BackupException(Reason.FAILED, "not all nodes know projects; upgrade them first");
         }
         ProjectEntry saved = entry(item);
+        // A machine that lacks a tool keeps nobody from the data. The instances wait for it.
+        if (saved.network()) {
+            FabricCalls.await(changes.networks().examineCluster().thenApply(verdict -> verdict.required(saved.name())));
+        } else if (saved.hasNetworkSettings()) {
+            FabricCalls.await(changes.networks().requireLevel());
+        }
         ProjectTable table = FabricCalls.await(projects.table().thenApply(now -> restored(now, saved, options)));
         if (table.get(saved.name()).sandbox()) {
             FabricCalls.await(projects.inventory().thenAccept(inventory -> inventory.requireSandboxable(saved.name())));
@@ -93,18 +108,27 @@ record ProjectTransfer(CloudProjects projects) implements ItemTransfer {
     public void finish(String handle, Item item, RestoreOptions options) {
         ProjectEntry saved = entry(item);
         FabricCalls.await(projects.stored().change(table -> restored(table, saved, options)));
+        if (saved.hasNetworkSettings()) {
+            FabricCalls.await(changes.networks().noteUse().thenCompose(noted -> changes.networks().apply())
+                    .thenCompose(applied -> projects.inventory()).thenCompose(inventory -> changes.align(inventory, Set.of())));
+        }
     }
 
     /**
-     * A project that exists keeps its account, and also its settings unless they are to be replaced. It never loses its sandbox,
-     * which also holds code that the backup does not know.
+     * A project that exists keeps its account, and also its settings unless they are to be replaced. It never loses its sandbox
+     * or its network, which also hold code that the backup does not know.
      */
     private static ProjectTable restored(ProjectTable table, ProjectEntry saved, RestoreOptions options) {
         if (table.find(saved.name()).isEmpty()) {
             return table.added(saved);
         }
         return present(table, saved.name()).isPresent() && !options.replace() ? table
-                : table.changed(saved.name(), entry -> entry.with(entry.sandbox() || saved.sandbox(), saved.quotas()));
+                : table.changed(saved.name(), entry -> replaced(entry, saved));
+    }
+
+    private static ProjectEntry replaced(ProjectEntry entry, ProjectEntry saved) {
+        return entry.with(entry.sandbox() || saved.sandbox(), saved.quotas()).withNetwork(entry.network() || saved.network())
+                .withRules(saved.hasNetworkSettings() ? saved.rules().withShared(entry.rules().shared()) : entry.rules());
     }
 
     @Override

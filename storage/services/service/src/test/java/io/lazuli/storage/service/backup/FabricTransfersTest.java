@@ -31,6 +31,7 @@ import io.lazuli.fabric.backup.DeploymentJson;
 import io.lazuli.fabric.backup.DeploymentTransfer;
 import io.lazuli.fabric.backup.PackageContents;
 import io.lazuli.fabric.packages.StoredPackages;
+import io.lazuli.fabric.project.StoredProjects;
 import io.lazuli.fabric.state.ShardRecord;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevel;
@@ -115,7 +116,7 @@ class FabricTransfersTest {
                 () -> List.of(resource -> CompletableFuture.completedStage(FORGOTTEN.add(resource))));
         accounts = new AccountTransfer(cloud.store, cloud.configured, owners, cloud.stack.services, rows -> List.of());
         deployments = new DeploymentTransfer(cloud.store, cloud.stack.stores.leaderBoard(), cloud.fabric, cloud.packages,
-                (rows, name) -> false);
+                (rows, name) -> false, projects());
     }
 
     @AfterAll
@@ -242,7 +243,7 @@ class FabricTransfersTest {
                     return method.invoke(cloud.fabric, arguments);
                 });
         DeploymentTransfer late = new DeploymentTransfer(cloud.store, cloud.stack.stores.leaderBoard(), stalling, cloud.packages,
-                (rows, name) -> false);
+                (rows, name) -> false, projects());
 
         assertThrows(FencedException.class, () -> late.finish(handle, copy, REPLACE));
 
@@ -417,5 +418,10 @@ class FabricTransfersTest {
             code.transferTo(out);
         }
         return jar;
+    }
+
+    private static StoredProjects projects() {
+        return new StoredProjects(
+                new StoredDocuments(cloud.store, Runnable::run), cloud.store.formatLevel(), Clock.system(), List::of);
     }
 }

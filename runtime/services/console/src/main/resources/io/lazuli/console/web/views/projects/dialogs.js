@@ -5,9 +5,10 @@ import { confirmDestroy, field, formDialog, h, notice, patch, toast } from '../.
 import { forgetAccountNames } from '../storage/frame.js';
 import { showWarnings } from './parts.js';
 
-const NO_SANDBOX = 'Its code runs as the user of the nodes. Whoever may deploy into it can take over the cloud.';
+const NO_SANDBOX =
+  'Its code runs as the user of the nodes, on their network. Whoever may deploy into it can take over the cloud.';
 const CONSEQUENCES = {
-  deployment: 'Its instances restart with the account, the sandbox and the secrets of that project. Grants on it end.',
+  deployment: 'Its instances restart with the account, sandbox, network and secrets of that project. Grants on it end.',
   account: 'Its data and keys stay as they are, so roll the keys if the old team must lose access. Grants on it end.',
 };
 
@@ -16,14 +17,23 @@ const quotaField = (label, name, quota) =>
 
 function settingFields(project) {
   const consequence = h('div', { role: 'status', class: 'stack form-problem' });
-  const explain = () => patch(consequence, !sandbox.control.checked && notice({ tone: 'warn' }, NO_SANDBOX),
-    project && project.sandbox !== sandbox.control.checked && notice({}, 'All instances of the project restart.'));
+  function explain() {
+    const boxed = sandbox.control.checked;
+    network.control.disabled = !boxed;
+    const restarts = project && (project.sandbox !== boxed || Boolean(project.network) !== (boxed && network.control.checked));
+    patch(consequence, !boxed && notice({ tone: 'warn' }, NO_SANDBOX),
+      restarts && notice({}, 'All instances of the project restart.'));
+  }
   const sandbox = field({
     label: 'Run its code in a sandbox', name: 'sandbox', type: 'checkbox', checked: project?.sandbox ?? true, onchange: explain,
   });
+  const network = field({
+    label: project ? 'Give it its own network' : 'Give it its own network, if the cloud can', name: 'network', type: 'checkbox',
+    checked: !project || Boolean(project.network), onchange: explain,
+  });
   explain();
   return [quotaField('Most instances', 'maxInstances', project?.instances),
-    quotaField('Most memory of all instances (MiB)', 'maxMemoryMib', project?.memoryMib), sandbox, consequence];
+    quotaField('Most memory of all instances (MiB)', 'maxMemoryMib', project?.memoryMib), sandbox, network, consequence];
 }
 
 const settings = ({ sandbox, maxInstances, maxMemoryMib }) =>
@@ -56,17 +66,20 @@ export async function createProject() {
     onsubmit(values) {
       if (!/^[a-z0-9]/.test(values.name.trim())) throw new Error('The name must begin with a lower-case letter or a digit.');
       return api.put(path`/projects/${values.name.trim()}`, undefined,
-        { query: { account: values.account.trim(), ...settings(values) } });
+        { query: { account: values.account.trim(), ...settings(values), network: values.network ? null : false } });
     },
   });
   return (await done(`Created the project ${answer?.project.name}`, answer))?.project.name;
 }
 
 export const changeProject = async project => done(`Changed ${project.name}`, await formDialog({
-  title: `Sandbox and quotas of ${project.name}`, fields: settingFields(project),
+  title: `Isolation and quotas of ${project.name}`, fields: settingFields(project),
   onsubmit: values => api.post(path`/projects/${project.name}/settings`, {}, {
-    // A sandbox that was left alone must not undo what another owner has chosen meanwhile.
-    query: { ...settings(values), sandbox: values.sandbox === project.sandbox ? null : values.sandbox },
+    // A box that was left alone must not undo what another owner has chosen meanwhile.
+    query: {
+      ...settings(values), sandbox: values.sandbox === project.sandbox ? null : values.sandbox,
+      network: !values.sandbox || values.network === Boolean(project.network) ? null : values.network,
+    },
   }),
 }));
 

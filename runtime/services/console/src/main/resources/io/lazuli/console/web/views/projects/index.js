@@ -9,6 +9,7 @@ import {
 } from '../../ui/index.js';
 import { pagedTable } from '../../ui/paged-table.js';
 import { changeProject, createProject, move, otherOwnedProjects, purge, removeProject } from './dialogs.js';
+import { networkBadge, networkCards } from './network.js';
 import { projectLink } from './parts.js';
 
 const POLL_MILLIS = 5000;
@@ -31,6 +32,7 @@ async function showProjects(view) {
     columns: [
       { title: 'Name', cell: ({ name }) => projectLink(name) },
       { title: 'Code runs in', cell: sandboxBadge },
+      { title: 'Network', cell: networkBadge },
       { title: 'Deployments', align: 'right', cell: ({ deployments }) => formatNumber(deployments.length) },
       { title: 'Accounts', align: 'right', cell: ({ accounts }) => formatNumber(accounts.length) },
       { title: 'Instances', align: 'right', class: 'nowrap', cell: ({ instances }) => use(instances, formatNumber) },
@@ -59,6 +61,7 @@ async function showProject(view) {
   const owner = may('owner', `project/${name}`);
   const [state, subtitle, trouble] = [h('span'), h('span'), troubleBox()];
   const [instances, memory] = ['Instances', 'Memory'].map(label => stat({ label }));
+  const network = networkCards(view);
   let project;
   const action = (label, row, run) => button(label, {
     small: true, 'aria-label': `${label} ${row.name}`, onclick: detached(() => run().then(refresh)),
@@ -88,7 +91,7 @@ async function showProject(view) {
   async function read() {
     project = (await readProjects(view.signal)).find(one => one.name === name);
     if (!project) throw new ApiError(404, 'ProjectNotFound', `You see no project '${name}'.`);
-    patch(state, sandboxBadge(project));
+    patch(state, sandboxBadge(project), ' ', networkBadge(project));
     patch(subtitle, project.createdAtMillis > 0 ? ['Created ', timeAgo(project.createdAtMillis)]
       : 'It owns all that was never given to another project.');
     instances.update(figure(project.instances, formatNumber));
@@ -99,6 +102,7 @@ async function showProject(view) {
       ...(project.databases ?? []).map(one => ({ kind: 'database', name: one })),
       ...project.removedDeployments.map(one => ({ kind: 'removed', name: one })),
     ]);
+    await network.read(project);
     patch(trouble);
   }
 
@@ -109,11 +113,11 @@ async function showProject(view) {
       icon: 'trash', onclick: detached(async () => await removeProject(project) && navigate(href(['projects']))),
     }),
     mayInCloud('owner')
-      && button('Sandbox and quotas', { icon: 'settings', onclick: detached(() => changeProject(project).then(refresh)) }),
+      && button('Isolation and quotas', { icon: 'settings', onclick: detached(() => changeProject(project).then(refresh)) }),
   ];
   view.root.append(
     pageHeader({ title: name, subtitle, badge: state, crumbs: [{ label: 'Projects', href: href(['projects']) }], actions }),
-    trouble, stats(instances, memory), card({ title: 'What it owns', flush: true }, owned));
+    trouble, stats(instances, memory), card({ title: 'What it owns', flush: true }, owned), ...network.cards);
 }
 
 const figure = (quota, format) => !quota ? {} : {
