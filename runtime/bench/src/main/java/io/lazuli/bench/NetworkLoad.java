@@ -59,7 +59,7 @@ record NetworkLoad(LaunchedCloud cloud, Path directory, int connections, SpeedTa
             }
             compare("blob reads from inside, " + kib + " KiB", rounds, side -> time -> {
                 String output = cloud.lazuli(
-                        "run", side, "reader", "--", "-d" + Math.max(1, time.toSeconds()), blobs.resolve(path).toString());
+                        "run", side + "/reader", "--", "-d" + Math.max(1, time.toSeconds()), blobs.resolve(path).toString());
                 Matcher rate = RATE.matcher(output);
                 if (!rate.find() || output.contains("Non-2xx")) {
                     throw new IOException("reads have failed:\n" + output);

@@ -32,9 +32,11 @@ public final class RoleHostNames {
         List<WebRoleInfo> versions = Stream.concat(catalog.roles().stream()
                 .filter(role -> role.deployment().equals(own.deployment()) && role.role().equals(own.role())), Stream.of(own))
                 .toList();
-        return Stream.concat(
+        Stream<String> routed = Stream.concat(
                         versions.stream().flatMap(role -> role.routes().stream()),
                         versions.stream().flatMap(role -> role.allRoutes(cloudDomain).stream()))
-                .map(Route::host).filter(host -> !host.isEmpty()).distinct().toList();
+                .map(Route::host).filter(host -> !host.isEmpty()).distinct();
+        return Stream.concat(routed, !spec.options().network().isPrivate() ? Stream.empty()
+                : Stream.of(own.role() + "." + own.deployment() + ".internal", own.role())).toList();
     }
 }
