@@ -232,7 +232,7 @@ final class RoleHostLine {
                 json.getStringList("arguments"),
                 new Grant(json.hasPath("account") ? Optional.of(storage(json)) : Optional.empty(), Map.of(), Optional.empty(),
                         json.hasPath("databases") ? json.getConfigList("databases").stream().map(RoleHostLine::database).toList()
-                                : List.of(), identity(json)));
+                                : List.of()).with(identity(json)));
     }
 
     private static RunIdentity identity(Config json) {
