@@ -321,6 +321,20 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: 'lazuli_port_refusals_total{job="lazuli", deployment="shop", role="web", port="2222", reason="limit"}'
+        values: 0+0x9 1+1x60
+      - series: 'lazuli_port_refusals_total{job="lazuli", deployment="shop", role="web", port="2222", reason="client_network"}'
+        values: 0+1x70
+    alert_rule_test:
+      - {alertname: LazuliPortRefusesConnections, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliPortRefusesConnections
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, deployment: "shop", role: "web", port: "2222", reason: "limit"}
+            exp_annotations: {summary: "Port 2222 of shop/web refuses clients: limit."}
+
+  - interval: 1m
+    input_series:
       - series: 'lazuli_instances{job="lazuli", deployment="shop", role="web", state="Failed"}'
         values: 0+0x9 1+0x60
     alert_rule_test:

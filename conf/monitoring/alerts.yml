@@ -205,6 +205,15 @@ groups:
         annotations:
           summary: "Over 5% of the requests to {{ $labels.deployment }}/{{ $labels.role }} fail."
 
+      - alert: LazuliPortRefusesConnections
+        expr: |
+          sum by (job, deployment, role, port, reason)
+            (rate(lazuli_port_refusals_total{reason=~"limit|no_instance|no_certificate"}[5m])) > 0
+        for: 10m
+        labels: {severity: warning}
+        annotations:
+          summary: "Port {{ $labels.port }} of {{ $labels.deployment }}/{{ $labels.role }} refuses clients: {{ $labels.reason }}."
+
       - alert: LazuliInstancesNotReady
         expr: sum by (job, deployment, role) (lazuli_instances{state=~"Starting|Cycling|Failed|Unhealthy"}) > 0
         for: 15m

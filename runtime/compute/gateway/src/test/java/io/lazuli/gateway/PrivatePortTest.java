@@ -9,11 +9,14 @@ import io.lazuli.host.Exposure;
 import io.lazuli.host.GatewayDemand;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.WebRoleInfo;
+import io.lazuli.service.Samples;
 import io.lazuli.service.network.PortTunnels;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -25,7 +28,7 @@ import org.junit.jupiter.api.Test;
 class PrivatePortTest extends NetworkFixture {
 
     /** More than the sockets on the way take, so that writes have to wait. */
-    private static final int MANY_BYTES = 24 << 20;
+    private static final int MANY_BYTES = 12 << 20;
 
     @Test
     void aServerMaySpeakFirstAndEachDirectionEndsByItself() throws Exception {
@@ -131,6 +134,22 @@ class PrivatePortTest extends NetworkFixture {
         list(TCP, ready(first, TCP));
         joined(call(DECLARED), first);
         assertReset(call(DECLARED));
+
+        Map<String, Double> sums = new HashMap<>();
+        gateway.addPortSamples(new Samples() {
+            @Override
+            public void gauge(String name, String help, double value, String... labels) {
+                sums.put(name.replace('.', '_') + " " + labels[labels.length - 1], value);
+            }
+
+            @Override
+            public void counter(String name, String help, double total, String... labels) {
+                gauge(name + ".total", help, total, labels);
+            }
+        });
+        assertEquals(1, sums.get("lazuli_port_open_connections private"));
+        assertEquals(1, sums.get("lazuli_port_refusals_total limit"));
+        assertEquals(2, sums.get("lazuli_port_refusals_total no_instance"));
     }
 
     @Test

@@ -80,7 +80,7 @@ final class SecureWay {
 
     /** A certificate that clients trust. */
     Identity issue(String host) throws IOException {
-        return ca.issue(new NodeId("other"), List.of(host), Instant.now().plus(Duration.ofDays(1)));
+        return ca.issuer().issueToServer(host, Instant.now());
     }
 
     String instanceHost() {

@@ -9,11 +9,14 @@ public enum Meter {
     INSTANCES("instances", "instance-seconds"),
     /** Resource: blob, queue, table, workflow or database. Variant: hot, cool, cold or archive for blobs, otherwise empty. */
     STORAGE("storage", "byte-seconds"),
-    /** Resource: blob, queue, table, workflow or gateway. Variant: read, list, write, delete or other; empty for the gateway. */
+    /**
+     * Resource: blob, queue, table, workflow, gateway or ports. Variant: read, list, write, delete or other; empty for the last
+     * two. Of ports it counts connections.
+     */
     TRANSACTIONS("transactions", "requests"),
-    /** Bytes from clients. Resource: blob, queue, table or gateway. Variant: empty. */
+    /** Bytes from clients. Resource: blob, queue, table, gateway or ports. Variant: empty. */
     INGRESS("ingress", "bytes"),
-    /** Bytes to clients. Resource: blob, queue, table or gateway. Variant: empty. */
+    /** Bytes to clients. Resource: blob, queue, table, gateway or ports. Variant: empty. */
     EGRESS("egress", "bytes");
 
     private final String id;

@@ -80,6 +80,11 @@ record BillingDocuments(StoredDocuments documents) {
                         .anyMatch(sheet -> PriceSheet.parse(sheet.asText()).namesDatabases());
     }
 
+    static boolean namesPorts(Item item) {
+        return item.properties().path(PRICES).path("sheets").valueStream()
+                .anyMatch(sheet -> PriceSheet.parse(sheet.asText()).namesPorts());
+    }
+
     static boolean isDatabase(String owner) {
         return owner.startsWith("database/");
     }

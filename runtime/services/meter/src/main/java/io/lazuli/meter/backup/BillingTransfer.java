@@ -114,6 +114,9 @@ public final class BillingTransfer implements ItemTransfer {
         if (BillingDocuments.namesProjects(item)) {
             requireProjects();
         }
+        if (BillingDocuments.namesPorts(item) && !store.formatLevel().hasReached(FormatLevel.NETWORKS)) {
+            throw new BackupException(Reason.BUSY, "not all nodes can read prices of ports; finish the upgrade first");
+        }
         if (BillingDocuments.namesDatabases(item)) {
             requireDatabases();
         }

@@ -26,6 +26,11 @@ public record PriceSheet(Currency currency, Map<String, Price> prices) {
         return prices.containsKey("storage/database");
     }
 
+    /** Whether it has an item that versions without private and public ports cannot read. */
+    public boolean namesPorts() {
+        return prices.keySet().stream().anyMatch(item -> item.matches("(transactions|ingress|egress)/ports"));
+    }
+
     /** The price of the most specific item. What no item covers costs nothing. */
     public Price priceOf(UsageKey key) {
         String meter = key.meter().id();

@@ -106,6 +106,10 @@ public record BillingRoutes(BillingOperations operations, KnownOwners owners, In
             throw new MeterException(MeterException.Reason.CONFLICT,
                     "not all nodes can read prices of databases; upgrade them first");
         }
+        if (!hasReached.test(FormatLevel.NETWORKS) && PriceSheet.parse(sheet).namesPorts()) {
+            throw new MeterException(MeterException.Reason.CONFLICT,
+                    "not all nodes can read prices of ports; upgrade them first");
+        }
         billing().setPrices(from, sheet);
     }
 
