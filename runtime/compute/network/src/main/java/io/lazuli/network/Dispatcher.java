@@ -6,6 +6,7 @@ import io.lazuli.host.Exposure;
 import io.lazuli.net.listen.DescriptorBudget;
 import io.lazuli.net.listen.RefusalLog;
 import io.lazuli.net.listen.SandboxClients;
+import io.lazuli.net.relay.StreamEnd;
 import io.lazuli.network.names.NameTable;
 import io.lazuli.network.names.PrivateName;
 import io.lazuli.network.names.Resolution;
@@ -17,6 +18,7 @@ import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
+import io.netty.channel.EventLoop;
 import io.netty.channel.epoll.EpollChannelOption;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.socket.SocketChannel;
@@ -122,15 +124,16 @@ final class Dispatcher extends ChannelInboundHandlerAdapter {
             link.nameServer.serve(channel);
             hub.loops.register(channel);
         } else {
-            toService(channel, link);
+            EventLoop loop = hub.loops.next();
+            loop.execute(() -> toService(channel, link, loop));
         }
     }
 
-    /** The sandbox's channel gets its event loop when the service is there, so nothing is read before. */
-    private void toService(SocketChannel channel, SandboxLink link) {
+    /** It runs on the loop, so neither channel reads before it has its handler. */
+    private void toService(SocketChannel channel, SandboxLink link, EventLoop loop) {
         InetAddress address = channel.localAddress().getAddress();
         boolean marked = address instanceof Inet4Address && hub.reach().isOfThisMachine(address);
-        new Bootstrap().group(hub.loops).channel(EpollSocketChannel.class).disableResolver()
+        new Bootstrap().group(loop).channel(EpollSocketChannel.class).disableResolver()
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_TIMEOUT_MILLIS)
                 .option(EpollChannelOption.IP_BIND_ADDRESS_NO_PORT, true).handler(new ChannelInboundHandlerAdapter())
                 .connect(channel.localAddress(), marked ? new InetSocketAddress(SandboxClients.sourceOf(link.number), 0) : null)
@@ -144,10 +147,22 @@ final class Dispatcher extends ChannelInboundHandlerAdapter {
                         service.close();
                         refuse(channel, "the node at " + address + " would take this node's address for a trusted proxy");
                     } else {
-                        ServicePipe.join(channel, service);
-                        service.eventLoop().register(channel);
+                        loop.register(channel).addListener(registered -> join(channel, service));
                     }
                 });
+    }
+
+    private static void join(Channel sandbox, Channel service) {
+        StreamEnd inside = new StreamEnd();
+        StreamEnd outside = new StreamEnd();
+        inside.attach(sandbox);
+        outside.attach(service);
+        if (inside.isActive() && outside.isActive()) {
+            inside.join(outside);
+        } else {
+            inside.reset();
+            outside.reset();
+        }
     }
 
     private static void track(Channel channel, SandboxLink link, BooleanSupplier allowed) {

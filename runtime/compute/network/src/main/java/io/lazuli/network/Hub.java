@@ -3,6 +3,7 @@ package io.lazuli.network;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.HostPort;
+import io.lazuli.net.listen.DescriptorBudget;
 import io.lazuli.network.hub.HubProcess;
 import io.lazuli.network.hub.Namespace;
 import io.lazuli.network.hub.Programs;
@@ -11,6 +12,7 @@ import io.lazuli.network.names.NameServer;
 import io.lazuli.network.rules.AddressPlan;
 import io.lazuli.network.rules.RouteScripts;
 import io.lazuli.network.rules.Ruleset;
+import io.lazuli.service.network.NetworkPolicy;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.EventLoopGroup;
@@ -43,10 +45,12 @@ final class Hub implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Hub.class);
     private static final Duration LINGER = Duration.ofSeconds(10);
     private static final int MAX_EVENT_LOOPS = 8;
+    private static final int MAX_FAILURES_IN_ROW = 5;
 
     final AddressPlan plan;
     final Clock clock;
     final InstanceConnector connector;
+    final DescriptorBudget descriptors;
     final Dispatcher dispatcher;
     final EventLoopGroup loops;
 
@@ -57,6 +61,8 @@ final class Hub implements AutoCloseable {
     private volatile Reach reach;
     private volatile Optional<Uplink> uplink = Optional.empty();
     private Ruleset rules = Ruleset.EMPTY;
+    private NetworkPolicy enforced = NetworkPolicy.INITIAL;
+    private int failuresInRow;
     private int lastNumber;
 
     private Hub(Surroundings node, Reach reach) throws IOException {
@@ -66,6 +72,7 @@ final class Hub implements AutoCloseable {
         this.scripts = new RouteScripts(plan);
         this.clock = node.clock();
         this.connector = node.connector();
+        this.descriptors = node.descriptors();
         this.dispatcher = new Dispatcher(this, node);
         this.loops = new MultiThreadIoEventLoopGroup(
                 Math.clamp(Runtime.getRuntime().availableProcessors() / 2, 1, MAX_EVENT_LOOPS),
@@ -89,6 +96,11 @@ final class Hub implements AutoCloseable {
         Namespace own = process.own();
         own.sysctl(scripts.hubSettings());
         own.nft(Ruleset.base(plan, settings.maxConnections()));
+        try {
+            own.sysctl(Ruleset.FLOW_TIMEOUTS);
+        } catch (IOException e) {
+            LOG.info("This kernel keeps its own timeouts for UDP, so a sandbox can hold more sockets: {}", e.getMessage());
+        }
         for (InetAddress address : plan.ipv6() ? List.of(plan.hub(), plan.hub6()) : List.of(plan.hub())) {
             own.ip(scripts.hub(address), address instanceof Inet6Address ? "-6" : "-4");
             bind(own.newListener(address instanceof Inet6Address), dispatcher, address, AddressPlan.LISTENER_PORT);
@@ -157,15 +169,19 @@ final class Hub implements AutoCloseable {
             members.add(new Ruleset.Member(link.number, link.served(), reach.of(link.caller.project())));
         }
         Ruleset next = Ruleset.of(members, reach.closed());
-        for (String transaction : next.transactionsAfter(rules)) {
-            try {
+        try {
+            for (String transaction : next.transactionsAfter(rules)) {
                 process.own().nft(transaction);
-            } catch (IOException e) {
-                // No code may run on under rules that an owner has replaced.
-                close();
-                throw e;
             }
+        } catch (IOException e) {
+            // No code may run on for long under rules that an owner has replaced.
+            if (++failuresInRow >= MAX_FAILURES_IN_ROW && !reach.policy().equals(enforced)) {
+                close();
+            }
+            throw e;
         }
+        failuresInRow = 0;
+        enforced = reach.policy();
         rules = next;
         dispatcher.pruneNames(links().stream().map(link -> link.caller).toList());
     }
@@ -212,6 +228,7 @@ final class Hub implements AutoCloseable {
     /** Also ends the code in all its networks. */
     @Override
     public void close() {
+        uplink.ifPresent(Uplink::close);
         process.close();
     }
 }

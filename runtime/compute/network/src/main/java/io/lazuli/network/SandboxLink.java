@@ -5,7 +5,7 @@ import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.network.NetworkNamespace;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.net.listen.SandboxClients;
-import io.lazuli.net.listen.TlsChannels;
+import io.lazuli.net.relay.StreamEnd;
 import io.lazuli.network.hub.Namespace;
 import io.lazuli.network.names.NameServer;
 import io.lazuli.network.rules.RouteScripts;
@@ -50,7 +50,8 @@ final class SandboxLink implements NetworkNamespace {
         this.declaredPorts = spec.options().network().ports().values();
         this.caller = new Caller(spec.tenancy().project(), spec.key().deployment(), spec.key().role(), spec.roleGeneration(),
                 SandboxClients.shownOf(number));
-        this.nameServer = new NameServer(name -> hub.dispatcher.resolve(caller, name), () -> hub.reach().resolver().servers());
+        this.nameServer = new NameServer(name -> hub.dispatcher.resolve(caller, name), () -> hub.reach().resolver().servers(),
+                () -> !hub.descriptors.isNearlySpent());
     }
 
     /** The destinations for which the node takes its connections. */
@@ -78,9 +79,11 @@ final class SandboxLink implements NetworkNamespace {
     }
 
     void cutForbiddenConnections() {
+        // A channel that is closed before it has an event loop tells no listener.
+        connections.keySet().removeIf(channel -> !channel.isOpen());
         connections.forEach((channel, allowed) -> {
             if (channel.isRegistered() && !allowed.getAsBoolean()) {
-                TlsChannels.abort(channel);
+                channel.eventLoop().execute(() -> StreamEnd.reset(channel));
             }
         });
     }

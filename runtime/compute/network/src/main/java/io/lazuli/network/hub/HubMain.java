@@ -18,6 +18,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -45,15 +47,16 @@ public final class HubMain {
         new HubMain().serve(new DataInputStream(System.in));
     }
 
-    /** Connections wait for sockets, so slow requests get threads of their own. The node limits their number. */
+    /** Connections wait for sockets, so slow requests have another thread. The node sends those one at a time. */
     private void serve(DataInputStream requests) throws IOException {
+        Executor slow = Executors.newSingleThreadExecutor(Thread.ofPlatform().daemon().factory());
         try {
             while (true) {
                 HubMessage request = HubMessage.read(requests);
                 if (request.verb() == Verb.SOCKETS || request.verb() == Verb.CLOSE) {
                     answer(request);
                 } else {
-                    Thread.ofPlatform().daemon().start(() -> answer(request));
+                    slow.execute(() -> answer(request));
                 }
             }
         } catch (EOFException nodeHasEnded) {

@@ -17,6 +17,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -33,15 +34,19 @@ public final class NameServer {
 
     private final Function<String, Resolution> resolver;
     private final Supplier<List<InetSocketAddress>> servers;
+    private final BooleanSupplier hasDescriptors;
     private final Semaphore forwarded = new Semaphore(MAX_FORWARDED_QUERIES);
 
     /**
      * @param resolver takes a name in lower case
      * @param servers of the machine
+     * @param hasDescriptors whether the node can spare a socket for a query
      */
-    public NameServer(Function<String, Resolution> resolver, Supplier<List<InetSocketAddress>> servers) {
+    public NameServer(Function<String, Resolution> resolver, Supplier<List<InetSocketAddress>> servers,
+            BooleanSupplier hasDescriptors) {
         this.resolver = resolver;
         this.servers = servers;
+        this.hasDescriptors = hasDescriptors;
     }
 
     /** The handler of the UDP socket that all sandboxes ask. */
@@ -81,7 +86,7 @@ public final class NameServer {
     /** What is no query gets no answer. */
     void answer(byte[] query, boolean byTcp, Consumer<byte[]> reply) {
         Question.parse(query).ifPresent(question -> {
-            switch (resolver.apply(question.name())) {
+            switch (question.isLookup() ? resolver.apply(question.name()) : Resolution.Other.FAILED) {
                 case Resolution.Found found -> reply.accept(question.answer(found.addresses()));
                 case Resolution.Other.UNKNOWN -> reply.accept(question.error(Question.NO_SUCH_NAME));
                 case Resolution.Other.FAILED -> reply.accept(question.error(Question.SERVER_FAILURE));
@@ -92,7 +97,7 @@ public final class NameServer {
     }
 
     private void forward(byte[] query, boolean byTcp, Consumer<Optional<byte[]>> reply) {
-        if (!forwarded.tryAcquire()) {
+        if (!hasDescriptors.getAsBoolean() || !forwarded.tryAcquire()) {
             reply.accept(Optional.empty());
             return;
         }

@@ -29,6 +29,8 @@ final class Question {
     private static final short POINTER_TO_NAME = (short) (0xC000 | HEADER_BYTES);
     private static final short TYPE_A = 1;
     private static final short TYPE_AAAA = 28;
+    private static final short TYPE_IXFR = 251;
+    private static final short TYPE_AXFR = 252;
     private static final short CLASS_INTERNET = 1;
     private static final int TTL_SECONDS = 30;
 
@@ -76,6 +78,11 @@ final class Question {
     /** It has no SOA record, so resolvers do not cache it. */
     byte[] error(int code) {
         return reply(code, List.of());
+    }
+
+    /** A name server may trust the node's address with more, such as the transfer of a whole zone. */
+    boolean isLookup() {
+        return type() != TYPE_IXFR && type() != TYPE_AXFR && head.getShort(head.limit() - Short.BYTES) == CLASS_INTERNET;
     }
 
     private short type() {

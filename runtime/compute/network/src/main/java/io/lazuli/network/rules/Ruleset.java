@@ -33,12 +33,18 @@ public record Ruleset(SequencedMap<String, List<String>> chains, String dispatch
     /** Of a hub that has run {@link #base}. */
     public static final Ruleset EMPTY = new Ruleset(new LinkedHashMap<>(), "");
 
+    /** slirp4netns keeps a UDP socket for 240 s after its last packet, so the flow must count for as long. */
+    public static final List<String> FLOW_TIMEOUTS =
+            List.of("netfilter/nf_conntrack_udp_timeout=240", "netfilter/nf_conntrack_udp_timeout_stream=240");
+
+    /** Of all sandboxes together. Each takes one of the machine's 28,232 ephemeral ports, which the node needs too. */
+    private static final int MAX_UDP_FLOWS = 16_384;
     private static final int MAX_RULES_PER_TRANSACTION = 200;
 
     /** No owner can open the ranges in {@code forward}, because slirp4netns would take them to the machine itself. */
     private static final String BASE = """
             table inet lazuli {
-              set flows { type iface_index; size 65535; flags dynamic; }
+              set flows { type iface_index . inet_proto; size 65535; flags dynamic; }
               chain refuse {
                 meta l4proto tcp reject with tcp reset
                 reject with icmpx type admin-prohibited
@@ -81,7 +87,8 @@ public record Ruleset(SequencedMap<String, List<String>> chains, String dispatch
                 ip daddr { 0.0.0.0/8, 127.0.0.0/8, 224.0.0.0/4, 255.255.255.255 } goto refuse
                 ip6 daddr { ::/96, ::ffff:0:0/96, fd00::/64, $RANGE_6, fe80::/10, ff00::/8 } goto refuse
                 ct state invalid drop
-                ct state new add @flows { iif ct count over $FLOWS } goto refuse
+                ct state new add @flows { iif . meta l4proto ct count over $FLOWS } goto refuse
+                ct state new meta l4proto udp ct count over $UDP_FLOWS goto refuse
                 jump projects
                 goto refuse
               }
@@ -110,7 +117,7 @@ public record Ruleset(SequencedMap<String, List<String>> chains, String dispatch
                 .replace("$HUB", plan.hub().getHostAddress()).replace("$PORT", Integer.toString(AddressPlan.LISTENER_PORT))
                 .replace("$UPLINK", AddressPlan.UPLINK_DEVICE).replace("$NAMES", plan.names().text())
                 .replace("$RANGE_6", AddressPlan.RANGE_6.text()).replace("$RANGE", plan.range().text())
-                .replace("$FLOWS", Integer.toString(maxFlows));
+                .replace("$FLOWS", Integer.toString(maxFlows)).replace("$UDP_FLOWS", Integer.toString(MAX_UDP_FLOWS));
     }
 
     /** @param closed to all projects that have not got them opened */
@@ -143,7 +150,8 @@ public record Ruleset(SequencedMap<String, List<String>> chains, String dispatch
             }
         });
         additions.add(dispatch + before.chains.reversed().keySet().stream().filter(name -> !chains.containsKey(name))
-                .map(name -> "delete chain inet lazuli " + name + "\n").collect(Collectors.joining()));
+                .map(name -> "add chain inet lazuli " + name + "\ndelete chain inet lazuli " + name + "\n")
+                .collect(Collectors.joining()));
         return IntStream.iterate(0, from -> from < additions.size(), from -> from + MAX_RULES_PER_TRANSACTION)
                 .mapToObj(from -> additions.subList(from, Math.min(additions.size(), from + MAX_RULES_PER_TRANSACTION)))
                 .map(lines -> String.join("", lines)).toList();

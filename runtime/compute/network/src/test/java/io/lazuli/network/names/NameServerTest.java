@@ -51,7 +51,7 @@ class NameServerTest {
             String name = Stream.generate(() -> "aZ-9".repeat(16).substring(0, 1 + random.nextInt(61)))
                     .limit(1 + random.nextInt(4)).collect(Collectors.joining("."));
             NameServer server = new NameServer(asked -> asked.equals(name.toLowerCase(Locale.ROOT))
-                    ? new Resolution.Found(List.of(NetUtil.LOCALHOST4)) : Resolution.Other.UNKNOWN, List::of);
+                    ? new Resolution.Found(List.of(NetUtil.LOCALHOST4)) : Resolution.Other.UNKNOWN, List::of, () -> true);
 
             DnsResponse answer = ask(server, query(round, name, DnsRecordType.A));
             assertEquals(round, answer.id());
@@ -82,10 +82,13 @@ class NameServerTest {
         try (DatagramSocket failing = answering(question.error(Question.SERVER_FAILURE));
                 DatagramSocket knowing = answering(question.answer(List.of(NetUtil.LOCALHOST4)))) {
             NameServer server = new NameServer(name -> Resolution.Other.FORWARDED,
-                    () -> Stream.of(failing, knowing).map(socket -> (InetSocketAddress) socket.getLocalSocketAddress()).toList());
+                    () -> Stream.of(failing, knowing).map(socket -> (InetSocketAddress) socket.getLocalSocketAddress()).toList(),
+                    () -> true);
+            assertEquals(DnsResponseCode.SERVFAIL, ask(server, query(6, "example.org", DnsRecordType.AXFR)).code());
             assertEquals(1, ask(server, query).count(DnsSection.ANSWER));
         }
-        assertEquals(DnsResponseCode.SERVFAIL, ask(new NameServer(name -> Resolution.Other.FORWARDED, List::of), query).code());
+        assertEquals(DnsResponseCode.SERVFAIL,
+                ask(new NameServer(name -> Resolution.Other.FORWARDED, List::of, () -> true), query).code());
     }
 
     @Test
