@@ -71,7 +71,9 @@ final class InstanceDialer {
         boolean ownNetwork = instance.exposure().hasOwnNetwork();
         if (relays.isPresent() && !local) {
             HostPort relay = HostPort.parse(instance.host());
-            RelayCall call = ownNetwork ? RelayCall.toSandbox(relays.get().tls(), relay, instance.port(), port, timeoutNanos)
+            RelayCall call = ownNetwork
+                    ? RelayCall.toSandbox(
+                            relays.get().tls(), relay, instance.key().deployment(), instance.port(), port, timeoutNanos)
                     : new RelayCall(relays.get().tls(), relay, port, timeoutNanos);
             return call.after(dial(relay.host(), relay.port(), channel -> {
                 call.addTo(channel);
@@ -81,7 +83,8 @@ final class InstanceDialer {
         if (!ownNetwork) {
             return dial(relays.isPresent() ? LoopbackPort.HOST : instance.host(), port, attach);
         }
-        Future<Channel> connected = (local ? shared.sandboxes : SandboxConnector.NONE).connect(eventLoop, instance.port(), port);
+        Future<Channel> connected = (local ? shared.sandboxes : SandboxConnector.NONE)
+                .connect(eventLoop, instance.key().deployment(), instance.port(), port);
         return connected.addListener(done -> {
             if (connected.isSuccess() && connected.getNow().isActive()) {
                 connected.getNow().config().setAutoRead(true).setOptions(OPTIONS);

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * Takes the connections that the sandboxes of this node make to roles. Every compute node has one. No method blocks. A channel
- * is an accepted one of the epoll transport that has no event loop yet. The gateway always registers it, and closes it in the end.
+ * is an accepted one of the epoll transport that has no event loop yet. The gateway registers it, and closes it in the end.
  */
 public interface PrivateGateway {
 

@@ -24,10 +24,10 @@ final class FakeSandboxes implements SandboxConnector {
     }
 
     @Override
-    public Future<Channel> connect(EventLoop loop, int instancePort, int port) {
+    public Future<Channel> connect(EventLoop loop, String deployment, int instancePort, int port) {
         Integer serverPort = servers.get(List.of(instancePort, port));
         if (serverPort == null) {
-            return NONE.connect(loop, instancePort, port);
+            return NONE.connect(loop, deployment, instancePort, port);
         }
         Promise<Channel> connected = loop.newPromise();
         new Bootstrap().group(loop).channel(EpollSocketChannel.class).option(ChannelOption.AUTO_READ, false)

@@ -42,17 +42,19 @@ final class InstanceConnector implements SandboxConnector {
     }
 
     @Override
-    public Future<Channel> connect(EventLoop loop, int instancePort, int port) {
-        return connectFrom(plan.caller(), loop, instancePort, port, CONNECT_TIMEOUT_MILLIS);
+    public Future<Channel> connect(EventLoop loop, String deployment, int instancePort, int port) {
+        SandboxLink link = byInstancePort.get(instancePort);
+        return connectFrom(plan.caller(), link != null && link.caller.deployment().equals(deployment) ? link : null, loop,
+                instancePort, port, CONNECT_TIMEOUT_MILLIS);
     }
 
     /** The same for a health check. */
     Future<Channel> probe(EventLoop loop, int instancePort, int port, int timeoutMillis) {
-        return connectFrom(plan.probe(), loop, instancePort, port, timeoutMillis);
+        return connectFrom(plan.probe(), byInstancePort.get(instancePort), loop, instancePort, port, timeoutMillis);
     }
 
-    private Future<Channel> connectFrom(InetAddress source, EventLoop loop, int instancePort, int port, int timeoutMillis) {
-        SandboxLink link = byInstancePort.get(instancePort);
+    private Future<Channel> connectFrom(
+            InetAddress source, SandboxLink link, EventLoop loop, int instancePort, int port, int timeoutMillis) {
         if (link == null || (port != instancePort && !link.declares(port))) {
             return loop.newFailedFuture(new ConnectException("no such instance runs on this node"));
         }

@@ -144,6 +144,8 @@ class HubTest {
         assertEquals("refused", call(neighbour, hub.plan.sandbox(link.number).getHostAddress() + ":8080"));
         assertEquals("refused", call(neighbour, hub.plan.hub().getHostAddress() + ":" + AddressPlan.LISTENER_PORT));
 
+        assertFalse(node.connector().connect(hub.loops.next(), "of-b", INSTANCE_PORT, INSTANCE_PORT).await().isSuccess());
+
         hub.close();
         link.lost().toCompletableFuture().get();
         assertFalse(hub.isAlive());
@@ -196,7 +198,7 @@ class HubTest {
 
     private String seenBy(int port) throws Exception {
         try (Socket socket =
-                ProbeSocket.open(hub.loops.next(), loop -> node.connector().connect(loop, INSTANCE_PORT, port), 60_000)) {
+                ProbeSocket.open(hub.loops.next(), loop -> node.connector().connect(loop, "of-a", INSTANCE_PORT, port), 60_000)) {
             socket.setSoTimeout(60_000);
             return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         }

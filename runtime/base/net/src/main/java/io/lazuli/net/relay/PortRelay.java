@@ -21,6 +21,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.internal.VertxInternal;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -31,12 +32,14 @@ import java.util.function.IntPredicate;
  * and sends a server's port in two bytes. The relay answers with one byte when it has reached the server, and then passes
  * bytes on in both directions. So a request leaves a caller only for a server that is there.
  *
- * <p>For a server in a sandbox's own network the caller sends port 0, and then the two ports of {@link SandboxConnector#connect}.
+ * <p>For a server in a sandbox's own network the caller sends port 0, the two ports of {@link SandboxConnector#connect},
+ * and the name of the deployment, padded with zeros.
  */
 public final class PortRelay {
 
     static final byte REACHED = 1;
     static final int SANDBOX = 0;
+    static final int SANDBOX_PREAMBLE_BYTES = 128;
 
     /** Far more than all callers of a cloud open to one node; each takes two file descriptors. */
     private static final int MAX_CONNECTIONS = 16_384;
@@ -99,7 +102,7 @@ public final class PortRelay {
     private final class PortReader extends ChannelInboundHandlerAdapter {
 
         private ScheduledFuture<?> timeout;
-        private final ByteBuffer preamble = ByteBuffer.allocate(3 * Short.BYTES);
+        private final ByteBuffer preamble = ByteBuffer.allocate(SANDBOX_PREAMBLE_BYTES);
 
         @Override
         public void handlerAdded(ChannelHandlerContext context) {
@@ -143,7 +146,8 @@ public final class PortRelay {
 
         private void connectToSandbox(ChannelHandlerContext context, int instancePort, int port) {
             Channel caller = context.channel();
-            Future<Channel> connected = sandboxes.connect(caller.eventLoop(), instancePort, port);
+            String deployment = StandardCharsets.US_ASCII.decode(preamble.duplicate().position(3 * Short.BYTES)).toString();
+            Future<Channel> connected = sandboxes.connect(caller.eventLoop(), deployment.replace("\0", ""), instancePort, port);
             connected.addListener(done -> {
                 timeout.cancel(false);
                 if (!connected.isSuccess() || !connected.getNow().isActive()) {

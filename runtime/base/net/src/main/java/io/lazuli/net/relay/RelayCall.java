@@ -14,6 +14,8 @@ import io.netty.channel.ChannelPromise;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,27 +27,31 @@ public final class RelayCall extends ChannelInboundHandlerAdapter {
 
     private final NodeTls tls;
     private final HostPort relay;
-    private final int[] preamble;
+    private final byte[] preamble;
     private final boolean halfCloses;
     private final long timeoutNanos;
     private ChannelPromise ready;
 
     /** @param timeoutNanos from the connection until the relay has reached the server */
     public RelayCall(NodeTls tls, HostPort relay, int serverPort, long timeoutNanos) {
-        this(tls, relay, timeoutNanos, false, serverPort);
+        this(tls, relay, timeoutNanos, false, ByteBuffer.allocate(Short.BYTES).putShort((short) serverPort));
     }
 
-    private RelayCall(NodeTls tls, HostPort relay, long timeoutNanos, boolean halfCloses, int... preamble) {
+    private RelayCall(NodeTls tls, HostPort relay, long timeoutNanos, boolean halfCloses, ByteBuffer preamble) {
         this.tls = tls;
         this.relay = relay;
-        this.preamble = preamble;
+        this.preamble = preamble.array();
         this.halfCloses = halfCloses;
         this.timeoutNanos = timeoutNanos;
     }
 
     /** The ports are those of {@link SandboxConnector#connect}. A call to a declared port needs a {@link StreamEnd}. */
-    public static RelayCall toSandbox(NodeTls tls, HostPort relay, int instancePort, int port, long timeoutNanos) {
-        return new RelayCall(tls, relay, timeoutNanos, port != instancePort, PortRelay.SANDBOX, instancePort, port);
+    public static RelayCall toSandbox(
+            NodeTls tls, HostPort relay, String deployment, int instancePort, int port, long timeoutNanos) {
+        return new RelayCall(tls, relay, timeoutNanos, port != instancePort,
+                ByteBuffer.allocate(PortRelay.SANDBOX_PREAMBLE_BYTES)
+                .putShort((short) PortRelay.SANDBOX).putShort((short) instancePort).putShort((short) port)
+                .put(deployment.getBytes(StandardCharsets.US_ASCII)));
     }
 
     public void addTo(Channel channel) {
@@ -69,7 +75,7 @@ public final class RelayCall extends ChannelInboundHandlerAdapter {
                     .schedule(() -> TlsChannels.abort(channel), timeoutNanos, TimeUnit.NANOSECONDS);
             ready.addListener(over -> timeout.cancel(false));
             channel.closeFuture().addListener(closed -> ready.trySuccess());
-            channel.writeAndFlush(Unpooled.copyShort(preamble));
+            channel.writeAndFlush(Unpooled.wrappedBuffer(preamble));
         });
         return ready;
     }

@@ -9,16 +9,18 @@ import java.io.IOException;
 public interface SandboxConnector {
 
     /** Of a node that has no such sandboxes. */
-    SandboxConnector NONE = (loop, instancePort, port) -> loop.newFailedFuture(new IOException("this node has no sandboxes"));
+    SandboxConnector NONE =
+            (loop, deployment, instancePort, port) -> loop.newFailedFuture(new IOException("this node has no sandboxes"));
 
     /**
      * Connects to an instance. HTTP comes from the sandbox's loopback, and a declared port is called from another address.
      *
      * @param loop of the epoll transport; listeners of the result run on it
+     * @param deployment of the instance. An outdated port so never leads to another deployment's code
      * @param instancePort the port under which the node lists the instance
      * @param port {@code instancePort} for its HTTP, or one that it declares
      * @return a connected channel without handlers that does not read yet. It fails with an {@link IOException} if there
      *     is no such instance or port, or after 2 s
      */
-    Future<Channel> connect(EventLoop loop, int instancePort, int port);
+    Future<Channel> connect(EventLoop loop, String deployment, int instancePort, int port);
 }

@@ -42,7 +42,7 @@ public final class NodeRelay implements Service {
 
     /** Looks the connector up at each use, so its service may start later. */
     static SandboxConnector sandboxesOf(ServiceContext node) {
-        return (loop, instancePort, port) -> node.all(SandboxConnector.class).stream().findFirst().orElse(SandboxConnector.NONE)
-                .connect(loop, instancePort, port);
+        return (loop, deployment, instancePort, port) -> node.all(SandboxConnector.class).stream().findFirst()
+                .orElse(SandboxConnector.NONE).connect(loop, deployment, instancePort, port);
     }
 }
