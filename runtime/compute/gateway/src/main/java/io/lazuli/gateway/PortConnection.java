@@ -26,6 +26,8 @@ final class PortConnection implements BufferedConnection {
     private static final Logger LOG = LoggerFactory.getLogger(PortConnection.class);
     /** The last bytes of an instance may arrive after the news of its end. */
     private static final long LOST_GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** For the turn of one attempt, and its end. */
+    private static final long MAX_DIAL_WAIT_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     private enum State { NEW, WAITING, CONNECTING, JOINED, ENDED }
 
@@ -42,6 +44,7 @@ final class PortConnection implements BufferedConnection {
     /** Both are set during an attempt, and after its success. */
     private Upstream upstream;
     private StreamEnd instance;
+    private Runnable dial;
     /** Where it counts as under way, and as held; null if nowhere. */
     private RoleDemand counted;
     private RoleDemand held;
@@ -110,12 +113,16 @@ final class PortConnection implements BufferedConnection {
 
     private void connect(WebInstance listed, RouteTable table) {
         state = State.CONNECTING;
+        progressAtNanos = loop.nowNanos();
         StreamEnd attempt = new StreamEnd();
         instance = attempt;
-        portOf(listed, table).ifPresentOrElse(port -> loop.dialer.connect(listed, port, created -> {
-            attempt.attach(created);
-            created.closeFuture().addListener(closed -> endIfClosed());
-        }, () -> connectEnded(attempt, listed)), this::tryAnother);
+        portOf(listed, table).ifPresentOrElse(port -> {
+            dial = () -> loop.dialer.connect(listed, port, created -> {
+                attempt.attach(created);
+                created.closeFuture().addListener(closed -> endIfClosed());
+            }, () -> connectEnded(attempt, listed));
+            loop.portDials.enter(upstream, dial);
+        }, this::tryAnother);
     }
 
     private void connectEnded(StreamEnd attempt, WebInstance listed) {
@@ -127,6 +134,7 @@ final class PortConnection implements BufferedConnection {
             return;
         }
         state = State.JOINED;
+        loop.portDials.leave(upstream, dial);
         leaveHold();
         progressAtNanos = loop.nowNanos();
         shared.portTraffic.passed(route.role().deployment(), 1, 0, 0);
@@ -150,6 +158,8 @@ final class PortConnection implements BufferedConnection {
                 case CONNECTING -> {
                     if (upstream.availability() == Upstream.Availability.LOST) {
                         tryAnother();
+                    } else if (silentNanos(nowNanos) >= MAX_DIAL_WAIT_NANOS) {
+                        refuse(PortRefusal.LIMIT, "takes connections too slowly");
                     }
                 }
                 case JOINED -> reviewJoined(nowNanos);
@@ -249,6 +259,7 @@ final class PortConnection implements BufferedConnection {
         if (upstream != null) {
             StreamEnd left = instance;
             instance = null;
+            loop.portDials.leave(upstream, dial);
             upstream.release();
             upstream = null;
             left.reset();

@@ -3,7 +3,9 @@ package io.lazuli.gateway;
 import io.lazuli.gateway.http.MessageEncoder;
 import io.lazuli.gateway.routing.RoleDemand;
 import io.lazuli.gateway.routing.ServedRole;
+import io.lazuli.gateway.routing.Upstream;
 import io.lazuli.gateway.signin.PrincipalHeaders;
+import io.lazuli.gateway.tcp.DialQueue;
 import io.lazuli.net.listen.ClientAcceptor;
 import io.netty.channel.Channel;
 import io.netty.channel.EventLoop;
@@ -43,6 +45,7 @@ final class ProxyLoop {
     final GatewaySettings.Limits limits;
     final GatewaySettings.Times times;
     final InstanceDialer dialer;
+    final DialQueue<Upstream> portDials = new DialQueue<>();
     final ConnectionPool pool = new ConnectionPool();
     final MessageEncoder encoder = new MessageEncoder();
     final ShortcutCommands shortcutCommands = new ShortcutCommands();
