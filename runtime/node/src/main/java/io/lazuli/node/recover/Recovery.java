@@ -22,6 +22,7 @@ import io.lazuli.storage.store.recovery.SurvivingReplica;
 import io.lazuli.vault.keys.NodeKeyring;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -111,6 +112,9 @@ final class Recovery {
         }
         if (writes) {
             DurableFiles.replace(node.resolve(DataDirectory.CLOUD_NAME_FILE), config.cloudName() + "\n");
+            if (nodes.directories().stream().anyMatch(old -> Files.exists(old.resolve(DataDirectory.NETWORKS_FILE)))) {
+                DurableFiles.replace(node.resolve(DataDirectory.NETWORKS_FILE), "");
+            }
             keys.write(node);
             config.write(node, newDisks.paths());
             newDisks.publish(cloudId, node);

@@ -34,7 +34,7 @@ final class NetworkText {
             rules.row("Egress", listed(project.egress())).row("Opened", listed(project.opened()));
         }
         project.shared().forEach(port -> rules.row("Shares", port.host() + ":" + port.port() + " with " + port.with()));
-        project.received().forEach(port -> rules.row("Also reaches", port.host() + ":" + port.port()));
+        project.received().forEach(port -> rules.row("Shared with it", port.host() + ":" + port.port()));
         Table ports = new Table("PRIVATE ADDRESS", "PORT", "PROJECTS", "FROM OUTSIDE");
         for (NetworkApi.Listener role : project.roles()) {
             if (!role.web().equals(NetworkApi.NONE)) {

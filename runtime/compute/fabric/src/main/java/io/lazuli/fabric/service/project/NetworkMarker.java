@@ -52,7 +52,7 @@ final class NetworkMarker implements Hooks.GrowthCheck {
             if (!inUse) {
                 Files.deleteIfExists(file);
             } else if (Files.notExists(file)) {
-                DurableFiles.replace(file, "A project has its own network, so several nodes need TLS between them.\n");
+                DurableFiles.replace(file, "");
             }
         } catch (IOException e) {
             LOG.warn("{} cannot be changed: {}", file, e.toString());

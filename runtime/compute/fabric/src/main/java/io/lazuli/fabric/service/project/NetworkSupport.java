@@ -105,8 +105,9 @@ record NetworkSupport(ServiceContext node, ComputeNodes nodes, NetworkMarker mar
 
     /** Completes when the stored rules hold for running code, with a warning for each node on which they may not. */
     CompletionStage<List<String>> apply() {
-        return nodes.applyNetworkPolicy().thenApply(answers -> Stream.concat(problems(answers), silent(nodes.members(), answers)
-                .map(silent -> silent + " has not answered; its code has the former rules until it reaches the store")).toList());
+        return nodes.applyNetworkPolicy().thenApply(answers -> Stream.concat(
+                        problems(answers), silent(nodes.members(), answers).map(silent -> silent + " has not answered"))
+                .map(cause -> cause + "; the change is stored, but its code may still have the former rules").toList());
     }
 
     static Stream<String> problems(SortedMap<NodeId, String> answers) {
