@@ -17,6 +17,7 @@ import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.fabric.api.UpdateService.Accepted;
 import io.lazuli.fabric.api.UpdateService.Change;
+import io.lazuli.fabric.api.UpdateService.CurrentRole;
 import io.lazuli.fabric.api.UpdateService.Difference;
 import io.lazuli.fabric.api.UpdateService.IfExists;
 import io.lazuli.fabric.api.UpdateStage;
@@ -318,9 +319,10 @@ final class ClusterUpdateService implements UpdateService {
     }
 
     @Override
-    public CompletionStage<Map<String, List<RoleSpec>>> currentRoles(List<String> names) {
-        return found(names, name -> anyState(name).thenApply(state ->
-                state.phase() == DeploymentState.Phase.ACTIVE ? Optional.of(state.roles()) : Optional.empty()));
+    public CompletionStage<Map<String, List<CurrentRole>>> currentRoles(List<String> names) {
+        return found(names, name -> anyState(name).thenApply(state -> Optional
+                .of(state.roles().stream().map(role -> new CurrentRole(role.name(), role.kind(), role.options())).toList())
+                .filter(roles -> state.phase() == DeploymentState.Phase.ACTIVE)));
     }
 
     @Override

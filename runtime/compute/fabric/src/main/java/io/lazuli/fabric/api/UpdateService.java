@@ -1,9 +1,10 @@
 package io.lazuli.fabric.api;
 
-import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.host.CallableRole;
 import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.InstanceKey;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.RoleOptions;
 import io.lazuli.host.SecretRef;
 import io.lazuli.host.WebRoleInfo;
 import java.util.Collection;
@@ -82,7 +83,7 @@ public interface UpdateService {
     CompletionStage<Config> config(String name);
 
     /** The roles of the current versions, by deployment. It leaves out a name that has none, or one that is being removed. */
-    CompletionStage<Map<String, List<RoleSpec>>> currentRoles(List<String> names);
+    CompletionStage<Map<String, List<CurrentRole>>> currentRoles(List<String> names);
 
     /** The groups that the sign-ins of all deployments name. It asks each deployment, one after the other. */
     CompletionStage<Set<String>> signInGroups();
@@ -111,6 +112,8 @@ public interface UpdateService {
 
     /** @param value empty if it comes from a secret */
     record Setting(String role, String key, Source source, String value, Optional<SecretRef> secret) {}
+
+    record CurrentRole(String name, RoleKind kind, RoleOptions options) {}
 
     /** Where a setting comes from. Each overrides those before it. */
     enum Source { PACKAGE, DEPLOYMENT, ROLE }

@@ -1,7 +1,7 @@
 package io.lazuli.fabric.service.project;
 
 import io.lazuli.api.network.NetworkApi;
-import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.fabric.api.UpdateService.CurrentRole;
 import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectTable;
 import io.lazuli.host.NetworkOptions;
@@ -18,7 +18,7 @@ final class NetworkReplies {
     private NetworkReplies() {}
 
     /** @param roles by the project's deployments */
-    static NetworkApi.OfProject of(ProjectEntry entry, ProjectTable table, Map<String, List<RoleSpec>> roles) {
+    static NetworkApi.OfProject of(ProjectEntry entry, ProjectTable table, Map<String, List<CurrentRole>> roles) {
         ProjectNetwork rules = entry.rules();
         List<NetworkApi.Listener> listeners = roles.keySet().stream().sorted().flatMap(name -> roles.get(name).stream()
                 .filter(role -> role.options().listens(role.kind())).map(role -> listener(name, role))).toList();
@@ -37,7 +37,7 @@ final class NetworkReplies {
         return entries.stream().map(Object::toString).toList();
     }
 
-    private static NetworkApi.Listener listener(String deployment, RoleSpec role) {
+    private static NetworkApi.Listener listener(String deployment, CurrentRole role) {
         NetworkOptions options = role.options().network();
         String audience = options.isPrivate() ? "private" : "public";
         return new NetworkApi.Listener(deployment, role.name(), host(deployment, role.name()),

@@ -6,7 +6,7 @@ import io.lazuli.api.Resource;
 import io.lazuli.api.network.NetworkApi;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
-import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.fabric.api.UpdateService.CurrentRole;
 import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectTable;
 import io.lazuli.fabric.project.RuleList;
@@ -47,11 +47,11 @@ record PortSharing(CloudProjects projects) implements ProjectData {
     }
 
     /** A port that the role has lost by an update can still be taken back by its number. */
-    private static int number(NetworkApi.Share request, List<RoleSpec> roles) {
+    private static int number(NetworkApi.Share request, List<CurrentRole> roles) {
         if (request.remove() && request.port().matches("[0-9]{1,5}")) {
             return Integer.parseInt(request.port());
         }
-        RoleSpec role = roles.stream().filter(one -> one.name().equals(request.role())).findAny()
+        CurrentRole role = roles.stream().filter(one -> one.name().equals(request.role())).findAny()
                 .orElseThrow(() -> new FabricException(
                         FabricErrorCode.ROLE_NOT_FOUND, "'" + request.name() + "' has no role '" + request.role() + "'"));
         List<Map.Entry<String, Integer>> ports = new ArrayList<>(new TreeMap<>(role.options().network().ports()).entrySet());
