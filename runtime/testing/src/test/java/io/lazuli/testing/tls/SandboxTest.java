@@ -54,7 +54,7 @@ class SandboxTest {
         cloud.command("node", "drain", "node-2");
         Files.writeString(Files.createDirectories(cloud.data().resolve("node-1/host/work/neighbour")).resolve("data"), "x");
         Files.writeString(Files.createDirectories(cloud.data().resolve("node-1/databases/copy")).resolve("password"), "x");
-        cloud.command("project", "create", "red", "--account", "reddata");
+        cloud.command("project", "create", "red", "--account", "reddata", "--no-network");
         cloud.command("project", "create", "blue", "--account", "bluedata", "--no-sandbox");
         String jar = probe().toString();
         cloud.command("deploy", jar, "--name", "inside", "--project", "red");

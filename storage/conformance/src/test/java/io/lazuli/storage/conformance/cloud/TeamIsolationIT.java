@@ -66,13 +66,13 @@ class TeamIsolationIT {
         cloud = new LazuliCloud(home.resolve("cloud"), 1, "-Dlazuli.host.sandbox.read-only.0=" + home.resolve("lazuli"));
         launcher = launcherOfAnotherUser();
         asOtherUser("up", "--port-offset=" + claim.offset());
-        beforeSecure = List.of(cloud.command("project", "create", "alpha"),
+        beforeSecure = List.of(cloud.command("project", "create", "alpha", "--no-network"),
                 cloud.command("token", "create", "of-alpha", "--role", "reader", "--project", "alpha"),
                 cloud.command("grant", "token/of-alpha", "operator", "--scope", "project/alpha"),
                 cloud.command("status"), cloud.run("doctor", "--strict"));
         member = beforeSecure.get(1).text().strip();
         secure = asOtherUser("secure");
-        cloud.command("project", "create", "bravo");
+        cloud.command("project", "create", "bravo", "--no-network");
         otherService = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         otherService.createContext("/", exchange -> {
             ASKED_OF_OTHER_SERVICE.add(exchange.getRequestURI().getPath());

@@ -29,6 +29,8 @@ abstract class DeployedSite {
         chromium = Chromium.launch();
         mailServer = new MailServer();
         cloud = Office.startCloud(nodes, certificates);
+        // Mails and webhooks go to this machine's loopback, and a test goes round the gateway.
+        cloud.command("project", "create", "office", "--no-network");
 
         Stream<String> settings = Stream.of("WEBHOOK_ALLOWED_HOSTS=127.0.0.1", "web.JAVA_OPTS=-XX:TieredStopAtLevel=1",
                 "clerk.SMTP_HOST=127.0.0.1", "clerk.SMTP_PORT=" + mailServer.port(), "clerk.SMTP_SECURITY=none",
