@@ -128,7 +128,7 @@ final class SealedMachine implements AutoCloseable {
         if (failed) {
             System.out.println("The logs are in " + home);
         } else {
-            must(List.of("rm", "-rf", home.toString()));
+            assertEquals(0, new ProcessBuilder("rm", "-rf", home.toString()).start().onExit().join().exitValue());
         }
     }
 
