@@ -115,7 +115,7 @@ final class ClientConnection extends Connection implements BufferedConnection {
     private void route() {
         RouteTable table = loop.shared.table;
         Access access = privateClient != null ? privateClient.access()
-                : new Access("", false, OptionalInt.empty(), forwarded.clientOf(request.headers()));
+                : new Access("", false, false, OptionalInt.empty(), forwarded.clientOf(request.headers()));
         RouteTable.Match found = access.byPrivateName() ? privateClient.match(table) : matchByAddress(table);
         RouteTable.Match match = found != null && access.sees(found.role().info().exposure()) ? found : null;
         boolean secure = TlsChannels.isSecure(channel);

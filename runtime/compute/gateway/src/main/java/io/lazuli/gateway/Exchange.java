@@ -68,7 +68,8 @@ final class Exchange implements RequestForwarder.Listener {
         this.https = https;
         shared = loop.shared;
         role = access.narrow(match.role(), shared.table);
-        scopesCookies = !match.strippedPrefix().isEmpty() && role.info().exposure().hasOwnNetwork() && access.project().isEmpty();
+        scopesCookies = access.byTunnel() ? !shared.table.isTunnelHostOf(role.info(), request.target().host())
+                : !match.strippedPrefix().isEmpty() && role.info().exposure().hasOwnNetwork() && access.project().isEmpty();
         expectation = new Expectation(request, loop.times);
         startNanos = loop.nowNanos();
         replay = new ReplayBuffer(loop.limits, shared.replayBytes);

@@ -81,7 +81,7 @@ record GatewayTunnels(VertxInternal vertx, SharedState shared, PrivatePorts port
         } catch (IOException e) {
             return CompletableFuture.failedStage(e);
         }
-        PrivateGateway.Caller operator = new PrivateGateway.Caller(target.project(), "", "", 0, client);
+        PrivateGateway.Caller operator = PrivateGateway.Caller.operator(target.project(), client);
         TunnelEnd end = new TunnelEnd();
         return pairWith(end)
                 .thenCompose(inner -> CompletableFuture.completedStage(inner)

@@ -5,6 +5,7 @@ import io.lazuli.gateway.routing.RoleDemand;
 import io.lazuli.gateway.routing.RouteTable;
 import io.lazuli.gateway.routing.ServedRole;
 import io.lazuli.gateway.routing.Upstream;
+import io.lazuli.gateway.tcp.BrowserGuard;
 import io.lazuli.gateway.tcp.PortCounters;
 import io.lazuli.gateway.tcp.PortRefusal;
 import io.lazuli.gateway.tcp.PortRoute;
@@ -17,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -50,6 +52,7 @@ final class PortConnection implements BufferedConnection {
     private RoleDemand held;
     private RouteTable reviewedTable;
     private long progressAtNanos;
+    private long deliveringAtNanos;
     private long reportedBytesIn;
     private long reportedBytesOut;
 
@@ -61,6 +64,13 @@ final class PortConnection implements BufferedConnection {
         shared = loop.shared;
         counters = shared.portLimiter.countersOf(route.key());
         progressAtNanos = loop.nowNanos();
+        deliveringAtNanos = progressAtNanos;
+    }
+
+    /** For a client that may be a browser. It must be called before {@link #begin}. */
+    void guard(Function<String, BrowserGuard.Owner> owners) {
+        channel.pipeline()
+                .addLast(new BrowserGuard(owners, () -> refuse(PortRefusal.FOREIGN_HOST, "was called under another host")));
     }
 
     /**
@@ -171,15 +181,19 @@ final class PortConnection implements BufferedConnection {
     }
 
     private void reviewJoined(long nowNanos) {
+        if (instance.receivedBytes() > reportedBytesOut || client.bufferedBytes() > 0) {
+            deliveringAtNanos = nowNanos;
+        }
         reportTraffic(nowNanos);
         if (reviewedTable != shared.table) {
             reviewedTable = shared.table;
             countIn(reviewedTable.role(route.role()).demand(), nowNanos);
         }
-        boolean lost = upstream.availability() == Upstream.Availability.LOST && !instance.hasInputEnded()
-                && upstream.withdrawnFor(LOST_GRACE_NANOS, nowNanos);
-        boolean halfClosed = client.hasInputEnded() || instance.hasInputEnded();
-        if (lost || (halfClosed && silentNanos(nowNanos) >= shared.settings.ports().halfClosedNanos())) {
+        boolean lost = upstream.lostFor(LOST_GRACE_NANOS, nowNanos) && !instance.hasInputEnded();
+        // The end of a drained instance's output waits behind what a slow client has not taken.
+        boolean delivering = upstream.wasLastListedAsDraining() && nowNanos - deliveringAtNanos < LOST_GRACE_NANOS;
+        boolean halfClosed = lost || client.hasInputEnded() || instance.hasInputEnded();
+        if ((lost && !delivering) || (halfClosed && silentNanos(nowNanos) >= shared.settings.ports().halfClosedNanos())) {
             cut();
         }
     }

@@ -16,11 +16,15 @@ import java.util.function.Function;
  * @param role finds the role of its private name, which gets all its requests; empty if they are routed by host and path
  * @param index of the only instance that it reaches
  */
-record PrivateClient(
-        String project, InetAddress address, Optional<Function<RouteTable, Optional<ServedRole>>> role, OptionalInt index) {
+record PrivateClient(String project, PrivateGateway.Caller caller,
+        Optional<Function<RouteTable, Optional<ServedRole>>> role, OptionalInt index) {
+
+    InetAddress address() {
+        return caller.address();
+    }
 
     Access access() {
-        return new Access(project, role.isPresent(), index, () -> Optional.of(address));
+        return new Access(project, role.isPresent(), caller.isOperator(), index, () -> Optional.of(address()));
     }
 
     /** For a private name. Null if its role is gone. */

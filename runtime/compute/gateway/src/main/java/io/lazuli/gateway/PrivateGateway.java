@@ -1,6 +1,8 @@
 package io.lazuli.gateway;
 
 import io.lazuli.host.Exposure;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.RoleKind;
 import io.netty.channel.Channel;
 import java.net.InetAddress;
 import java.util.Optional;
@@ -16,10 +18,27 @@ public interface PrivateGateway {
     /**
      * The code that has opened a connection.
      *
-     * @param roleGeneration tells whether it belongs to a staged version
+     * @param roleGeneration tells whether it belongs to a staged version; {@link #NEVER_STAGED} for all but web roles
      * @param address stands for it in headers, logs and limits
      */
-    record Caller(String project, String deployment, String role, long roleGeneration, InetAddress address) {}
+    record Caller(String project, String deployment, String role, long roleGeneration, InetAddress address) {
+
+        public static final long NEVER_STAGED = -1;
+
+        public static Caller of(InstanceSpec spec, InetAddress address) {
+            return new Caller(spec.tenancy().project(), spec.key().deployment(), spec.key().role(),
+                    spec.kind() == RoleKind.WEB ? spec.roleGeneration() : NEVER_STAGED, address);
+        }
+
+        /** The user of a tunnel, who may have a browser. */
+        static Caller operator(String project, InetAddress address) {
+            return new Caller(project, "", "", NEVER_STAGED, address);
+        }
+
+        boolean isOperator() {
+            return deployment.isEmpty();
+        }
+    }
 
     /**
      * What a private name and a port stand for.

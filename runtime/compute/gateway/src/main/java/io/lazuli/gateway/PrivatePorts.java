@@ -2,6 +2,7 @@ package io.lazuli.gateway;
 
 import io.lazuli.gateway.routing.RouteTable;
 import io.lazuli.gateway.routing.ServedRole;
+import io.lazuli.gateway.tcp.BrowserGuard.Owner;
 import io.lazuli.gateway.tcp.PortCounters;
 import io.lazuli.gateway.tcp.PortRoute;
 import io.lazuli.host.Exposure;
@@ -54,7 +55,7 @@ public final class PrivatePorts {
     public void accept(Channel channel, PrivateGateway.Caller caller) {
         register(channel, () -> serveHttp(channel, caller,
                 new PortCounters.Key(caller.deployment(), caller.role(), URL_PORT, false),
-                new PrivateClient(caller.project(), caller.address(), Optional.empty(), OptionalInt.empty())));
+                new PrivateClient(caller.project(), caller, Optional.empty(), OptionalInt.empty())));
     }
 
     /** Netty closes a channel that it cannot register. */
@@ -80,10 +81,15 @@ public final class PrivatePorts {
         PortRoute route = new PortRoute.Private(role.get().info(), target.index(), target.port());
         if (isHttp(role.get(), target.port())) {
             return serveHttp(channel, caller, route.key(),
-                    new PrivateClient(target.project(), caller.address(), Optional.of(lookUp), target.index()));
+                    new PrivateClient(target.project(), caller, Optional.of(lookUp), target.index()));
         }
-        return admit(channel, caller, route.key(), release ->
-                new PortConnection(loops.get(channel.eventLoop()), channel, route, release).begin(channel.newSucceededFuture()));
+        return admit(channel, caller, route.key(), release -> {
+            PortConnection connection = new PortConnection(loops.get(channel.eventLoop()), channel, route, release);
+            if (caller.isOperator()) {
+                connection.guard(host -> shared.table.isTunnelHostOf(route.role(), host) ? Owner.DEPLOYMENT : Owner.SHARED);
+            }
+            return connection.begin(channel.newSucceededFuture());
+        });
     }
 
     /** During an update the ports of both versions count. */

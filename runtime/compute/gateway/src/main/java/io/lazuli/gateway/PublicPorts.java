@@ -17,6 +17,7 @@ import io.lazuli.net.tls.ServerCertificates;
 import io.netty.channel.Channel;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslHandler;
+import io.netty.util.NetUtil;
 import io.netty.util.concurrent.EventExecutor;
 import io.netty.util.concurrent.Future;
 import io.vertx.core.internal.VertxInternal;
@@ -53,9 +54,10 @@ public final class PublicPorts {
      * @param cloud tells this cloud from others on the machine
      * @param reservedPorts those of the node itself, which may not be bound yet
      * @param reservedHosts those of the console, the management API and the issuer
+     * @param nodeHosts those of them that are also the host of a node
      */
-    public record Surroundings(
-            String cloud, Set<Integer> reservedPorts, Set<String> reservedHosts, Optional<ServerCertificates> certificates) {}
+    public record Surroundings(String cloud, Set<Integer> reservedPorts, Set<String> reservedHosts, Set<String> nodeHosts,
+            Optional<ServerCertificates> certificates) {}
 
     private record Bound(ChannelListener listener, Closeable claim) {}
 
@@ -68,6 +70,7 @@ public final class PublicPorts {
     private final Map<Integer, Bound> bound = new ConcurrentHashMap<>();
     private final Map<String, Tls> tlsByHost = new ConcurrentHashMap<>();
     private volatile Set<String> reservedHosts = Set.of();
+    private volatile Set<String> nodeHosts = Set.of();
     private volatile boolean closed;
 
     PublicPorts(VertxInternal vertx, SharedState shared, Map<EventExecutor, ProxyLoop> loops) {
@@ -81,6 +84,7 @@ public final class PublicPorts {
     public synchronized List<String> reconcile(Surroundings node) {
         RouteTable table = shared.table;
         Map<Integer, RouteTable.Published> wanted = closed ? Map.of() : new TreeMap<>(table.published());
+        nodeHosts = node.nodeHosts();
         reservedHosts = node.reservedHosts();
         bound.keySet().stream().filter(number -> !wanted.containsKey(number)).forEach(number -> await(unbind(number)));
         tlsByHost.keySet().retainAll(wanted.values().stream().map(each -> each.port().tlsHost()).collect(Collectors.toSet()));
@@ -198,8 +202,7 @@ public final class PublicPorts {
         PortConnection connection = new PortConnection(loops.get(channel.eventLoop()), channel, route, release);
         Future<?> handshake =
                 tls.isPresent() ? secure(channel, tls.get(), route.client().getAddress()) : channel.newSucceededFuture();
-        channel.pipeline().addLast(new BrowserGuard(host -> ownerOf(host, route.role().deployment()),
-                () -> connection.refuse(PortRefusal.FOREIGN_HOST, "was called under another host")));
+        connection.guard(host -> ownerOf(host, route.role().deployment()));
         connection.begin(handshake);
     }
 
@@ -212,6 +215,9 @@ public final class PublicPorts {
     }
 
     private BrowserGuard.Owner ownerOf(String host, String deployment) {
+        if (reservedHosts.contains(host) && !nodeHosts.contains(host) && !NetUtil.isValidIpV4Address(host)) {
+            return BrowserGuard.Owner.OTHERS;
+        }
         RouteTable table = shared.table;
         Set<String> owners = table.deploymentsAt(host);
         if (table.namesGateway(host) || reservedHosts.contains(host) || (owners.size() > 1 && owners.contains(deployment))) {

@@ -177,6 +177,47 @@ class PrivatePortTest extends NetworkFixture {
                 assertThrows(ExecutionException.class, () -> open("redis")).getCause().getMessage());
     }
 
+    @Test
+    void aTunnelBringsCookiesAsTheyAreOnlyUnderTheNameOfItsRole() throws Exception {
+        start("", tcp(true));
+        for (String name : List.of("http", "redis")) {
+            browse(name, "web-shop.localhost");
+            assertEquals("a=1; b~shop=2", first.accept().head().get("Cookie"));
+        }
+        browse("http", LOOPBACK);
+        assertEquals("b=2", first.accept().head().get("Cookie"));
+        assertThrows(ExecutionException.class, () -> await(browse("redis", LOOPBACK).read()));
+
+        gateway.update(List.of(SHOP.withExposure(TCP), new WebRoleInfo("web-shop", "web", List.of(), "")),
+                List.of(ready(first, TCP)));
+        assertThrows(ExecutionException.class, () -> await(browse("redis", "web-shop.localhost").read()));
+    }
+
+    @Test
+    void aSlowClientGetsTheLastBytesOfADrainedInstance() throws Exception {
+        start("", TCP);
+        Wire client = call(DECLARED);
+        Wire server = joined(client, first);
+        list(TCP, listed(first, InstanceState.STOPPING, TCP));
+        passMillis(5_000);
+        list(TCP);
+        passMillis(500);
+        FutureTask<Wire> sent = new FutureTask<>(() -> server.send(new byte[MANY_BYTES]));
+        Thread.ofPlatform().start(sent);
+        client.skip(1);
+        passMillis(900);
+        client.skip(MANY_BYTES - 1);
+        sent.get().send("end").close();
+        assertEquals("end", client.rest());
+    }
+
+    private PortTunnels.Tunnel browse(String name, String host) throws Exception {
+        PortTunnels.Tunnel tunnel = open(name);
+        String request = "GET / HTTP/1.1\r\nHost: " + host + ":1\r\nCookie: a=1; b~shop=2\r\n\r\n";
+        await(tunnel.write(request.getBytes(StandardCharsets.US_ASCII)));
+        return tunnel;
+    }
+
     private PortTunnels.Tunnel open(String name) throws Exception {
         return await(gateway.tunnels().open(
                 new PortTunnels.Target(TEAM, "shop", "web", OptionalInt.empty(), name), InetAddress.getLoopbackAddress()));

@@ -3,15 +3,24 @@ package io.lazuli.gateway;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.host.EntityShortcut;
 import io.lazuli.host.Exposure;
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.Isolation;
 import io.lazuli.host.NetworkOptions;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.RoleOptions;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.net.listen.SandboxClients;
+import io.lazuli.support.entity.HttpCommands;
 import java.io.IOException;
 import java.net.Socket;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class PrivateWebTest extends NetworkFixture {
@@ -84,6 +93,13 @@ class PrivateWebTest extends NetworkFixture {
         }
         byUrl(TEAM);
         first.asked();
+
+        client().request("GET /", "X-Forwarded-For: 10.0.0.1", "Forwarded: for=192.0.2.1").expect(403);
+        client().request("GET /", "X-Forwarded-For: 192.0.2.1", "Forwarded: for=10.0.0.1").expect(403);
+        for (String header : List.of("Forwarded: for=10.0.0.1", "Forwarded: proto=https")) {
+            client().request("GET /", "X-Forwarded-For: 10.0.0.1", header);
+            first.asked();
+        }
     }
 
     @Test
@@ -94,6 +110,55 @@ class PrivateWebTest extends NetworkFixture {
         assertEquals("id=own", instance.head().get("Cookie"));
         instance.send("HTTP/1.1 204 No Content\nSet-Cookie: id=new; Path=/\nSet-Cookie: =id=foreign\n\n");
         assertEquals("id~shop=new; Path=/", browser.head().get("Set-Cookie"));
+    }
+
+    @Test
+    void aPrivateNameTakesTokensButNoBrowsers() throws Exception {
+        start("", PRIVATE_WEB);
+        FakeIdentities identities = new FakeIdentities();
+        identities.directory.put("alice", FakeIdentities.user("alice", "staff"));
+        gateway.signIn(identities.all());
+        gateway.update(
+                List.of(SHOP.withExposure(PRIVATE_WEB).withSignIn(SignInFixture.STAFF)), List.of(ready(first, PRIVATE_WEB)));
+        call(80).request("GET /").expect(401);
+        call(80).request("GET /", SignInFixture.PAGE, SignInFixture.cookie("alice")).expect(401);
+        call(80).request("GET /", SignInFixture.bearer("alice"));
+        assertEquals("alice", first.accept().head().get(SignInFixture.NAME));
+    }
+
+    @Test
+    void theShortcutTakesCommandsForPrivateEntitiesOnlyFromTheirProject() throws Exception {
+        start("", PRIVATE_WEB);
+        WebRoleInfo entities = new WebRoleInfo("shop", "web", List.of(), "", false, List.of(), true, List.of("Add"));
+        gateway.shortcut((role, target, command) -> Optional.of(
+                CompletableFuture.completedFuture(new EntityShortcut.Answer(new HttpCommands.Response(202, command), "web/0"))));
+        gateway.update(List.of(entities.withExposure(PRIVATE_WEB)), List.of(ready(first, PRIVATE_WEB)));
+        String post = "POST /.lazuli/roles/shop/web/web/k HTTP/1.1\nHost: 127.0.0.1\nContent-Length: 2\n\n{}";
+        fromSandbox(channel -> gateway.privatePorts().accept(channel, caller(TEAM))).send(post).expect(202);
+        client().send(post).expect(404);
+
+        gateway.update(List.of(entities.withExposure(PUBLIC_WEB)), List.of(ready(first, PRIVATE_WEB), ready(second, PUBLIC_WEB)));
+        Wire stranger = client().send(post);
+        second.asked().ok("by an instance");
+        assertEquals("by an instance", stranger.expect(200));
+    }
+
+    @Test
+    void onlyStagedWebRolesOfItsDeploymentReachAStagedRoleByItsPrivateName() throws Exception {
+        start("", PUBLIC_WEB);
+        WebRoleInfo staged = new WebRoleInfo("shop", "web", List.of(), "", true, List.of(0L));
+        gateway.update(List.of(SHOP.withExposure(PUBLIC_WEB), staged.withExposure(PRIVATE_WEB)), List.of());
+        assertEquals(PRIVATE_WEB, foundBy("shop/front/0", RoleKind.WEB, 0));
+        assertEquals(PUBLIC_WEB, foundBy("shop/front/0", RoleKind.WEB, 1));
+        assertEquals(PUBLIC_WEB, foundBy("shop/mailer/0", RoleKind.WORKER, 0));
+        assertEquals(PUBLIC_WEB, foundBy("blog/front/0", RoleKind.WEB, 0));
+    }
+
+    private Exposure foundBy(String key, RoleKind kind, long roleGeneration) {
+        InstanceSpec spec = new InstanceSpec(
+                InstanceKey.parse(key), 1, "", kind, "", Isolation.PROCESS, Map.of(), 1, 1, RoleOptions.NONE, roleGeneration);
+        PrivateGateway.Caller caller = PrivateGateway.Caller.of(spec, SandboxClients.shownOf(7));
+        return gateway.privatePorts().find(caller, "shop", "web").orElseThrow();
     }
 
     private Wire byUrl(String project) throws IOException {

@@ -115,6 +115,15 @@ class PublicPortTest extends NetworkFixture {
         browser.send("GET / HTTP/1.1\nHost: 127.0.0.1:1\nCookie: console=1\n\n");
         assertThrows(SocketException.class, () -> server.read(1));
         assertReset(visit().send("GET / HTTP/1.1\nHost: Bank.localhost:1\n\n"));
+        assertReset(visit().send("GET / HTTP/1.1\nHost: console.example.test:1\n\n"));
+    }
+
+    @Test
+    void theHostOfANodeLeadsToAPort() throws Exception {
+        start("", published(0, ""));
+        reconcile(gateway, "ours");
+        visit().send("GET / HTTP/1.1\nHost: node.test\n\n");
+        assertEquals("node.test", first.accept().head().get("Host"));
     }
 
     private void order(String name) throws IOException {
@@ -132,8 +141,9 @@ class PublicPortTest extends NetworkFixture {
     }
 
     private List<String> reconcile(Gateway node, String cloud) {
-        return node.publicPorts().reconcile(new PublicPorts.Surroundings(
-                cloud, Set.of(), Set.of("console.example.test"), Optional.ofNullable(way).map(SecureWay::certificates)));
+        return node.publicPorts().reconcile(new PublicPorts.Surroundings(cloud, Set.of(),
+                Set.of("console.example.test", "node.test"), Set.of("node.test"),
+                Optional.ofNullable(way).map(SecureWay::certificates)));
     }
 
     private Wire visit() throws IOException {

@@ -48,8 +48,7 @@ final class SandboxLink implements NetworkNamespace {
         this.namespace = namespace;
         this.services = services;
         this.declaredPorts = spec.options().network().ports().values();
-        this.caller = new Caller(spec.tenancy().project(), spec.key().deployment(), spec.key().role(), spec.roleGeneration(),
-                SandboxClients.shownOf(number));
+        this.caller = Caller.of(spec, SandboxClients.shownOf(number));
         this.nameServer = new NameServer(name -> hub.dispatcher.resolve(caller, name), () -> hub.reach().resolver().servers(),
                 () -> !hub.descriptors.isNearlySpent());
     }

@@ -155,6 +155,19 @@ class TunnelsTest extends AdminTest {
         assertEquals("closed 1011", received.take());
     }
 
+    @Test
+    void aFinalAnswerArrivesThoughAWriteHasFailed() throws Exception {
+        WebSocket client = get(connect(REDIS, HTTP.newWebSocketBuilder()));
+        FakePorts.Instance instance = ports.opened.take();
+        instance.written().completeExceptionally(new IOException("broken pipe"));
+        get(client.sendBinary(StandardCharsets.UTF_8.encode("upload"), true));
+        get(client.sendText(TunnelApi.END, true));
+        assertEquals(List.of("upload", "shutdown"), List.of(instance.heard().take(), instance.heard().take()));
+        instance.say("too large");
+        instance.reads().take().complete(Optional.empty());
+        assertEquals(List.of("too large", "closed 1011"), List.of(received.take(), received.take()));
+    }
+
     private WebSocket.Builder as(String role) throws Exception {
         String body = JsonObject.of("role", role, "scope", "project/shop").encode();
         String token = new JsonObject(send("PUT", "/tokens/" + role, BodyPublishers.ofString(body)).body()).getString("secret");

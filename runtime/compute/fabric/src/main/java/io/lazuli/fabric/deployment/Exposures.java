@@ -8,6 +8,8 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** What a role offers while a deployment has two versions. Each instance adds the limits of its own version. Pure. */
@@ -42,9 +44,17 @@ final class Exposures {
         NetworkOptions own = staged.exposure().options();
         NetworkOptions model = production.stream().filter(role -> role.role().equals(staged.role())).findAny()
                 .map(role -> role.exposure().options())
-                .or(() -> production.stream().map(role -> role.exposure().options()).max(BY_STRICTNESS)).orElse(own);
+                .or(() -> strictest(production)).orElse(own);
         boolean keepsOwn = model.clientNetworks().isEmpty() || (staged.entities() && !own.clientNetworks().isEmpty());
         return new Exposure(staged.exposure().project(), true, new NetworkOptions(
                 own.ports(), List.of(), own.isPrivate() || model.isPrivate(), (keepsOwn ? own : model).clientNetworks()));
+    }
+
+    /** Of different lists of client networks none is the strictest, so they count as private. */
+    private static Optional<NetworkOptions> strictest(List<WebRoleInfo> production) {
+        List<NetworkOptions> all = production.stream().map(role -> role.exposure().options()).toList();
+        long lists = all.stream().map(each -> Set.copyOf(each.clientNetworks())).filter(set -> !set.isEmpty()).distinct().count();
+        return lists > 1 ? Optional.of(new NetworkOptions(Map.of(), List.of(), true, List.of()))
+                : all.stream().max(BY_STRICTNESS);
     }
 }

@@ -122,6 +122,15 @@ class RolePortsTest {
         assertTrue(WebRoles.served(Samples.deployed("shop", cache)).getFirst().onDemand());
     }
 
+    @Test
+    void aRenamedStagedRoleIsPrivateIfProductionHasDifferentClientNetworks() {
+        SimulatedFleet cloud = cloud(ruledRole("api", 1, "kind = web, client-networks = 10.0.0.1"),
+                ruledRole("admin", 1, "kind = web, client-networks = 10.0.0.2"));
+        cloud.start(Cause.STAGE, "v2", UpdatePolicy.DEFAULT, List.of(WEB));
+        cloud.settle();
+        assertEquals(List.of(true), served(cloud, "web").map(role -> role.exposure().options().isPrivate()).toList());
+    }
+
     private static RoleSpec echo(int port, int publicPort) {
         return ruledRole("echo", 2, "kind = worker, ports.echo = " + port + ", publish.echo { port = " + publicPort
                 + ", tls = a.example.org, proxy-protocol = v1, client-networks = 10.0.0.1 }");

@@ -66,7 +66,7 @@ final class WebReports {
 
     private void learn(WebCatalog newer) {
         catalog = newer;
-        stagedGenerations = catalog.roles().stream().filter(WebRoleInfo::staged)
+        stagedGenerations = catalog.roles().stream().filter(WebRoleInfo::staged).filter(role -> !role.roleGenerations().isEmpty())
                 .map(role -> role.deployment() + "/" + role.role() + "/" + role.roleGenerations().getFirst())
                 .collect(Collectors.toSet());
         pending.forEach((publisher, byCatalog) -> {

@@ -39,6 +39,7 @@ public final class ForwardedHeaders {
     private static final Pattern USABLE_ID = Pattern.compile("[!-~]{1,64}");
     private static final Pattern QUOTABLE = Pattern.compile("[A-Za-z0-9._~:\\[\\]-]+");
     private static final Pattern FORWARDED_FOR = Pattern.compile("(?i)^(?:.*;)?\\s*for=\"?([^\";]*).*");
+    private static final Pattern NAMES_CLIENT = Pattern.compile("(?i)for=");
     private static final Pattern WITH_PORT = Pattern.compile("^(?:\\[(.*)]|([0-9.]+))(?::[0-9]+)?$");
 
     private final List<AddressRange> trustedProxies;
@@ -63,8 +64,17 @@ public final class ForwardedHeaders {
 
     /** Tells on demand who has sent a request, also through trusted proxies. It must be called before {@link #addTo}. */
     public Supplier<Optional<InetAddress>> clientOf(HttpHeaders headers) {
-        List<String> lines = trusted ? headers.getAll(headers.contains(FOR) ? FOR : FORWARDED) : List.of();
-        return lines.isEmpty() ? peer : () -> lastUntrusted(lines);
+        if (!trusted) {
+            return peer;
+        }
+        List<String> forwardedFor = headers.getAll(FOR);
+        List<String> forwarded = headers.getAll(FORWARDED);
+        if (forwardedFor.isEmpty()) {
+            return forwarded.isEmpty() ? peer : () -> lastUntrusted(forwarded);
+        }
+        // A proxy may write one header and pass on the client's other one, so the two must agree.
+        return () -> lastUntrusted(forwardedFor).filter(client ->
+                forwarded.stream().noneMatch(NAMES_CLIENT.asPredicate()) || lastUntrusted(forwarded).equals(Optional.of(client)));
     }
 
     /** Proxies append, so the client may have written all that stands before the entry of the outermost one. */

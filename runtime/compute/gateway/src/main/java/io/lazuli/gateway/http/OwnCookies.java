@@ -65,7 +65,7 @@ public final class OwnCookies {
     }
 
     /** A cookie without a name is sent back as its bare value, which can then pose as a name. */
-    private static boolean isOwn(String cookie) {
+    public static boolean isOwn(String cookie) {
         String text = cookie.strip();
         String name = text.startsWith("=") ? text.substring(1).strip() : text;
         for (String prefix : PREFIXES) {

@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Keeps the cookies of deployments apart under {@code /.lazuli/roles}, where all share one host. In the browser the name of each
- * cookie ends with its deployment. The role sees only its own cookies, under the names that it has given them.
+ * Keeps the cookies of deployments apart under {@code /.lazuli/roles} and in tunnels, where all share one host. In the browser
+ * the name of each cookie ends with its deployment. The role sees only its own cookies, under the names that it gave them.
  */
 public final class ScopedCookies {
 

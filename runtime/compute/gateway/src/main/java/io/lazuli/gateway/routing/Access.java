@@ -13,10 +13,12 @@ import java.util.function.Supplier;
  *
  * @param project whose private roles it reaches; empty for none
  * @param byPrivateName whether it reaches nothing but that project
+ * @param byTunnel whether it comes through {@code lazuli connect}
  * @param index of the only instance that it reaches
  * @param client gives its address, or none if a trusted proxy has named no valid one
  */
-public record Access(String project, boolean byPrivateName, OptionalInt index, Supplier<Optional<InetAddress>> client) {
+public record Access(
+        String project, boolean byPrivateName, boolean byTunnel, OptionalInt index, Supplier<Optional<InetAddress>> client) {
 
     /** Whether the sender may learn that the role exists. */
     public boolean sees(Exposure exposure) {

@@ -207,6 +207,12 @@ public final class RouteTable {
                 .map(entry -> entry.match().role().info().deployment()).collect(Collectors.toSet());
     }
 
+    /** Whether the host is {@code ROLE-DEPLOYMENT.localhost}, and no other deployment has a route with it. */
+    public boolean isTunnelHostOf(WebRoleInfo role, String host) {
+        return host.equals(role.role() + "-" + role.deployment() + "." + WebRoleInfo.LOCAL_DOMAIN)
+                && deploymentsAt(host).stream().allMatch(role.deployment()::equals);
+    }
+
     /** Whether the client is in one of the networks, or none is listed. */
     public boolean allows(List<String> clientNetworks, InetAddress client) {
         return clientNetworks.isEmpty() || parsedNetworks

@@ -45,6 +45,7 @@ public final class Upstream {
     private volatile WebInstance listed;
     private volatile Availability availability = Availability.DRAINING;
     private volatile long withdrawnAtNanos;
+    private volatile long lostAtNanos;
     private volatile long avoidedUntilNanos;
     private CompletableFuture<Void> idle;
 
@@ -87,6 +88,14 @@ public final class Upstream {
         return !ready() && nowNanos - withdrawnAtNanos >= nanos;
     }
 
+    public boolean lostFor(long nanos, long nowNanos) {
+        return availability == Availability.LOST && nowNanos - lostAtNanos >= nanos;
+    }
+
+    public boolean wasLastListedAsDraining() {
+        return Availability.of(listed.state()) == Availability.DRAINING;
+    }
+
     void list(WebInstance instance, long nowNanos) {
         listed = instance;
         stand(Availability.of(instance.state()), nowNanos);
@@ -95,6 +104,9 @@ public final class Upstream {
     void stand(Availability next, long nowNanos) {
         if (ready()) {
             withdrawnAtNanos = nowNanos;
+        }
+        if (availability != Availability.LOST) {
+            lostAtNanos = nowNanos;
         }
         availability = next;
         reportIfIdle();

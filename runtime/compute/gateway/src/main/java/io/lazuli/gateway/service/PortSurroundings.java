@@ -28,19 +28,29 @@ record PortSurroundings(ServiceContext node) implements Supplier<PublicPorts.Sur
         Config config = node.config();
         Set<Integer> ports = new HashSet<>(PortTable.sharedNumbers(config));
         node.endpoints().values().forEach(address -> ports.add(Integer.valueOf(address.substring(address.lastIndexOf(':') + 1))));
-        return new PublicPorts.Surroundings(PortOwner.identity(node, "public ports"), ports, hosts(config),
+        Set<String> nodeHosts = nodeHosts();
+        return new PublicPorts.Surroundings(PortOwner.identity(node, "public ports"), ports, hosts(config, nodeHosts), nodeHosts,
                 Optional.of(node.require(CloudTls.class).certificates()));
     }
 
     /** Each edge node serves the console, the management API and the issuer under its own host too. */
-    private Set<String> hosts(Config config) {
+    private Set<String> nodeHosts() {
         List<String> hosts = new ArrayList<>(LOOPBACK_HOSTS);
         hosts.add(node.place().host());
         Cluster.get(node.system()).state().getMembers().forEach(member -> member.address().getHost().ifPresent(hosts::add));
+        return normalized(hosts);
+    }
+
+    private static Set<String> hosts(Config config, Set<String> nodeHosts) {
+        List<String> hosts = new ArrayList<>(nodeHosts);
         SettingsReader keys = new SettingsReader(config);
         Stream.concat(keys.strings("lazuli.admin.console-origins").stream(), Stream.of(keys.stringOrEmpty("lazuli.identity.url")))
                 .map(url -> url.strip().replaceFirst("^.*?://", "").replaceFirst("(:[0-9]+)?(/.*)?$", ""))
                 .filter(host -> !host.isEmpty()).forEach(hosts::add);
+        return normalized(hosts);
+    }
+
+    private static Set<String> normalized(List<String> hosts) {
         return hosts.stream().map(host -> host.toLowerCase(Locale.ROOT).replaceAll("[\\[\\]]", "")).collect(Collectors.toSet());
     }
 }

@@ -36,6 +36,8 @@ public final class TunnelEnd extends ChannelInboundHandlerAdapter implements Por
     public void attach(Channel created) {
         channel = created;
         created.config().setAutoRead(false).setOption(ChannelOption.ALLOW_HALF_CLOSURE, true);
+        // What has arrived is still read after a write has failed.
+        created.config().setOption(ChannelOption.AUTO_CLOSE, false);
         created.pipeline().addLast(this);
     }
 

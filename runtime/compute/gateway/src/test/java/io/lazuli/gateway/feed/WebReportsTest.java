@@ -8,6 +8,7 @@ import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.WebCatalog;
 import io.lazuli.host.WebInstance;
+import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.publish.WebPublisher;
 import io.lazuli.host.publish.WebReport;
 import io.lazuli.kernel.NodeId;
@@ -61,6 +62,13 @@ class WebReportsTest {
         assertTrue(reports.covers(Set.of(NODE)));
         assertFalse(reports.covers(Set.of(NODE, new NodeId("node-3"))));
         assertFalse(new WebReports().covers(Set.of()));
+    }
+
+    @Test
+    void aStagedRoleMayHaveNoInstancesOfItsOwn() {
+        WebCatalog staged = new WebCatalog(3, 1, List.of(new WebRoleInfo("shop", "cart", List.of(), "").asStaged()), Set.of());
+        assertTrue(reports.add(report(first, 2, staged)));
+        assertEquals(staged, reports.catalog());
     }
 
     private List<String> keys() {

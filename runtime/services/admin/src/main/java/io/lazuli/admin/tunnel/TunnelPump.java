@@ -39,7 +39,10 @@ final class TunnelPump {
     private boolean clientEnded;
     private boolean instanceEnded;
     private boolean over;
+    private long pingTimer;
     private int queuedPongs;
+    /** Once it is set, the client's bytes are dropped. The cut waits for what the instance has sent before. */
+    private Throwable writeFailure;
 
     TunnelPump(RoutingContext context, ServerWebSocket socket, PortTunnels.Tunnel tunnel) {
         this.loop = context.vertx().getOrCreateContext();
@@ -57,11 +60,11 @@ final class TunnelPump {
         socket.frameHandler(this::limitPongs);
         socket.exceptionHandler(this::fail);
         socket.shutdownHandler(stopping -> cut(GOING_AWAY, "the node is stopping"));
-        long pings = loop.owner().setPeriodic(pingIntervalMillis, timer -> ping());
+        pingAfter(pingIntervalMillis);
         toClient();
         return closed.future().onComplete(done -> {
             over = true;
-            loop.owner().cancelTimer(pings);
+            loop.owner().cancelTimer(pingTimer);
             tunnel.close();
         });
     }
@@ -73,9 +76,16 @@ final class TunnelPump {
     private void toInstance(Buffer bytes) {
         if (clientEnded) {
             cut(PROTOCOL_ERROR, "bytes have followed the end");
-        } else if (!over) {
+        } else if (!over && writeFailure == null) {
             socket.pause();
-            onLoop(tunnel.write(bytes.getBytes()), written -> socket.resume());
+            onLoop(tunnel.write(bytes.getBytes()).handle((written, failure) -> failure), failure -> {
+                writeFailure = failure;
+                if (failure != null && instanceEnded) {
+                    fail(failure);
+                } else {
+                    socket.resume();
+                }
+            });
         }
     }
 
@@ -93,6 +103,8 @@ final class TunnelPump {
         onLoop(tunnel.read(), bytes -> {
             if (bytes.isPresent()) {
                 socket.writeBinaryMessage(Buffer.buffer(bytes.get())).onComplete(written -> toClient(), this::fail);
+            } else if (writeFailure != null) {
+                fail(writeFailure);
             } else {
                 instanceEnded = true;
                 socket.writeTextMessage(TunnelApi.END).onFailure(this::fail);
@@ -108,6 +120,13 @@ final class TunnelPump {
             tunnel.close();
             socket.writeTextMessage(TunnelApi.DONE).onFailure(this::fail);
         }
+    }
+
+    private void pingAfter(long intervalMillis) {
+        pingTimer = loop.owner().setTimer(intervalMillis, timer -> {
+            pingAfter(intervalMillis);
+            ping();
+        });
     }
 
     private void ping() {
