@@ -34,13 +34,13 @@ public final class RelayCall extends ChannelInboundHandlerAdapter {
 
     /** @param timeoutNanos from the connection until the relay has reached the server */
     public RelayCall(NodeTls tls, HostPort relay, int serverPort, long timeoutNanos) {
-        this(tls, relay, timeoutNanos, false, ByteBuffer.allocate(Short.BYTES).putShort((short) serverPort));
+        this(tls, relay, timeoutNanos, false, ByteBuffer.allocate(Short.BYTES).putShort((short) serverPort).array());
     }
 
-    private RelayCall(NodeTls tls, HostPort relay, long timeoutNanos, boolean halfCloses, ByteBuffer preamble) {
+    private RelayCall(NodeTls tls, HostPort relay, long timeoutNanos, boolean halfCloses, byte[] preamble) {
         this.tls = tls;
         this.relay = relay;
-        this.preamble = preamble.array();
+        this.preamble = preamble;
         this.halfCloses = halfCloses;
         this.timeoutNanos = timeoutNanos;
     }
@@ -51,7 +51,7 @@ public final class RelayCall extends ChannelInboundHandlerAdapter {
         return new RelayCall(tls, relay, timeoutNanos, port != instancePort,
                 ByteBuffer.allocate(PortRelay.SANDBOX_PREAMBLE_BYTES)
                 .putShort((short) PortRelay.SANDBOX).putShort((short) instancePort).putShort((short) port)
-                .put(deployment.getBytes(StandardCharsets.US_ASCII)));
+                .put(deployment.getBytes(StandardCharsets.US_ASCII)).array());
     }
 
     public void addTo(Channel channel) {
