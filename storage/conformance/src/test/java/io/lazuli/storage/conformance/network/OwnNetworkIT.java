@@ -33,8 +33,8 @@ import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.RegisterExtension;
 
 /**
- * What the code of project alpha reaches in the cloud of a plain {@code up}. Its deployment is {@code a}, and {@code b} is that of
- * project bravo. The same code runs as {@code control} on the shared network, and shows that each target is there.
+ * What the code of project alpha reaches in the cloud of a plain {@code up}. Its deployment is {@code a}, and {@code b} is that
+ * of project bravo. The same code runs as {@code control} on the shared network, and shows that each target is there.
  */
 @Tag(Area.NETWORKS)
 @Needs({Prerequisite.NAMESPACES, Prerequisite.BUBBLEWRAP, Prerequisite.HUB, Prerequisite.PYTHON, Prerequisite.CURL,
@@ -238,6 +238,7 @@ class OwnNetworkIT {
     @Order(Integer.MAX_VALUE)
     void aRoleReachesWhatTheManualSaysAndNoMore() throws IOException {
         machine.lazuli("secure --yes");
+        Await.until("the gateway knows its routes", () -> machine.beside("accepts", LOOPBACK, "10088").equals("open"));
         for (String role : List.of(A, B, CONTROL, WITH_IDENTITY)) {
             Await.until(role + " runs again", () -> machine.inside(role, "name").endsWith("/0"));
         }

@@ -129,8 +129,9 @@ class RolePortsIT {
     }
 
     @Test
-    void anOperatorReachesTheHttpOfOneInstanceAtAFreePort() throws IOException {
-        Process connect = machine.start("lazuli connect shop/web/2 80 --json");
+    void anOperatorReachesTheHttpOfOneInstanceByHttpsAtAFreePort() throws IOException {
+        Process connect = machine.start(
+                "lazuli connect shop/web/2 80 --json --endpoint https://127.0.0.1:10080 --ca cloud/certs/ca.pem");
         int port = ApiJson.tree(connect.inputReader().readLine()).get("port").asInt();
         assertEquals("shop/web/2", machine.beside("get", "http://127.0.0.1:" + port + "/"));
     }
@@ -179,8 +180,8 @@ class RolePortsIT {
 
     /** Runs a function of {@code probe.py} in one instance of the web role. */
     private static String insideOf(JsonNode web, String... call) {
-        return machine.inside(SHOP, "shell", "curl -sS -d '" + new String(ApiJson.write(call), StandardCharsets.UTF_8) + "' http://"
-                + web.get("index") + ".web.shop.internal/");
+        return machine.inside(SHOP, "shell", "curl -sS -d '" + new String(ApiJson.write(call), StandardCharsets.UTF_8)
+                + "' http://" + web.get("index") + ".web.shop.internal/");
     }
 
     private static String nextAnswer(Process talk) throws IOException {

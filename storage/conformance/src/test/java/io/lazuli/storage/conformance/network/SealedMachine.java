@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /**
- * A machine of namespaces without a way out, where a user who is not root runs the distribution. The script {@code machine} has its
- * addresses. With {@code -Dlazuli.keep} it outlives its test, and the next run uses it again.
+ * A machine of namespaces without a way out, where a user who is not root runs the distribution. The script {@code machine} has
+ * its addresses. With {@code -Dlazuli.keep} it outlives its test, and the next run uses it again.
  */
 final class SealedMachine implements AutoCloseable {
 
