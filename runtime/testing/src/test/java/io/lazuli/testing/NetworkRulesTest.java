@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.Config;
+import io.lazuli.api.Resource;
 import io.lazuli.cluster.joining.JoinCheck;
+import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.project.StoredProjects;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.files.DataDirectory;
@@ -17,13 +19,19 @@ import io.lazuli.service.network.Destination;
 import io.lazuli.service.network.NetworkPolicy;
 import io.lazuli.service.network.ProjectNetwork;
 import io.lazuli.service.network.ProjectNetwork.SharedPort;
+import io.lazuli.service.projects.ProjectData;
 import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.Needs;
+import io.lazuli.testsupport.Prerequisite;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import org.apache.pekko.cluster.Valid;
@@ -31,6 +39,8 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The stored rules of networks, through the command line. No instance runs, so the machine needs no tools. */
@@ -45,7 +55,7 @@ class NetworkRulesTest {
     private static Path files;
 
     /** Gives the test what the node's services provide. */
-    private static final class Probe implements Service {
+    private static final class Probe implements Service, ProjectData {
 
         @Override
         public Descriptor describe() {
@@ -55,6 +65,19 @@ class NetworkRulesTest {
         @Override
         public void start(ServiceContext context) {
             node = context;
+            context.provide(ProjectData.class, this);
+        }
+
+        @Override
+        public CompletionStage<?> forget(Resource resource) {
+            return CompletableFuture.completedStage(null);
+        }
+
+        /** Gives a project its network in the middle of a deploy. */
+        @Override
+        public CompletionStage<?> arrived(Resource resource, boolean moved) {
+            return resource.equals(Resource.deployment("racer")) ? CompletableFuture.runAsync(() -> turnOn("racing"))
+                    : CompletableFuture.completedStage(null);
         }
     }
 
@@ -155,6 +178,76 @@ class NetworkRulesTest {
         assertEquals(ProjectNetwork.OFFLINE, policy().projects().get("fenced"));
     }
 
+    @Test
+    void onlyAnOwnerOfTheCloudMovesCodeOrStateOutOfItsLimits() throws IOException {
+        List.of("strict", "loose").forEach(NetworkRulesTest::create);
+        cloud.command("network", "egress", "strict", "none");
+        deploy("mover", "strict", "");
+        Map<String, String> owner = Map.of("LAZULI_ADMIN_TOKEN",
+                cloud.command("token", "create", "both", "--role", "owner", "--project", "strict").text().strip());
+        cloud.command("grant", "both", "owner", "--scope", "project/loose");
+        String[] move = {"project", "move", "deployment/mover", "loose"};
+
+        assertTrue(cloud.run(owner, move).error().contains("owner in the cloud"));
+        cloud.command("rm", "mover");
+        assertTrue(cloud.run(owner, move).error().contains("owner in the cloud"));
+        cloud.command("network", "egress", "loose", "none");
+        cloud.command(owner, move);
+        cloud.command("project", "move", "deployment/mover", "default");
+    }
+
+    @Test
+    void aRestoreOfAPartBringsItsLimitsAndLiftsNone() throws IOException {
+        String backups = files.resolve("part").toString();
+        create("part");
+        deploy("piece", "part", "");
+        cloud.command("network", "egress", "part", "192.0.2.1");
+        cloud.command("network", "close", "198.51.100.1");
+        ProjectNetwork saved = policy().projects().get("part");
+        cloud.command("backup", backups);
+        cloud.command("network", "close", "198.51.100.2");
+        Set<Destination> closed = Set.copyOf(policy().closed());
+
+        cloud.command("rm", "piece", "--purge");
+        lose("part");
+        create("part");
+        cloud.command("network", "close", "198.51.100.1", "--remove");
+        cloud.command("restore", backups, "--deployment", "piece");
+        assertEquals(saved, policy().projects().get("part"));
+        assertEquals(closed, Set.copyOf(policy().closed()));
+
+        cloud.command("network", "egress", "part", "none");
+        cloud.command("network", "close", "198.51.100.1", "--remove");
+        cloud.command("restore", backups, "--project", "part", "--replace");
+        assertEquals(ProjectNetwork.OFFLINE, policy().projects().get("part"));
+        assertEquals(closed, Set.copyOf(policy().closed()));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    @Needs(Prerequisite.BUBBLEWRAP)
+    void aLostProjectComesBackWithItsNetworkAndNoEgress() throws IOException {
+        create("lost");
+        deploy("orphan", "lost", "");
+        lose("lost");
+        Output made = cloud.command("project", "create", "lost");
+        assertTrue(made.error().contains("its egress is none"), made.error());
+        assertEquals(ProjectNetwork.OFFLINE, policy().projects().get("lost"));
+    }
+
+    @Test
+    void aDeployThatIsUnderWayGetsTheNewNetworkOfItsProject() throws IOException {
+        cloud.command("project", "create", "racing", "--no-sandbox");
+        deployWorker("racer", "racing", "");
+        assertTrue(Blocking.await(node.require(FabricService.class).holdings()).stream()
+                .anyMatch(one -> one.name().equals("racer") && one.tenancy().network()));
+    }
+
+    /** As a recovery may. */
+    private static void lose(String project) {
+        Blocking.await(node.require(StoredProjects.class).change(table -> table.without(table.get(project))));
+    }
+
     private static void create(String project) {
         cloud.command("project", "create", project, "--no-sandbox");
         turnOn(project);
@@ -169,10 +262,14 @@ class NetworkRulesTest {
     }
 
     private static void deploy(String name, String project, String keys) throws IOException {
+        deployWorker(name, project, "ports.redis = 6379, " + keys);
+    }
+
+    private static void deployWorker(String name, String project, String keys) throws IOException {
         Path file = files.resolve(name + ".zip");
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(file))) {
             zip.putNextEntry(new ZipEntry("META-INF/lazuli/service.conf"));
-            zip.write(("roles.cache { kind = worker, command = [sh], ports.redis = 6379, " + keys + " }")
+            zip.write(("roles.cache { kind = worker, command = [sh], " + keys + " }")
                     .getBytes(StandardCharsets.UTF_8));
         }
         cloud.command("deploy", file.toString(), "--name", name, "--project", project, "--count", "cache=0");

@@ -70,6 +70,7 @@ class SetupTest {
         Output first = cloud.command("deploy", SAMPLE, "--project", "office");
 
         assertTrue(first.error().contains("Created the project office, with the account office and a sandbox."), first.error());
+        assertEquals(!first.error().contains("shares the network"), first.error().contains("lazuli network open office"));
         assertTrue(first.text().matches("(?s).*password of office-owner.*\nhttps?://\\S+\n"), first.text());
         assertEquals(List.of("data-granter project/office", "directory-reader cloud"), grants("desk"));
         assertEquals(List.of("user/office-owner"), owners("desk"));

@@ -159,12 +159,23 @@ final class FabricActors {
         return asking.again(deadlineNanos(), () -> admit(name, request, Optional.of(claim)).thenCompose(
                         admission -> askOnce(name, admission.request(), admission.terms()).thenCompose(this::tellController)
                                 .thenCompose(state -> admission.arrivesIn().isEmpty() ? CompletableFuture.completedStage(state)
-                                        : projects.arrived(name, isMove(request)).thenApply(told -> state))))
+                                        : projects.arrived(name, isMove(request)).thenCompose(told -> followNetwork(state)))))
                 .whenComplete((state, failure) -> {
                     if (failure != null && !FabricAsking.isUnavailable(failure) && level.hasReached(FormatLevel.TEAMS)) {
                         controller.tell(new Controller.Withdraw(name, claim));
                     }
                 });
+    }
+
+    /** The project may have got its network since the admission, while it could not yet see this deployment. */
+    private CompletionStage<DeploymentState> followNetwork(DeploymentState state) {
+        if (state.tenancy().network() || !level.hasReached(FormatLevel.NETWORKS)) {
+            return CompletableFuture.completedStage(state);
+        }
+        return projects.read().thenCompose(table -> table.find(state.tenancy().project()).filter(ProjectEntry::network)
+                .map(own -> as(Requester.within(own.name()))
+                        .change(state.name(), new DeploymentRequest.SetTenancy(own.tenancy(), false)))
+                .orElseGet(() -> CompletableFuture.completedStage(state)));
     }
 
     /** One attempt, for a request that needs no admission and is soon outdated. */

@@ -2,9 +2,9 @@ package io.lazuli.network;
 
 import io.lazuli.gateway.PrivateGateway.Caller;
 import io.lazuli.gateway.PrivateGateway.Target;
+import io.lazuli.host.PrivateName;
 import io.lazuli.kernel.AddressRange;
 import io.lazuli.kernel.HostPort;
-import io.lazuli.network.names.PrivateName;
 import io.lazuli.network.names.Resolution;
 import io.lazuli.network.names.ResolverFile;
 import io.lazuli.service.network.Destination;

@@ -31,7 +31,7 @@ final class Selection {
     private final Set<String> accountsOfNamed = new TreeSet<>();
     private final Set<String> askedProjects = new TreeSet<>();
     private final Set<String> accountsOfProjects = new TreeSet<>();
-    /** The projects, accounts, secrets and databases without which those that are asked for would not work. */
+    /** The projects, accounts, secrets, databases and rules without which those that are asked for would not work. */
     private final Set<ItemName> needed = new HashSet<>();
 
     /** Fails if a single item is not there, or is in several accounts. */
@@ -49,6 +49,7 @@ final class Selection {
         singles.forEach(this::requireOne);
         if (!askedProjects.isEmpty()) {
             findAccountsOfProjects();
+            findNetworkRules(askedProjects);
         } else if (!named.isEmpty() || !askedAccounts.isEmpty()) {
             findNeeded();
         }
@@ -125,6 +126,16 @@ final class Selection {
             found.removeIf(name -> name.kind().equals(ItemKind.ACCOUNT));
         }
         needed.addAll(found);
+        findNetworkRules(projectsWithCode);
+    }
+
+    /** Code with its own network relies on the cloud's closed list and public ports. */
+    private void findNetworkRules(Set<String> projects) {
+        forAll(ItemKind.PROJECT, stored -> {
+            if (projects.contains(stored.item().name()) && stored.item().properties().at("/network/on").asBoolean()) {
+                forAll(ItemKind.NETWORK, rules -> needed.add(nameOf(rules.item())));
+            }
+        });
     }
 
     private boolean isNeeded(Item item) {

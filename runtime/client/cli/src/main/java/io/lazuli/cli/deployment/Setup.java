@@ -239,6 +239,10 @@ final class Setup {
                     cloud.patient().call(ProjectApi.CREATE, new ProjectApi.Create(project, null, true, null, null, null));
             madeProject = true;
             console.note("Created the project " + project + ", with the account " + made.project().account() + " and a sandbox.");
+            if (made.project().network()) {
+                console.note("It has its own network. A mail server or a webhook on a node's machine needs 'lazuli network open "
+                        + project + " ADDRESS:PORT'.");
+            }
             warn(made.warnings());
         } catch (AdminException e) {
             console.note("The project " + project + " could not be created. Run 'lazuli project create " + project

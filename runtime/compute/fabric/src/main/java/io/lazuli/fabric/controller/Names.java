@@ -138,7 +138,7 @@ final class Names {
     void onChanged(DeploymentState state) {
         shares.onChanged(state);
         if (state.phase() != Phase.ABSENT) {
-            routeClaims.release(state.name());
+            routeClaims.onChanged(state.name(), state.publicPorts());
         }
     }
 

@@ -88,7 +88,14 @@ final class RouteClaims {
                 + cause + "; choose another with --key " + role.role() + ".publish." + port.name() + "=PORT");
     }
 
-    /** The deployment exists now, or never will. */
+    /** Keeps a claim of a port that the deployment lacks: another change has come before the one that publishes it. */
+    void onChanged(String deployment, List<Integer> publicPorts) {
+        claims.computeIfPresent(deployment, (name, claim) -> claim.roles().stream()
+                .flatMap(role -> role.exposure().options().published().stream())
+                .allMatch(port -> publicPorts.contains(port.port())) ? null : claim);
+    }
+
+    /** The change will not be made. */
     void release(String deployment) {
         claims.remove(deployment);
     }

@@ -26,6 +26,7 @@ import io.lazuli.host.InstanceKey;
 import io.lazuli.host.NetworkOptions;
 import io.lazuli.host.NodeUse;
 import io.lazuli.host.NodeUse.InstanceUse;
+import io.lazuli.host.PrivateName;
 import io.lazuli.host.PublicPort;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.WebRoleInfo;
@@ -129,22 +130,18 @@ public record DeploymentRoutes(
                 role.runs().isEmpty() ? null : role.runs(), role.scaling().map(ScalingRoutes::scaling).orElse(null),
                 role.blobs().map(feed -> blobs.getOrDefault(feed, new Deployment.Blobs(feed.source(), feed.queue())))
                         .orElse(null),
-                role.exposure().options().isPrivate() ? "http://" + privateName(info.name(), role) + "/" : null,
+                role.exposure().options().isPrivate() ? "http://" + PrivateName.of(info.name(), role.name()) + "/" : null,
                 role.exposure().options().hasPorts() ? portsOf(info.name(), role) : null)).toList();
         return new Deployment(info.name(), info.packageDigest(), info.createdAtMillis(), info.removing(), roles,
                 info.stopped() ? true : null, info.stopped() ? info.missingSettings() : null,
                 info.project().equals(Resource.DEFAULT_PROJECT) ? null : info.project());
     }
 
-    private static String privateName(String deployment, RoleInfo role) {
-        return role.name() + "." + deployment + ".internal";
-    }
-
     private static List<Deployment.DeclaredPort> portsOf(String deployment, RoleInfo role) {
         NetworkOptions network = role.exposure().options();
         return network.ports().keySet().stream().sorted().map(name -> {
             Optional<PublicPort> published = network.published().stream().filter(port -> port.name().equals(name)).findAny();
-            return new Deployment.DeclaredPort(name, privateName(deployment, role) + ":" + network.ports().get(name),
+            return new Deployment.DeclaredPort(name, PrivateName.of(deployment, role.name()) + ":" + network.ports().get(name),
                     published.map(PublicPort::port).orElse(null),
                     published.map(PublicPort::tlsHost).filter(host -> !host.isEmpty()).orElse(null));
         }).toList();

@@ -22,8 +22,6 @@ import org.apache.pekko.actor.typed.ActorSystem;
 public record ComputeNodes(ActorSystem<?> system) {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-    /** A node starts a small JVM for it. The management API waits 30 s for a whole request. */
-    private static final Duration NETWORK_TRIAL_TIMEOUT = Duration.ofSeconds(25);
     private static final Duration POLICY_TIMEOUT = Duration.ofSeconds(10);
 
     /** Tells the {@link InstanceSpec#tenure} of a name, also while it has no deployment. */
@@ -36,9 +34,9 @@ public record ComputeNodes(ActorSystem<?> system) {
         return problems(NodeAgentProtocol.TrySandbox::new, TIMEOUT, NodeReport::sandboxProblem);
     }
 
-    /** The same for the network of a sandbox, from format level 24 on. */
-    public CompletionStage<SortedMap<NodeId, String>> networkProblems() {
-        return problems(NodeAgentProtocol.TryNetwork::new, NETWORK_TRIAL_TIMEOUT, NodeReport::networkProblem);
+    /** The same for the network of a sandbox, from format level 24 on. A node starts a small JVM for it. */
+    public CompletionStage<SortedMap<NodeId, String>> networkProblems(Duration timeout) {
+        return problems(NodeAgentProtocol.TryNetwork::new, timeout, NodeReport::networkProblem);
     }
 
     /** The same without a new trial. */

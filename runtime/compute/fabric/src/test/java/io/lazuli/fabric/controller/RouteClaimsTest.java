@@ -3,10 +3,14 @@ package io.lazuli.fabric.controller;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.host.Exposure;
+import io.lazuli.host.NetworkOptions;
+import io.lazuli.host.PublicPort;
 import io.lazuli.host.Route;
 import io.lazuli.host.WebRoleInfo;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -39,6 +43,17 @@ class RouteClaimsTest {
         assertEquals("", refusal(LIFETIME_NANOS, role("two", "web", "new.example.com")));
         claims.release("two");
         assertEquals("", refusal(LIFETIME_NANOS, role("three", "web", "new.example.com")));
+    }
+
+    @Test
+    void aPortStaysClaimedUntilItsDeploymentHasIt() {
+        Exposure ssh = new Exposure("team", false,
+                new NetworkOptions(Map.of("ssh", 22), List.of(new PublicPort("ssh", 2222, 0, "", List.of())), false, List.of()));
+        assertEquals("", refusal(0, role("one", "git").withExposure(ssh)));
+        claims.onChanged("one", List.of());
+        assertTrue(refusal(0, role("two", "git").withExposure(ssh)).contains("deployment 'one'"));
+        claims.onChanged("one", List.of(2222));
+        assertEquals("", refusal(0, role("two", "git").withExposure(ssh)));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.lazuli.host.instance;
 
 import com.typesafe.config.Config;
 import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.PrivateName;
 import io.lazuli.host.Route;
 import io.lazuli.host.WebCatalog;
 import io.lazuli.host.WebRoleInfo;
@@ -37,6 +38,6 @@ public final class RoleHostNames {
                         versions.stream().flatMap(role -> role.allRoutes(cloudDomain).stream()))
                 .map(Route::host).filter(host -> !host.isEmpty()).distinct();
         return Stream.concat(routed, !spec.options().network().isPrivate() ? Stream.empty()
-                : Stream.of(own.role() + "." + own.deployment() + ".internal", own.role())).toList();
+                : Stream.of(PrivateName.of(own.deployment(), own.role()), own.role())).toList();
     }
 }

@@ -1,5 +1,6 @@
 package io.lazuli.network.names;
 
+import io.lazuli.host.PrivateName;
 import io.lazuli.kernel.AddressRange;
 import io.lazuli.network.rules.AddressPlan;
 import java.io.IOException;

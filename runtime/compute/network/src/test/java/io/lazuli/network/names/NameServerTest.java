@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.host.PrivateName;
 import io.lazuli.kernel.AddressRange;
 import io.lazuli.network.rules.AddressPlan;
 import io.lazuli.testsupport.TestSeed;

@@ -2,6 +2,7 @@ package io.lazuli.service.network;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * What the code of one project may reach, and who else may reach it.
@@ -24,6 +25,12 @@ public record ProjectNetwork(Optional<List<Destination>> egress, List<Destinatio
         egress = egress.map(List::copyOf);
         opened = List.copyOf(opened);
         shared = List.copyOf(shared);
+    }
+
+    /** Whether both have the same egress and opened destinations, in any order. */
+    public boolean hasLimitsOf(ProjectNetwork other) {
+        return egress.map(Set::copyOf).equals(other.egress.map(Set::copyOf))
+                && Set.copyOf(opened).equals(Set.copyOf(other.opened));
     }
 
     public ProjectNetwork withEgress(Optional<List<Destination>> other) {

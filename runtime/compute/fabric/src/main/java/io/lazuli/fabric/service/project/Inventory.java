@@ -91,6 +91,14 @@ record Inventory(ProjectTable table, List<Holding> holdings, Map<String, String>
         }
     }
 
+    /** Whether a move takes code or state out of the limits of a network. Limits that a recovery has lost equal no others. */
+    boolean leavesLimits(String from, ProjectEntry to) {
+        Optional<ProjectEntry> source = table.find(from);
+        return source.filter(ProjectEntry::network).map(entry -> !to.network() || !to.rules().hasLimitsOf(entry.rules()))
+                .orElseGet(() -> holdingsOf(from)
+                        .anyMatch(one -> one.tenancy().network() && (source.isEmpty() || one.standing() == ClaimState.DEPLOYED)));
+    }
+
     /** @throws FabricException if a deployment publishes a port outside these ranges */
     void requirePublishedWithin(List<PortRange> ranges) {
         List<String> outside = holdings.stream().flatMap(holding -> holding.publicPorts().stream()

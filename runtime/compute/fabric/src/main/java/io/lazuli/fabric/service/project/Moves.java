@@ -25,10 +25,15 @@ record Moves(CloudProjects projects, Supplier<List<Departure>> departures) {
         projects.stored().requireLevel();
         return origin(Resource.deployment(name), FabricErrorCode.DEPLOYMENT_NOT_FOUND, to, caller).thenCompose(from ->
                 from.equals(to) ? CompletableFuture.completedStage(new Moved(from, to, List.of()))
-                        : projects.inventory().thenCompose(inventory -> move(name, from, inventory.table().get(to), inventory)));
+                        : projects.inventory()
+                                .thenCompose(inventory -> move(name, from, inventory.table().get(to), inventory, caller)));
     }
 
-    private CompletionStage<Moved> move(String name, String from, ProjectEntry to, Inventory inventory) {
+    private CompletionStage<Moved> move(String name, String from, ProjectEntry to, Inventory inventory, Caller caller) {
+        if (inventory.leavesLimits(from, to) && !caller.mayInCloud(Permission.OWN)) {
+            throw new FabricException(FabricErrorCode.FORBIDDEN, "this move needs the role owner in the cloud, because project '"
+                    + to.name() + "' has no network with the egress and the opened destinations of project '" + from + "'");
+        }
         FabricService fabric = projects.fabric().as(Requester.within(from));
         Optional<Holding> deployed = inventory.holdingsOf(from)
                 .filter(holding -> holding.name().equals(name) && holding.standing() == Holding.ClaimState.DEPLOYED).findAny();

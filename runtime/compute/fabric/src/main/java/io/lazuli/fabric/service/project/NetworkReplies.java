@@ -5,6 +5,7 @@ import io.lazuli.fabric.api.UpdateService.CurrentRole;
 import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectTable;
 import io.lazuli.host.NetworkOptions;
+import io.lazuli.host.PrivateName;
 import io.lazuli.service.network.ProjectNetwork;
 import io.lazuli.service.network.ProjectNetwork.SharedPort;
 import java.util.List;
@@ -40,18 +41,14 @@ final class NetworkReplies {
     private static NetworkApi.Listener listener(String deployment, CurrentRole role) {
         NetworkOptions options = role.options().network();
         String audience = options.isPrivate() ? "private" : "public";
-        return new NetworkApi.Listener(deployment, role.name(), host(deployment, role.name()),
+        return new NetworkApi.Listener(deployment, role.name(), PrivateName.of(deployment, role.name()),
                 role.options().servesHttp(role.kind()) ? audience : NetworkApi.NONE, options.clientNetworks(),
                 new TreeMap<>(options.ports()), options.published().stream().map(port -> new NetworkApi.Published(
                         port.name(), port.port(), port.proxyProtocol(), port.tlsHost(), port.clientNetworks())).toList());
     }
 
     private static List<NetworkApi.Shared> shared(Stream<SharedPort> ports) {
-        return ports.map(port -> new NetworkApi.Shared(host(port.deployment(), port.role()), port.port(), port.withProject()))
-                .toList();
-    }
-
-    private static String host(String deployment, String role) {
-        return role + "." + deployment + ".internal";
+        return ports.map(port -> new NetworkApi.Shared(
+                PrivateName.of(port.deployment(), port.role()), port.port(), port.withProject())).toList();
     }
 }

@@ -10,12 +10,14 @@ import io.lazuli.net.tls.TlsSettings;
 import io.lazuli.service.ClusterMembers;
 import io.lazuli.service.IsolationGaps;
 import io.lazuli.service.ServiceContext;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Finds out whether the cloud can give a project its own network, and has the nodes apply changed rules. */
@@ -25,46 +27,52 @@ record NetworkSupport(ServiceContext node, ComputeNodes nodes, NetworkMarker mar
 
     private static final long LEVEL_POLL_MILLIS = 100;
     private static final int MAX_LEVEL_POLLS = 100;
+    /** Counted from the start of the request. With the announcement it stays below the 30 s of the management API. */
+    private static final long TRIAL_DEADLINE_MILLIS = 23_000;
+    private static final long MIN_TRIAL_MILLIS = 1_000;
+    private static final long ANNOUNCEMENT_MILLIS = 3_000;
 
     /**
      * @param obstacle what the cloud lacks, with the remedy
      * @param warnings name the nodes that cannot do what others can
+     * @param temporary whether a node that has not answered may be able to
      */
-    record Verdict(Optional<String> obstacle, List<String> warnings) {
+    record Verdict(Optional<String> obstacle, List<String> warnings, boolean temporary) {
 
-        static final Verdict NO_OBJECTION = new Verdict(Optional.empty(), List.of());
+        static final Verdict NO_OBJECTION = new Verdict(Optional.empty(), List.of(), false);
 
         static Verdict lacking(String what) {
-            return new Verdict(Optional.of(what), List.of());
+            return new Verdict(Optional.of(what), List.of(), false);
         }
 
-        /** @throws FabricException if only a node that has not answered may be able to */
         static Verdict of(List<NodeId> members, SortedMap<NodeId, String> answers) {
             List<String> problems = problems(answers).toList();
             if (problems.size() < answers.size()) {
                 return new Verdict(Optional.empty(),
-                        problems.stream().map(problem -> problem + "; it gets no instances of this project").toList());
+                        problems.stream().map(problem -> problem + "; it gets no instances of this project").toList(), false);
             }
-            silent(members, answers).findFirst().ifPresent(silent -> {
-                throw new FabricException(FabricErrorCode.UNAVAILABLE,
-                        silent + " has not told in time whether it can give a sandbox its own network; try again");
-            });
+            Optional<String> silence = silent(members, answers).findFirst().map(silent ->
+                    silent + " has not told in time whether it can give a sandbox its own network; wait until it answers");
+            if (silence.isPresent()) {
+                return new Verdict(silence, List.of(), true);
+            }
             return lacking(problems.isEmpty() ? "the cloud has no compute node; start one" : problems.getFirst());
         }
 
         /** @throws FabricException if there is an obstacle */
         Verdict required(String project) {
             obstacle.ifPresent(cause -> {
-                throw new FabricException(
-                        FabricErrorCode.NETWORK_REFUSED, "project '" + project + "' cannot have its own network: " + cause);
+                throw new FabricException(temporary ? FabricErrorCode.UNAVAILABLE : FabricErrorCode.NETWORK_REFUSED,
+                        "project '" + project + "' cannot have its own network: " + cause);
             });
             return this;
         }
     }
 
-    CompletionStage<Verdict> examine() {
+    /** @param elapsed tells how long the request has taken */
+    CompletionStage<Verdict> examine(Supplier<Duration> elapsed) {
         return examineCluster().thenCompose(verdict -> verdict.obstacle().isPresent() ? CompletableFuture.completedStage(verdict)
-                : nodes.networkProblems().thenApply(answers -> Verdict.of(nodes.members(), answers)));
+                : nodes.networkProblems(trialTimeout(elapsed.get())).thenApply(answers -> Verdict.of(nodes.members(), answers)));
     }
 
     /** The same without a look at the machines. */
@@ -74,6 +82,10 @@ record NetworkSupport(ServiceContext node, ComputeNodes nodes, NetworkMarker mar
         }
         return reachesLevel(MAX_LEVEL_POLLS)
                 .thenApply(reached -> reached ? Verdict.NO_OBJECTION : Verdict.lacking(StoredProjects.NODES_LACK_NETWORKS));
+    }
+
+    static Duration trialTimeout(Duration elapsed) {
+        return Duration.ofMillis(Math.max(MIN_TRIAL_MILLIS, TRIAL_DEADLINE_MILLIS - elapsed.toMillis()));
     }
 
     boolean lacksTls() {
@@ -101,6 +113,11 @@ record NetworkSupport(ServiceContext node, ComputeNodes nodes, NetworkMarker mar
     /** To be called when a project has got or lost its network. */
     CompletionStage<Void> noteUse() {
         return CompletableFuture.runAsync(marker::refresh, Thread::startVirtualThread);
+    }
+
+    /** Lets the nodes know a new network before code starts in it. One that misses this reads the rules by itself. */
+    CompletionStage<?> announce() {
+        return apply().toCompletableFuture().completeOnTimeout(List.of(), ANNOUNCEMENT_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     /** Completes when the stored rules hold for running code, with a warning for each node on which they may not. */

@@ -15,6 +15,8 @@ import io.lazuli.fabric.project.StoredProjects;
 import io.lazuli.fabric.service.ComputeNodes;
 import io.lazuli.fabric.service.project.NetworkSupport.Verdict;
 import io.lazuli.service.IsolationGaps;
+import io.lazuli.service.network.ProjectNetwork;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -46,6 +48,7 @@ record ProjectChanges(
     CompletionStage<List<String>> create(ProjectApi.Create request, String requestId) {
         StoredProjects stored = projects.stored();
         stored.requireLevel();
+        long begunNanos = stored.clock().nanos();
         ProjectEntry entry = ProjectEntry.open(
                 request.project(), Objects.requireNonNullElseGet(request.account(), () -> accountFor(request.project())),
                 request.sandbox(), new Quotas(request.maxInstances(), request.maxMemoryMib()), stored.clock().epochMillis())
@@ -60,9 +63,23 @@ record ProjectChanges(
                     }
                     return checkNodes(entry.sandbox(), "; or create the project with --no-sandbox");
                 })
-                .thenCompose(warnings -> examine(entry.sandbox() && !Boolean.FALSE.equals(request.network()))
-                        .thenCompose(verdict -> add(entry, request, verdict))
+                .thenCompose(warnings -> projects.fabric().holdings()
+                        .thenCompose(holdings -> add(entry, request, holdings, begunNanos))
                         .thenApply(ofNetwork -> withWarningsOf(entry, both(warnings, ofNetwork))));
+    }
+
+    /** A new project has holdings only if a recovery has lost its entry. They tell whether it had a network. */
+    private CompletionStage<List<String>> add(ProjectEntry entry, ProjectApi.Create request, List<Holding> all, long begunNanos) {
+        String name = entry.name();
+        List<Holding> own = all.stream().filter(one -> one.project().equals(name)).toList();
+        boolean wanted = entry.sandbox() && !Boolean.FALSE.equals(request.network());
+        if (wanted && own.stream().anyMatch(one -> one.tenancy().network())) {
+            return store(entry.withNetwork(true).withRules(ProjectNetwork.OFFLINE), List.of("project '" + name + "' keeps the "
+                    + "network of its deployments, but its rules are lost, so its egress is none; see 'lazuli network egress'"));
+        }
+        return wanted && request.network() == null && !own.isEmpty()
+                ? add(entry, request, Verdict.lacking("its deployments do; check what they must reach"))
+                : examine(wanted, begunNanos).thenCompose(verdict -> add(entry, request, verdict));
     }
 
     private CompletionStage<List<String>> add(ProjectEntry entry, ProjectApi.Create request, Verdict verdict) {
@@ -71,19 +88,23 @@ record ProjectChanges(
         List<String> warnings = network ? verdict.required(name).warnings() : verdict.obstacle().stream()
                 .map(cause -> "project '" + name + "' shares the network of the nodes, because " + cause
                         + "; then run 'lazuli project set " + name + " --network'").toList();
-        return projects.accounts().create(entry.account(), name)
-                .thenCompose(made -> projects.stored().change(table -> table.added(entry.withNetwork(network))))
-                .thenCompose(table -> applied(network, warnings));
+        return store(entry.withNetwork(network), warnings);
     }
 
-    private CompletionStage<Verdict> examine(boolean wantsNetwork) {
-        return wantsNetwork ? networks.examine() : CompletableFuture.completedStage(Verdict.NO_OBJECTION);
+    private CompletionStage<List<String>> store(ProjectEntry entry, List<String> warnings) {
+        return projects.accounts().create(entry.account(), entry.name())
+                .thenCompose(made -> projects.stored().change(table -> table.added(entry)))
+                .thenCompose(table -> applied(entry.network(), warnings));
     }
 
-    /** Lets the nodes know a new network before code starts in it. One that misses this reads the rules by itself. */
+    private CompletionStage<Verdict> examine(boolean wantsNetwork, long begunNanos) {
+        return wantsNetwork ? networks.examine(() -> Duration.ofNanos(projects.stored().clock().nanos() - begunNanos))
+                : CompletableFuture.completedStage(Verdict.NO_OBJECTION);
+    }
+
     private CompletionStage<List<String>> applied(boolean network, List<String> warnings) {
-        return networks.noteUse().thenCompose(
-                noted -> network ? networks.apply().thenApply(told -> warnings) : CompletableFuture.completedStage(warnings));
+        return networks.noteUse().thenCompose(noted ->
+                network ? networks.announce().thenApply(told -> warnings) : CompletableFuture.completedStage(warnings));
     }
 
     private static List<String> both(List<String> first, List<String> second) {
@@ -140,6 +161,7 @@ record ProjectChanges(
         String name = request.project();
         ProjectEntry before = inventory.table().get(name);
         ProjectEntry after = changed(before, request);
+        long begunNanos = projects.stored().clock().nanos();
         boolean getsSandbox = after.sandbox() && !before.sandbox();
         if (getsSandbox) {
             inventory.requireSandboxable(name);
@@ -149,7 +171,7 @@ record ProjectChanges(
             return CompletableFuture.completedStage(List.of("project '" + name + "' now shares the network of the nodes"
                     + (after.sandbox() ? "" : ", because its own needs the sandbox") + "; no network rule holds for its code"));
         }
-        return checkNodes(getsSandbox, "").thenCompose(warnings -> examine(after.network() && !before.network())
+        return checkNodes(getsSandbox, "").thenCompose(warnings -> examine(after.network() && !before.network(), begunNanos)
                 .thenApply(verdict -> both(warnings, verdict.required(name).warnings())));
     }
 

@@ -18,6 +18,7 @@ import io.lazuli.fabric.project.StoredProjects;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.backup.FrozenRows;
 import io.lazuli.service.backup.ItemTransfer;
+import io.lazuli.service.network.ProjectNetwork;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -58,9 +59,11 @@ record ProjectTransfer(CloudProjects projects, ProjectChanges changes) implement
         return Page.last(List.of());
     }
 
+    /** A project that is still to get the saved limits counts as absent, so that a restore does not skip it. */
     @Override
     public boolean exists(Item item) {
-        return present(FabricCalls.await(projects.table()), item.name()).isPresent();
+        return present(FabricCalls.await(projects.table()), item.name())
+                .filter(entry -> kept(entry, entry(item)).equals(entry)).isPresent();
     }
 
     private static Optional<ProjectEntry> present(ProjectTable table, String name) {
@@ -122,13 +125,25 @@ record ProjectTransfer(CloudProjects projects, ProjectChanges changes) implement
         if (table.find(saved.name()).isEmpty()) {
             return table.added(saved);
         }
-        return present(table, saved.name()).isPresent() && !options.replace() ? table
-                : table.changed(saved.name(), entry -> replaced(entry, saved));
+        boolean keeps = present(table, saved.name()).isPresent() && !options.replace();
+        return table.changed(saved.name(), entry -> keeps ? kept(entry, saved) : replaced(entry, saved));
+    }
+
+    /** A project that was made anew gets the saved limits. In the saved project itself, an owner has lifted them on purpose. */
+    private static ProjectEntry kept(ProjectEntry entry, ProjectEntry saved) {
+        boolean mayBeNew = entry.createdAtMillis() != saved.createdAtMillis() || entry.name().equals(Resource.DEFAULT_PROJECT);
+        return mayBeNew && entry.network() && saved.network() ? entry.withRules(rules(entry.rules(), saved.rules())) : entry;
+    }
+
+    /** What an owner has set stays. */
+    private static ProjectNetwork rules(ProjectNetwork present, ProjectNetwork saved) {
+        return present.hasLimitsOf(ProjectNetwork.DEFAULT) ? saved.withShared(present.shared())
+                : present.withEgress(present.egress().or(saved::egress));
     }
 
     private static ProjectEntry replaced(ProjectEntry entry, ProjectEntry saved) {
         return entry.with(entry.sandbox() || saved.sandbox(), saved.quotas()).withNetwork(entry.network() || saved.network())
-                .withRules(saved.hasNetworkSettings() ? saved.rules().withShared(entry.rules().shared()) : entry.rules());
+                .withRules(rules(entry.rules(), saved.rules()));
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectTable;
 import io.lazuli.fabric.service.project.NetworkSupport.Verdict;
 import io.lazuli.kernel.NodeId;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,11 +25,19 @@ class NetworkSupportTest {
     private static final NodeId TWO = new NodeId("two");
 
     @Test
-    void oneAbleNodeIsEnoughAndSilenceNeverMeansTheSharedNetwork() {
+    void oneAbleNodeIsEnoughAndSilenceFailsOnlyWhoRequiresANetwork() {
         assertEquals(Verdict.NO_OBJECTION, verdict(Map.of(ONE, "")));
         assertEquals(1, verdict(Map.of(ONE, "", TWO, "no nft")).required("blue").warnings().size());
         assertTrue(verdict(Map.of(ONE, "no nft", TWO, "no nft")).obstacle().orElseThrow().endsWith("no nft"));
-        assertTrue(assertThrows(FabricException.class, () -> verdict(Map.of(ONE, "no nft"))).isTemporary());
+        Verdict silence = verdict(Map.of(ONE, "no nft"));
+        assertTrue(silence.obstacle().orElseThrow().startsWith("two has not told"));
+        assertTrue(assertThrows(FabricException.class, () -> silence.required("blue")).isTemporary());
+    }
+
+    @Test
+    void earlierWaitsOfARequestShortenTheTrial() {
+        assertEquals(Duration.ofSeconds(8), NetworkSupport.trialTimeout(Duration.ofSeconds(15)));
+        assertTrue(NetworkSupport.trialTimeout(Duration.ofMinutes(1)).isPositive());
     }
 
     @Test

@@ -1,4 +1,4 @@
-package io.lazuli.network.names;
+package io.lazuli.host;
 
 import java.util.Optional;
 import java.util.OptionalInt;
@@ -22,12 +22,16 @@ public record PrivateName(String deployment, String role, OptionalInt index) {
                         parts.group(1) == null ? OptionalInt.empty() : OptionalInt.of(Integer.parseInt(parts.group(1)))));
     }
 
+    public static String of(String deployment, String role) {
+        return role + "." + domainOf(deployment);
+    }
+
     public static String domainOf(String deployment) {
         return deployment + ".internal";
     }
 
     @Override
     public String toString() {
-        return (index.isPresent() ? index.getAsInt() + "." : "") + role + "." + domainOf(deployment);
+        return (index.isPresent() ? index.getAsInt() + "." : "") + of(deployment, role);
     }
 }
