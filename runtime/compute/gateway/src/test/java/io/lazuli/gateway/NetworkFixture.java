@@ -10,7 +10,6 @@ import io.lazuli.host.SignInRule;
 import io.lazuli.host.WebInstance;
 import io.lazuli.net.listen.SandboxClients;
 import io.netty.channel.Channel;
-import io.netty.channel.epoll.Epoll;
 import io.netty.channel.epoll.EpollSocketChannel;
 import io.netty.channel.unix.Socket;
 import java.io.IOException;
@@ -22,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.Assumptions;
 
 /** A gateway before instances that have their own network. The test also plays the sandboxes that call them. */
 abstract class NetworkFixture extends GatewayFixture {
@@ -41,7 +39,6 @@ abstract class NetworkFixture extends GatewayFixture {
 
     /** With the first instance Ready. Nothing listens at the numbers of the instances. */
     void start(String settings, Exposure exposure) throws Exception {
-        Assumptions.assumeTrue(Epoll.isAvailable(), "own networks need the epoll transport");
         start(settings);
         if (way == null) {
             gateway.reachSandboxesBy(sandboxes);

@@ -22,7 +22,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
+@EnabledOnOs(OS.LINUX)
 class PrivateWebTest extends NetworkFixture {
 
     private static final String BY_NAME = "GET /.lazuli/roles/shop/web/ HTTP/1.1\nHost: 127.0.0.1\n";
