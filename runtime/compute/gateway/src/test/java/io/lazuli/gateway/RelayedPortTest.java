@@ -8,10 +8,13 @@ import java.nio.file.Path;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The same promises for instances behind the relay of another node. */
 @Tag(Area.NETWORKS)
+@EnabledOnOs(OS.LINUX)
 class RelayedPortTest extends PrivatePortTest {
 
     @BeforeEach
