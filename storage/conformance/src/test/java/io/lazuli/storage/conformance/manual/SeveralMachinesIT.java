@@ -18,7 +18,8 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Runs {@code init}, {@code join} and {@code leave} as root of machines that are namespaces. The steps are in a script. */
 @Tag(Area.MACHINES)
-@Needs({Prerequisite.NAMESPACES, Prerequisite.OVERLAYS, Prerequisite.SYSTEMD_ANALYZE, Prerequisite.CURL, Prerequisite.POSTGRESQL})
+@Needs({Prerequisite.NAMESPACES, Prerequisite.BUBBLEWRAP, Prerequisite.HUB, Prerequisite.PERL,
+        Prerequisite.OVERLAYS, Prerequisite.SYSTEMD_ANALYZE, Prerequisite.CURL, Prerequisite.POSTGRESQL})
 class SeveralMachinesIT {
     private static final Path RUNTIME = Path.of("../../runtime").toAbsolutePath().normalize();
     private static final long MAX_MINUTES = 30;

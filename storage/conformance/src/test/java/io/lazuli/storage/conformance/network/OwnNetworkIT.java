@@ -233,6 +233,38 @@ class OwnNetworkIT {
         assertEquals("a/api/0", machine.beside("get", GATEWAY, "Host: hosted.localhost"));
     }
 
+    @Test
+    void aLargeFolderHasItsOverlayAndItsNetwork() throws IOException {
+        for (int file = 0; file < 1_000; file++) {
+            Files.writeString(machine.folder("large").resolve(file + ".txt"), "");
+        }
+        machine.deploy("alpha", "large", "roles.web { kind = web, command = [python3, probe.py, web] }");
+
+        assertHas("lazuli", machine.inside("large", "shell", "findmnt --output SOURCE --target ."));
+        assertEquals("a/echo/0", machine.inside("large", "ask", "echo.a.internal", "22"));
+        assertEquals(CLOSED, machine.inside("large", "ask", LOOPBACK, "7"));
+    }
+
+    @Test
+    @Order(Integer.MAX_VALUE - 1)
+    void theWayOutAndTheHubComeBackAfterAKill() throws IOException {
+        String boot = "cut -d ' ' -f 22 /proc/1/stat";
+        String before = machine.inside(A, "shell", boot);
+        killChildOfNode("slirp4netns");
+        Await.until("the way out is back", () -> outsideOf(A).equals(List.of(STAND_IN, STAND_IN, STAND_IN)));
+        assertEquals(before, machine.inside(A, "shell", boot));
+
+        killChildOfNode("HubMain");
+        Await.until("the code has a new network", () -> machine.inside(A, "shell", boot).matches("(?!" + before + "$)\\d+")
+                && machine.inside(A, "ask", "echo", "22").equals("a/echo/0"));
+        assertEquals(List.of(STAND_IN, STAND_IN, STAND_IN), outsideOf(A));
+        assertClosedToAlpha("198.51.100.1", "7");
+    }
+
+    private static void killChildOfNode(String command) throws IOException {
+        machine.run("sh", "-c", "kill -9 " + machine.run("pgrep", "--parent", machine.pidOf("node-1"), "--full", command));
+    }
+
     /** The manual's table holds after {@code lazuli secure}, which the other tests must not have. */
     @Test
     @Order(Integer.MAX_VALUE)
