@@ -11,6 +11,7 @@ import io.lazuli.net.relay.StreamEnd;
 import io.lazuli.network.names.NameTable;
 import io.lazuli.network.names.Resolution;
 import io.netty.bootstrap.Bootstrap;
+import io.netty.channel.AdaptiveRecvByteBufAllocator;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
@@ -41,6 +42,9 @@ import java.util.stream.Collectors;
 final class Dispatcher extends ChannelInboundHandlerAdapter {
 
     private static final int CONNECT_TIMEOUT_MILLIS = 5_000;
+    /** With Netty's 64 KiB, a large blob would take four times as many system calls. */
+    private static final AdaptiveRecvByteBufAllocator READ_SIZES =
+            new AdaptiveRecvByteBufAllocator(2 << 10, 16 << 10, StreamEnd.SOCKET_BUFFER_BYTES);
 
     private final Hub hub;
     private final Surroundings node;
@@ -155,6 +159,9 @@ final class Dispatcher extends ChannelInboundHandlerAdapter {
     private static void join(Channel sandbox, Channel service) {
         StreamEnd inside = new StreamEnd();
         StreamEnd outside = new StreamEnd();
+        for (Channel channel : List.of(sandbox, service)) {
+            channel.config().setRecvByteBufAllocator(READ_SIZES);
+        }
         inside.attach(sandbox);
         outside.attach(service);
         if (inside.isActive() && outside.isActive()) {

@@ -155,7 +155,6 @@ final class Hub implements AutoCloseable {
     /** Brings the rules and the open connections in line with what the node knows. Without a change it runs no program. */
     synchronized void apply(Supplier<Reach> newest) throws IOException {
         reach = newest.get();
-        links().stream().filter(link -> link.isClosedFor(LINGER)).forEach(this::remove);
         List<Ruleset.Member> members = new ArrayList<>();
         for (SandboxLink link : links()) {
             try {
@@ -184,6 +183,11 @@ final class Hub implements AutoCloseable {
         enforced = reach.policy();
         rules = next;
         dispatcher.pruneNames(links().stream().map(link -> link.caller).toList());
+    }
+
+    /** Removes the networks whose code has ended a while ago. The next {@link #apply} removes their rules. */
+    synchronized void removeClosed() {
+        links().stream().filter(link -> link.isClosedFor(LINGER)).forEach(this::remove);
     }
 
     /** Starts the way out unless it runs. */

@@ -140,6 +140,7 @@ final class HubNetworks implements SandboxNetworks, AutoCloseable {
             try {
                 reader.readAddresses();
                 readPolicyOrKeepIt();
+                running.removeClosed();
                 running.apply(reader::newest);
                 running.keepUplink();
             } catch (IOException e) {

@@ -26,12 +26,12 @@ import java.util.stream.Stream;
  * rules and never changes. New chains are added first, and one small transaction then switches to them.
  *
  * @param chains the rules of those chains by their names; each comes after those that it names
- * @param dispatch the script that leads each sandbox to its chains
+ * @param services with {@code projects} the elements of the maps that lead each sandbox to its chains
  */
-public record Ruleset(SequencedMap<String, List<String>> chains, String dispatch) {
+public record Ruleset(SequencedMap<String, List<String>> chains, List<String> services, List<String> projects) {
 
     /** Of a hub that has run {@link #base}. */
-    public static final Ruleset EMPTY = new Ruleset(new LinkedHashMap<>(), "");
+    public static final Ruleset EMPTY = new Ruleset(new LinkedHashMap<>(), List.of(), List.of());
 
     /** slirp4netns keeps a UDP socket for 240 s after its last packet, so the flow must count for as long. */
     public static final List<String> FLOW_TIMEOUTS =
@@ -53,8 +53,8 @@ public record Ruleset(SequencedMap<String, List<String>> chains, String dispatch
                 meta nfproto ipv4 meta l4proto tcp notrack tproxy ip to $HUB:$PORT meta mark set 1 accept
                 $TPROXY_6
               }
-              chain services {}
-              chain projects {}
+              map services { type ifname : verdict; }
+              map projects { type ifname : verdict; }
               chain prerouting {
                 type filter hook prerouting priority raw
                 iifname { "lo", "$UPLINK" } accept
@@ -64,7 +64,7 @@ public record Ruleset(SequencedMap<String, List<String>> chains, String dispatch
                 ip daddr $NAMES goto to_node
                 ip daddr $HUB tcp dport 53 goto to_node
                 ip daddr $HUB notrack accept
-                goto services
+                iifname vmap @services
               }
               chain input {
                 type filter hook input priority filter; policy drop
@@ -89,7 +89,7 @@ public record Ruleset(SequencedMap<String, List<String>> chains, String dispatch
                 ct state invalid drop
                 ct state new add @flows { iif . meta l4proto ct count over $FLOWS } goto refuse
                 ct state new meta l4proto udp ct count over $UDP_FLOWS goto refuse
-                jump projects
+                iifname vmap @projects
                 goto refuse
               }
               chain postrouting {
@@ -124,17 +124,14 @@ public record Ruleset(SequencedMap<String, List<String>> chains, String dispatch
     public static Ruleset of(List<Member> members, Collection<Destination> closed) {
         SequencedMap<String, List<String>> chains = new LinkedHashMap<>();
         String ofClosed = add(chains, rules(closed.stream(), "goto refuse"));
-        StringBuilder dispatch = new StringBuilder("flush chain inet lazuli services\nflush chain inet lazuli projects\n");
-        if (!members.isEmpty()) {
-            dispatch.append(dispatch("services", members, member -> add(chains, member.services().stream()
-                    .map(service -> match(AddressRange.of(service.getAddress())) + " tcp dport " + service.getPort()
-                            + " goto to_node").sorted())));
-            dispatch.append(dispatch("projects", members, member -> add(chains, Stream.of(
-                    rules(member.project().opened().stream(), "accept"), Stream.of("jump " + ofClosed),
-                    member.project().egress().map(listed -> rules(listed.stream(), "accept")).orElse(Stream.of("accept")))
-                    .flatMap(Function.identity()))));
-        }
-        return new Ruleset(chains, dispatch.toString());
+        List<String> services = elements(members, member -> add(chains, member.services().stream()
+                .map(service -> match(AddressRange.of(service.getAddress())) + " tcp dport " + service.getPort()
+                        + " goto to_node").sorted()));
+        List<String> projects = elements(members, member -> add(chains, Stream.of(
+                rules(member.project().opened().stream(), "accept"), Stream.of("jump " + ofClosed),
+                member.project().egress().map(listed -> rules(listed.stream(), "accept")).orElse(Stream.of("accept")))
+                .flatMap(Function.identity())));
+        return new Ruleset(chains, services, projects);
     }
 
     /** The scripts that lead from another ruleset to this one. They may be repeated after one has failed. */
@@ -149,6 +146,7 @@ public record Ruleset(SequencedMap<String, List<String>> chains, String dispatch
                 rules.forEach(rule -> additions.add("add rule inet lazuli " + name + " " + rule + "\n"));
             }
         });
+        String dispatch = replace("services", before.services, services) + replace("projects", before.projects, projects);
         additions.add(dispatch + before.chains.reversed().keySet().stream().filter(name -> !chains.containsKey(name))
                 .map(name -> "add chain inet lazuli " + name + "\ndelete chain inet lazuli " + name + "\n")
                 .collect(Collectors.joining()));
@@ -157,9 +155,15 @@ public record Ruleset(SequencedMap<String, List<String>> chains, String dispatch
                 .map(lines -> String.join("", lines)).toList();
     }
 
-    private static String dispatch(String chain, List<Member> members, Function<Member, String> chainOf) {
+    /** After any removal {@code nft} waits some 25 ms for the kernel, so a start only adds. */
+    private static String replace(String map, List<String> before, List<String> after) {
+        return (after.containsAll(before) ? "" : "flush map inet lazuli " + map + "\n")
+                + (after.isEmpty() ? "" : "add element inet lazuli " + map + " { " + String.join(", ", after) + " }\n");
+    }
+
+    private static List<String> elements(List<Member> members, Function<Member, String> chainOf) {
         return members.stream().map(member -> '"' + AddressPlan.device(member.number()) + "\" : jump " + chainOf.apply(member))
-                .collect(Collectors.joining(", ", "add rule inet lazuli " + chain + " iifname vmap { ", " }\n"));
+                .toList();
     }
 
     private static String add(Map<String, List<String>> chains, Stream<String> rules) {
