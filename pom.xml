@@ -38,6 +38,7 @@
     <module>runtime/compute/host</module>
     <module>runtime/compute/gateway</module>
     <module>runtime/compute/network</module>
+    <module>runtime/compute/volume</module>
     <module>runtime/compute/fabric</module>
     <module>runtime/compute/entity</module>
 
@@ -136,6 +137,7 @@
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-certs</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-fleet</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-network</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-volume</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-security</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-api</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-model</artifactId><version>${project.version}</version></dependency>

@@ -52,6 +52,7 @@ import io.lazuli.storage.workflow.service.NodeWorkflowRoutes;
 import io.lazuli.storage.workflow.service.NodeWorkflows;
 import io.lazuli.vault.keys.NodeKeyring;
 import io.lazuli.vault.secrets.NodeSecrets;
+import io.lazuli.volume.store.NodeVolumeStore;
 import io.lazuli.workflow.NodeWorkflowLinks;
 import java.util.List;
 import java.util.Optional;
@@ -89,6 +90,7 @@ public final class Services {
                 new NodeArchiveBackups(),
                 new NodeDatabaseBackups(),
                 new NodeDatabaseQueries(),
+                new NodeVolumeStore(),
                 new NodeFabric(),
                 new NodeEntities(),
                 new NodeUsage(),

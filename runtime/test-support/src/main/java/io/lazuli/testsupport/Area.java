@@ -30,6 +30,7 @@ public final class Area {
     public static final String STORAGE = "storage";
     public static final String STORE = "store";
     public static final String TLS = "tls";
+    public static final String VOLUMES = "volumes";
     public static final String WEB = "web";
     public static final String WORKFLOWS = "workflows";
 

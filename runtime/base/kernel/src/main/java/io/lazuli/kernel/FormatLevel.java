@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class FormatLevel {
 
     /** What this version of Lazuli can take part in. */
-    public static final FormatRange UNDERSTOOD = new FormatRange(2, 24);
+    public static final FormatRange UNDERSTOOD = new FormatRange(2, 25);
     /** Of data beside which no level is kept. */
     public static final int FIRST = 2;
     /**
@@ -111,6 +111,9 @@ public final class FormatLevel {
 
     /** From here on projects may have networks of their own, and their roles private and public ports. */
     public static final int NETWORKS = 24;
+
+    /** From here on programs may have volumes, and any role may stop before its successor starts. */
+    public static final int VOLUMES = 25;
 
     private final AtomicInteger current = new AtomicInteger(UNDERSTOOD.lowest());
 

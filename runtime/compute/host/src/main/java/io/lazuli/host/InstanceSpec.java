@@ -18,21 +18,22 @@ import java.util.Map;
 public record InstanceSpec(
         InstanceKey key, long generation, String packageDigest, RoleKind kind, String roleClass, Isolation isolation,
         Map<String, String> settings, long stopTimeoutMillis, int memoryMib, RoleOptions options, long roleGeneration,
-        Tenancy tenancy, Map<String, SecretRef> secrets, long tenure, long deploymentCreatedAtMillis, boolean roleSecret)
-        implements WireMessage {
+        Tenancy tenancy, Map<String, SecretRef> secrets, long tenure, long deploymentCreatedAtMillis, boolean roleSecret,
+        VolumeVersion volumeVersion) implements WireMessage {
 
     public InstanceSpec {
         settings = Map.copyOf(settings);
         options = RoleOptions.orNone(options);
         tenancy = Tenancy.orDefault(tenancy);
         secrets = secrets == null ? Map.of() : Map.copyOf(secrets);
+        volumeVersion = volumeVersion == null ? VolumeVersion.NONE : volumeVersion;
     }
 
     public InstanceSpec(
             InstanceKey key, long generation, String packageDigest, RoleKind kind, String roleClass, Isolation isolation,
             Map<String, String> settings, long stopTimeoutMillis, int memoryMib, RoleOptions options, long roleGeneration) {
         this(key, generation, packageDigest, kind, roleClass, isolation, settings, stopTimeoutMillis, memoryMib, options,
-                roleGeneration, Tenancy.DEFAULT, Map.of(), 0, 0, false);
+                roleGeneration, Tenancy.DEFAULT, Map.of(), 0, 0, false, VolumeVersion.NONE);
     }
 
     public InstanceSpec(
@@ -51,27 +52,46 @@ public record InstanceSpec(
     public InstanceSpec asJob() {
         return new InstanceSpec(
                 key, generation, packageDigest, RoleKind.JOB, roleClass, isolation, settings, stopTimeoutMillis, memoryMib,
-                options.withNetwork(NetworkOptions.NONE), 0, tenancy, secrets, tenure, deploymentCreatedAtMillis, roleSecret);
+                options.withNetwork(NetworkOptions.NONE), 0, tenancy, secrets, tenure, deploymentCreatedAtMillis, roleSecret,
+                volumeVersion);
     }
 
     public InstanceSpec withTenancy(Tenancy other) {
         return new InstanceSpec(key, generation, packageDigest, kind, roleClass, isolation, settings, stopTimeoutMillis, memoryMib,
-                options, roleGeneration, other, secrets, tenure, deploymentCreatedAtMillis, roleSecret);
+                options, roleGeneration, other, secrets, tenure, deploymentCreatedAtMillis, roleSecret,
+                volumeVersion);
     }
 
     public InstanceSpec withSecrets(Map<String, SecretRef> others) {
         return new InstanceSpec(key, generation, packageDigest, kind, roleClass, isolation, settings, stopTimeoutMillis, memoryMib,
-                options, roleGeneration, tenancy, others, tenure, deploymentCreatedAtMillis, roleSecret);
+                options, roleGeneration, tenancy, others, tenure, deploymentCreatedAtMillis, roleSecret,
+                volumeVersion);
     }
 
     public InstanceSpec withTenure(long other) {
         return new InstanceSpec(key, generation, packageDigest, kind, roleClass, isolation, settings, stopTimeoutMillis,
-                memoryMib, options, roleGeneration, tenancy, secrets, other, deploymentCreatedAtMillis, roleSecret);
+                memoryMib, options, roleGeneration, tenancy, secrets, other, deploymentCreatedAtMillis, roleSecret,
+                volumeVersion);
     }
 
     public InstanceSpec ofDeployment(long createdAtMillis, boolean hasSignIn) {
         return new InstanceSpec(key, generation, packageDigest, kind, roleClass, isolation, settings, stopTimeoutMillis,
-                memoryMib, options, roleGeneration, tenancy, secrets, tenure, createdAtMillis, hasSignIn);
+                memoryMib, options, roleGeneration, tenancy, secrets, tenure, createdAtMillis, hasSignIn, volumeVersion);
+    }
+
+    public InstanceSpec withVolumeVersion(VolumeVersion other) {
+        return new InstanceSpec(key, generation, packageDigest, kind, roleClass, isolation, settings, stopTimeoutMillis,
+                memoryMib, options, roleGeneration, tenancy, secrets, tenure, deploymentCreatedAtMillis, roleSecret, other);
+    }
+
+    public boolean hasVolumes() {
+        return options.volumes().hasMounts();
+    }
+
+    /** The instance whose volumes it uses. For an instance that is itself. */
+    public InstanceKey volumeOwner() {
+        VolumeOptions volumes = options.volumes();
+        return volumes.ownerRole().isEmpty() ? key : new InstanceKey(key.deployment(), volumes.ownerRole(), volumes.ownerIndex());
     }
 
     public SignInRule signIn() {

@@ -22,7 +22,7 @@ public record RoleOptions(
         List<String> command, String healthPath, long startTimeoutMillis, long heartbeatTimeoutMillis, List<Route> routes,
         boolean ownHeap, int maxUnavailable, int beforeUpdate, JobOptions job, QueueOptions queue, EntityOptions entity,
         int maxSteps, WebOptions web, Sizing sizing, List<DatabaseRef> databases, IdentityOptions identity,
-        boolean holdsOnException, NetworkOptions network) {
+        boolean holdsOnException, NetworkOptions network, VolumeOptions volumes) {
 
     /** Of all roles of a package that uses none of this. Nodes of earlier versions can run those. */
     public static final RoleOptions NONE = new RoleOptions(List.of(), "", 0, 0, List.of(), false);
@@ -39,6 +39,7 @@ public record RoleOptions(
         databases = databases == null ? List.of() : List.copyOf(databases);
         identity = identity == null ? IdentityOptions.NONE : identity;
         network = network == null ? NetworkOptions.NONE : network;
+        volumes = volumes == null ? VolumeOptions.NONE : volumes;
     }
 
     public RoleOptions(
@@ -46,7 +47,7 @@ public record RoleOptions(
             boolean ownHeap, int maxUnavailable, int beforeUpdate, JobOptions job) {
         this(command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate, job,
                 QueueOptions.NONE, EntityOptions.DEFAULT, 0, WebOptions.NONE, Sizing.NONE, List.of(), IdentityOptions.NONE,
-                false, NetworkOptions.NONE);
+                false, NetworkOptions.NONE, VolumeOptions.NONE);
     }
 
     public RoleOptions(
@@ -63,73 +64,79 @@ public record RoleOptions(
     public RoleOptions withRoutes(List<Route> others) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, others, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network);
+                job, queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network, volumes);
     }
 
     public RoleOptions withOwnHeap() {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, true, maxUnavailable, beforeUpdate, job,
-                queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network);
+                queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network, volumes);
     }
 
     public RoleOptions withBeforeUpdate(int position) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, position, job,
-                queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network);
+                queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network, volumes);
     }
 
     public RoleOptions withQueue(QueueOptions other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, other, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network);
+                job, other, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network, volumes);
     }
 
     public RoleOptions withEntity(EntityOptions other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, other, maxSteps, web, sizing, databases, identity, holdsOnException, network);
+                job, queue, other, maxSteps, web, sizing, databases, identity, holdsOnException, network, volumes);
     }
 
     public RoleOptions withMaxSteps(int steps) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, steps, web, sizing, databases, identity, holdsOnException, network);
+                job, queue, entity, steps, web, sizing, databases, identity, holdsOnException, network, volumes);
     }
 
     public RoleOptions withWeb(WebOptions other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, other, sizing, databases, identity, holdsOnException, network);
+                job, queue, entity, maxSteps, other, sizing, databases, identity, holdsOnException, network, volumes);
     }
 
     public RoleOptions withSizing(Sizing other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, other, databases, identity, holdsOnException, network);
+                job, queue, entity, maxSteps, web, other, databases, identity, holdsOnException, network, volumes);
     }
 
     public RoleOptions withDatabases(List<DatabaseRef> others) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, sizing, others, identity, holdsOnException, network);
+                job, queue, entity, maxSteps, web, sizing, others, identity, holdsOnException, network, volumes);
     }
 
     public RoleOptions withIdentity(IdentityOptions other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, sizing, databases, other, holdsOnException, network);
+                job, queue, entity, maxSteps, web, sizing, databases, other, holdsOnException, network, volumes);
     }
 
     public RoleOptions withHoldOnException(boolean holds) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, sizing, databases, identity, holds, network);
+                job, queue, entity, maxSteps, web, sizing, databases, identity, holds, network, volumes);
     }
 
     public RoleOptions withNetwork(NetworkOptions other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, other);
+                job, queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, other, volumes);
+    }
+
+    public RoleOptions withVolumes(VolumeOptions other) {
+        return new RoleOptions(
+                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
+                job, queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network, other);
     }
 
     public boolean hasSignIn() {
@@ -148,6 +155,6 @@ public record RoleOptions(
 
     /** Whether an instance serves until its successor is Ready. */
     public boolean overlaps(RoleKind kind) {
-        return kind.overlaps() || network.hasPorts();
+        return (kind.overlaps() || network.hasPorts()) && !volumes.forbidsOverlap();
     }
 }

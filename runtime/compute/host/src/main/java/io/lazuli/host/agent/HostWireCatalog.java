@@ -28,6 +28,9 @@ import io.lazuli.host.SecretRef;
 import io.lazuli.host.SignInRule;
 import io.lazuli.host.Sizing;
 import io.lazuli.host.Tenancy;
+import io.lazuli.host.VolumeMount;
+import io.lazuli.host.VolumeOptions;
+import io.lazuli.host.VolumeVersion;
 import io.lazuli.host.WebCatalog;
 import io.lazuli.host.WebInstance;
 import io.lazuli.host.WebOptions;
@@ -84,6 +87,9 @@ public final class HostWireCatalog implements WireCatalog {
                 .message(2192, Exposure.class)
                 .message(2193, NodeAgentProtocol.TryNetwork.class)
                 .message(2194, NodeAgentProtocol.ApplyNetworkPolicy.class)
+                .message(2195, VolumeMount.class)
+                .message(2196, VolumeOptions.class)
+                .message(2197, VolumeVersion.class)
                 .message(2180, Sizing.class)
                 .message(2181, ScaleRule.class)
                 .message(2182, Resources.class)

@@ -1,0 +1,61 @@
+package io.lazuli.fabric.volume;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/**
+ * A volume's snapshots, and what guards their packs.
+ *
+ * @param snapshots the oldest first
+ * @param sequence grows with each attempt at a snapshot that has ended, and while a node holds the volume only by that node. It
+ *     tags its packs with the next value, so a pack with a tag up to this one is garbage unless a snapshot names it
+ * @param uploads when each of the other uploads under way began, by the tag of its packs. One may add its snapshot or order only
+ *     while it is listed
+ * @param damage why the newest snapshot cannot be read; empty if that is not known. The next one then stores all files again
+ * @param storedBytes of all packs, as last counted
+ */
+public record VolumeHistory(
+        List<Snapshot> snapshots, long lastNumber, long sequence, Map<String, Long> uploads, String damage, long storedBytes) {
+
+    public static final VolumeHistory NONE = new VolumeHistory(List.of(), 0, 0, Map.of(), "", 0);
+
+    public VolumeHistory {
+        snapshots = List.copyOf(snapshots);
+        uploads = Map.copyOf(uploads);
+    }
+
+    VolumeHistory append(Snapshot snapshot) {
+        List<Snapshot> all = Stream.concat(snapshots.stream(), Stream.of(snapshot.numbered(lastNumber + 1))).toList();
+        return new VolumeHistory(all, lastNumber + 1, sequence, uploads, damage, storedBytes);
+    }
+
+    public VolumeHistory withUpload(String tag, long nowMillis) {
+        Map<String, Long> all = new HashMap<>(uploads);
+        all.put(tag, nowMillis);
+        return new VolumeHistory(snapshots, lastNumber, sequence, all, damage, storedBytes);
+    }
+
+    public VolumeHistory withoutUpload(String tag) {
+        Map<String, Long> all = new HashMap<>(uploads);
+        all.remove(tag);
+        return new VolumeHistory(snapshots, lastNumber, sequence, all, damage, storedBytes);
+    }
+
+    public VolumeHistory withSnapshots(List<Snapshot> other) {
+        return new VolumeHistory(other, lastNumber, sequence, uploads, damage, storedBytes);
+    }
+
+    public VolumeHistory withSequence(long other) {
+        return new VolumeHistory(snapshots, lastNumber, other, uploads, damage, storedBytes);
+    }
+
+    public VolumeHistory withDamage(String other) {
+        return new VolumeHistory(snapshots, lastNumber, sequence, uploads, other, storedBytes);
+    }
+
+    public VolumeHistory withStoredBytes(long other) {
+        return new VolumeHistory(snapshots, lastNumber, sequence, uploads, damage, other);
+    }
+}

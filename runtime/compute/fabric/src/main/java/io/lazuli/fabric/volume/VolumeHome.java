@@ -1,0 +1,74 @@
+package io.lazuli.fabric.volume;
+
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Where a volume is. While no node holds it, its newest snapshot is all of it, and any node may claim it.
+ *
+ * @param node that holds it; empty if none does
+ * @param token of the holder's directory. Each claim makes a new one, so it fences the holders before
+ * @param lost why the holder's directory cannot be used; empty if it can
+ * @param moveTarget empty unless it moves to a certain node. It stays until the next claim
+ * @param directories the nodes that may have a directory of it: the holder, former holders and targets of moves
+ */
+public record VolumeHome(String node, String token, String lost, Move move, String moveTarget, Set<String> directories) {
+
+    public static final VolumeHome NONE = new VolumeHome("", "", "", Move.NONE, "", Set.of());
+
+    /** The names are stored. */
+    public enum Move {
+        NONE,
+        /** The target copies the newest snapshot while the instance runs. */
+        COPYING_AHEAD,
+        /** The holder waits for jobs, stops the instance, takes a snapshot and releases the volume. */
+        RELEASING
+    }
+
+    public VolumeHome {
+        directories = Set.copyOf(directories);
+    }
+
+    public boolean isHeld() {
+        return !node.isEmpty();
+    }
+
+    public VolumeHome claimedBy(String holder, String newToken) {
+        return new VolumeHome(holder, newToken, "", Move.NONE, "", directories).withDirectoryOn(holder);
+    }
+
+    /** After the holder's last snapshot, or by a failover without one. */
+    public VolumeHome released() {
+        return new VolumeHome("", "", "", Move.NONE, moveTarget, directories);
+    }
+
+    /** Changes nothing if that move is under way. @param target empty if no instance waits for the volume */
+    public VolumeHome movingTo(String target) {
+        return !isHeld() || target.equals(node) || (move != Move.NONE && target.equals(moveTarget)) ? this
+                : new VolumeHome(node, token, lost, target.isEmpty() ? Move.RELEASING : Move.COPYING_AHEAD, target, directories);
+    }
+
+    /** Without its move. */
+    public VolumeHome staying() {
+        return new VolumeHome(node, token, lost, Move.NONE, "", directories);
+    }
+
+    public VolumeHome withDirectoryOn(String other) {
+        return new VolumeHome(node, token, lost, move, moveTarget,
+                Stream.concat(directories.stream(), Stream.of(other)).collect(Collectors.toSet()));
+    }
+
+    public VolumeHome withoutDirectoryOn(String other) {
+        return new VolumeHome(node, token, lost, move, moveTarget,
+                directories.stream().filter(one -> !one.equals(other)).collect(Collectors.toSet()));
+    }
+
+    public VolumeHome withLost(String other) {
+        return new VolumeHome(node, token, other, move, moveTarget, directories);
+    }
+
+    public VolumeHome withMove(Move other) {
+        return new VolumeHome(node, token, lost, other, moveTarget, directories);
+    }
+}

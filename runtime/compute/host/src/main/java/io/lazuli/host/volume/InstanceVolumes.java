@@ -1,0 +1,71 @@
+package io.lazuli.host.volume;
+
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.VolumeMount;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** The volumes of a node, as its agent uses them. Any thread. A method blocks only if it says so. */
+public interface InstanceVolumes {
+
+    /** Of a node without the service. */
+    InstanceVolumes NONE = new NoVolumes();
+
+    /** @param reason one line for {@code ps} */
+    record Obstacle(Kind kind, String reason) {
+
+        /** What it means for the instance. */
+        public enum Kind {
+            /** It must not start yet. If it runs, it goes on. */
+            WAIT,
+            /** It must stop, and starts again by itself. */
+            STOP,
+            /** It must stop, and a person has to act. */
+            FAIL
+        }
+    }
+
+    /** One run of a program. */
+    interface User extends VolumeWriter {
+
+        /** Fills the empty directory of a new volume. It is called by {@link #attach}, and again if it has failed. */
+        void seed(VolumeMount mount, Path directory) throws IOException;
+
+        boolean isCancelled();
+
+        /** Stops the run of a job, which fails with this reason. Instances are stopped by an {@link Obstacle}. */
+        void evict(String reason);
+    }
+
+    /** To be closed after the last process of its user has ended. A snapshot follows. */
+    interface Attachment extends AutoCloseable {
+
+        Path directoryOf(VolumeMount mount);
+
+        @Override
+        void close();
+    }
+
+    /** Takes all instances with volumes that the node shall run, and begins to prepare their volumes. */
+    void assign(List<InstanceSpec> instances);
+
+    /** For one of the assigned instances. */
+    Optional<Obstacle> obstacle(InstanceSpec spec);
+
+    /** The listener is called when an obstacle may have changed. It replaces the one before. */
+    void onChange(Runnable listener);
+
+    /** Blocks until the instance or run may use its volumes. @throws IOException if it is cancelled, or a person has to act */
+    Attachment attach(InstanceSpec spec, User user) throws IOException, InterruptedException;
+
+    /** Completes when the snapshots after the stops so far are stored or have failed. */
+    CompletionStage<Void> flush();
+
+    /** The bytes in the volumes of each instance, as last measured. */
+    Map<InstanceKey, Long> usedBytes();
+}

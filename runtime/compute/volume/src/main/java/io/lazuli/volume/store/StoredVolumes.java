@@ -1,0 +1,166 @@
+package io.lazuli.volume.store;
+
+import com.fasterxml.jackson.annotation.JsonAutoDetect;
+import com.fasterxml.jackson.annotation.PropertyAccessor;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import io.lazuli.fabric.volume.Volume;
+import io.lazuli.fabric.volume.VolumeCatalog;
+import io.lazuli.host.InstanceKey;
+import io.lazuli.kernel.Blocking;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.pacing.Backoff;
+import io.lazuli.service.RowKind;
+import io.lazuli.storage.model.PartitionId;
+import io.lazuli.storage.model.PartitionKind;
+import io.lazuli.storage.store.CommitLoop;
+import io.lazuli.storage.store.ReadPoint;
+import io.lazuli.storage.store.RowOp;
+import io.lazuli.storage.store.RowPage;
+import io.lazuli.storage.store.RowRange;
+import io.lazuli.storage.store.RowStore;
+import io.lazuli.storage.store.StoreLimits;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/** Each deployment has a partition with a row of JSON for each volume. A change claims it, which fences other writers. */
+public final class StoredVolumes implements VolumeCatalog {
+
+    /** Volumes outlive their deployment. The sweeper deletes their rows. */
+    public static final RowKind ROWS = RowKind.notBackedUp(PartitionKind.MAP, "volumes ", RowKind.Lifetime.CLOUD, "volumes");
+
+    private static final int GROUP = 0;
+    private static final int MAX_ATTEMPTS = 20;
+    private static final CommitLoop COMMITS = new CommitLoop(MAX_ATTEMPTS, Backoff.linear(20, 500), fenced -> fenced);
+
+    /** It is loaded with the first volume, not with the node. */
+    private static final class Json {
+        static final ObjectMapper MAPPER = JsonMapper.builder().addModule(new Jdk8Module())
+                .visibility(PropertyAccessor.IS_GETTER, JsonAutoDetect.Visibility.NONE).build();
+    }
+
+    private final RowStore store;
+    private final ChangeHints hints;
+
+    public StoredVolumes(RowStore store, ChangeHints hints) {
+        this.store = store;
+        this.hints = hints;
+    }
+
+    @Override
+    public List<Volume> all() {
+        List<Volume> all = new ArrayList<>();
+        String after = ROWS.prefix();
+        boolean more = store.formatLevel().hasReached(FormatLevel.VOLUMES);
+        while (more) {
+            List<PartitionId> page = Blocking.await(store.partitions(GROUP, ROWS.partitions(), after,
+                    StoreLimits.MAX_PAGE_PARTITIONS)).stream().filter(ROWS::covers).toList();
+            for (PartitionId partition : page) {
+                all.addAll(read(partition, "", ReadPoint.latest()));
+                after = partition.name();
+            }
+            more = page.size() == StoreLimits.MAX_PAGE_PARTITIONS;
+        }
+        return all;
+    }
+
+    @Override
+    public List<Volume> of(String deployment) {
+        return read(ROWS.partition(GROUP, deployment), "", ReadPoint.latest());
+    }
+
+    @Override
+    public List<Volume> of(InstanceKey instance) {
+        return read(ROWS.partition(GROUP, instance.deployment()), prefixOf(instance), ReadPoint.latest());
+    }
+
+    @Override
+    public List<Volume> update(String deployment, UnaryOperator<List<Volume>> change) {
+        return replace(ROWS.partition(GROUP, deployment), "", change);
+    }
+
+    @Override
+    public List<Volume> update(InstanceKey instance, UnaryOperator<List<Volume>> change) {
+        return replace(ROWS.partition(GROUP, instance.deployment()), prefixOf(instance), change);
+    }
+
+    @Override
+    public Runnable subscribe(Consumer<InstanceKey> listener) {
+        return hints.subscribe(listener);
+    }
+
+    /** A claim is a write, so a change that changes nothing makes none. */
+    private List<Volume> replace(PartitionId partition, String prefix, UnaryOperator<List<Volume>> change) {
+        List<Volume> present = read(partition, prefix, ReadPoint.latest());
+        if (change.apply(present).equals(present)) {
+            return present;
+        }
+        Set<InstanceKey> changed = new HashSet<>();
+        List<Volume> result = COMMITS.updateBlocking(store, partition, claim -> {
+            List<Volume> before = read(partition, prefix, claim.at());
+            List<Volume> after = change.apply(before);
+            Map<String, Volume> left = new HashMap<>();
+            before.forEach(volume -> left.put(volume.id(), volume));
+            List<RowOp> ops = new ArrayList<>();
+            for (Volume volume : after) {
+                Volume old = left.remove(volume.id());
+                if (!volume.equals(old)) {
+                    ops.add(rowOf(volume));
+                }
+                if (old == null || !volume.withHistory(old.history()).withUsage(old.usage()).equals(old)) {
+                    changed.add(volume.instance());
+                }
+            }
+            left.values().forEach(volume -> ops.add(new RowOp.Delete(keyOf(volume))));
+            return new CommitLoop.Mutation<>(ops, after);
+        });
+        changed.forEach(hints::publish);
+        return result;
+    }
+
+    private List<Volume> read(PartitionId partition, String prefix, ReadPoint at) {
+        List<Volume> found = new ArrayList<>();
+        byte[] end = (prefix + "~").getBytes(StandardCharsets.UTF_8);
+        byte[] next = prefix.getBytes(StandardCharsets.UTF_8);
+        while (next != null && store.formatLevel().hasReached(FormatLevel.VOLUMES)) {
+            RowPage page = Blocking.await(store.scan(partition, RowRange.ascending(next, end, StoreLimits.MAX_PAGE_ROWS), at));
+            page.rows().forEach(row -> found.add(parse(row.value())));
+            next = page.next();
+        }
+        return List.copyOf(found);
+    }
+
+    public static Volume parse(byte[] value) {
+        try {
+            return Json.MAPPER.readValue(value, Volume.class);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    public static RowOp.Put rowOf(Volume volume) {
+        try {
+            return new RowOp.Put(keyOf(volume), Json.MAPPER.writeValueAsBytes(volume));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private static byte[] keyOf(Volume volume) {
+        return (prefixOf(volume.instance()) + volume.id()).getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static String prefixOf(InstanceKey instance) {
+        return instance.role() + "/" + instance.index() + "/";
+    }
+}
