@@ -13,6 +13,7 @@ import io.lazuli.fabric.controller.MemberWatch;
 import io.lazuli.fabric.deployment.Deployment;
 import io.lazuli.fabric.project.ProjectRegistry;
 import io.lazuli.fabric.scaler.Scaler;
+import io.lazuli.fabric.volume.VolumeCatalog;
 import io.lazuli.host.packages.PackageSource;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevels;
@@ -43,14 +44,14 @@ public final class Fabric {
     /** @param blocking runs the checks of packages, one each, and may block */
     public record Needs(FabricSettings settings, PackageSource packages, StoredState storedState, ProjectRegistry projects,
             SecretValues secrets, Clock clock, Executor blocking, Backlogs backlogs, Optional<DatabaseBindings> databases,
-            BlobFeeds blobFeeds) {}
+            BlobFeeds blobFeeds, Optional<VolumeCatalog> volumes) {}
 
     /** Starts a fabric that has only the default project, and no secrets. */
     public static FabricService start(
             ActorSystem<?> system, FabricSettings settings, PackageSource packages, StoredState storedState, Clock clock, Executor blocking) {
         return start(system, new Needs(
                 settings, packages, storedState, ProjectRegistry.NONE, SecretValues.NONE, clock, blocking, Backlogs.NONE,
-                Optional.empty(), BlobFeeds.NONE));
+                Optional.empty(), BlobFeeds.NONE, Optional.empty()));
     }
 
     /** Starts this node's share of the deployments' entities and of the controller, which both live as long as the system. */

@@ -25,6 +25,7 @@ import io.lazuli.fabric.routes.UpdateRoutes;
 import io.lazuli.fabric.service.blobs.CloudBlobFeeds;
 import io.lazuli.fabric.service.blobs.FeedSettings;
 import io.lazuli.fabric.state.RoleState;
+import io.lazuli.fabric.volume.VolumeCatalog;
 import io.lazuli.host.CallableRole;
 import io.lazuli.host.CloudDomain;
 import io.lazuli.host.RoleKind;
@@ -104,10 +105,11 @@ public final class NodeFabric implements Service {
         Optional<DatabaseBindings> databases = node.all(DatabaseBindings.class).stream().findAny();
         PurgingState removals = new PurgingState(state, projects, new ComputeNodes(node.system()), node.formatLevel(),
                 () -> node.require(ManagedIdentities.class));
+        Optional<VolumeCatalog> volumes = node.all(VolumeCatalog.class).stream().findAny();
         CloudBlobFeeds blobFeeds = new CloudBlobFeeds(node);
         FabricService fabric = Fabric.start(node.system(), new Fabric.Needs(settings, packages, removals, projects,
                 node.all(SecretValues.class).stream().findAny().orElse(SecretValues.NONE), node.clock(), node.blocking(),
-                backlogs, databases, blobFeeds));
+                backlogs, databases, blobFeeds, volumes));
         node.provide(Hooks.TroubleSource.class,
                 new Hooks.TroubleSource("roles that take blobs", () -> blobFeeds.troubles(fabric)));
         databases.ifPresent(bindings -> followDatabases(node, new DatabaseDeployments(fabric, bindings)));

@@ -102,7 +102,7 @@ class FabricServiceTest {
         kit.system().receptionist().tell(Receptionist.register(NodeAgentProtocol.SERVICE_KEY, agent));
         fabric = Fabric.start(kit.system(), new Fabric.Needs(FabricSettings.of(config), PACKAGES, DISPOSALS, DEMAND,
                 SecretValues.NONE, Clock.system(), Executors.newVirtualThreadPerTaskExecutor(), DEMAND, Optional.empty(),
-                BlobFeeds.NONE));
+                BlobFeeds.NONE, Optional.empty()));
     }
 
     @AfterAll
