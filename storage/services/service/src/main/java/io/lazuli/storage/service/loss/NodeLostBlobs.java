@@ -38,6 +38,7 @@ public final class NodeLostBlobs implements Service {
         LostBlobSearch search = new LostBlobSearch(node.rows(), group -> node.stores().leaderBoard().leaderOf(group).isPresent(),
                 placement, PartitionSettings.of(node.config()).blobUpkeep(), node.clock());
 
+        node.provide(LostBlobSearch.class, search);
         // What a command has found, the status should show too.
         LongAdder listedBlobs = new LongAdder();
         node.routes(new LostBlobRoutes(marker -> {

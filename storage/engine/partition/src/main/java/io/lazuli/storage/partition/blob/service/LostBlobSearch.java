@@ -30,6 +30,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
 import java.util.function.IntPredicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -86,6 +87,16 @@ public final class LostBlobSearch {
             throw new StorageException(StorageErrorCode.SERVER_BUSY);
         }
         return new PageWalk().from(from);
+    }
+
+    /** Whether all nodes and disks answer, and lack bytes of this blob. It is false if that cannot be told now. */
+    public boolean isGone(String account, String container, String blob) {
+        LossCursor start = LossCursor.before(account, container);
+        PageWalk walk = new PageWalk();
+        return placement.table().isPresent() && entryAt(start).filter(entry -> entry.name().equals(container))
+                .map(entry -> walk.checkOrSkip(entry, start.in(entry).at(BlobRows.from(blob), 0, Optional.empty())))
+                .stream().flatMap(next -> Stream.concat(walk.blobs.stream(), next.unfinished().stream()))
+                .anyMatch(lost -> lost.name().equals(blob) && lost.gone());
     }
 
     /** Names the disks whose chunks do not count at present, but may come back. */

@@ -1,0 +1,167 @@
+package io.lazuli.volume.store;
+
+import static io.lazuli.storage.model.StorageErrorCode.CONTAINER_NOT_FOUND;
+import static io.lazuli.storage.model.StorageErrorCode.INTERNAL_ERROR;
+
+import io.lazuli.kernel.Blocking;
+import io.lazuli.kernel.pacing.Backoff;
+import io.lazuli.storage.model.StorageException;
+import io.lazuli.storage.partition.blob.BlobConditions;
+import io.lazuli.storage.partition.blob.BlobService;
+import io.lazuli.storage.partition.blob.BlobService.OpenBlob;
+import io.lazuli.storage.partition.blob.NewContent;
+import io.lazuli.storage.partition.blob.SystemBlobs;
+import io.lazuli.volume.snapshot.PackStore;
+import io.lazuli.volume.snapshot.SnapshotDamagedException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Packs as blobs. Each volume has a private container of the internal account, which its first pack makes. */
+public final class PackBlobs implements PackInventory {
+
+    public static final String CONTAINER_PREFIX = "volume-";
+
+    private static final Logger LOG = LoggerFactory.getLogger(PackBlobs.class);
+    /** These outlast a failover of the blob service. */
+    private static final int MAX_ATTEMPTS = 8;
+    private static final Backoff BACKOFF = Backoff.exponential(250, 5_000);
+    private static final int MAX_OPEN_PACKS = 512;
+
+    private interface Attempt<T> {
+        T run() throws SnapshotDamagedException;
+    }
+
+    private final SystemBlobs<RuntimeException> blobs;
+    private final BiPredicate<String, String> isGone;
+
+    /** @param isGone by container and blob: whether all nodes and disks have answered that they lack some of its bytes */
+    public PackBlobs(BlobService service, BiPredicate<String, String> isGone) {
+        this.blobs = new SystemBlobs<>(service, Blocking::await);
+        this.isGone = isGone;
+    }
+
+    @Override
+    public PackStore of(String volumeId, String tag) {
+        return new Container(CONTAINER_PREFIX + volumeId, tag);
+    }
+
+    @Override
+    public Set<String> volumeIds() {
+        return blobs.containers(CONTAINER_PREFIX).stream().map(container -> container.name().substring(CONTAINER_PREFIX.length()))
+                .collect(Collectors.toSet());
+    }
+
+    @Override
+    public Map<String, Long> list(String volumeId) {
+        return blobs.list(CONTAINER_PREFIX + volumeId, "", null, null, blob -> Map.entry(blob.name(), blob.lengthBytes()),
+                CONTAINER_NOT_FOUND).stream().collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
+    }
+
+    @Override
+    public void delete(String volumeId, String pack) {
+        blobs.delete(CONTAINER_PREFIX + volumeId, pack, BlobConditions.NONE);
+    }
+
+    @Override
+    public void erase(String volumeId) {
+        blobs.deleteContainerIfPresent(CONTAINER_PREFIX + volumeId);
+    }
+
+    private static <T> T retrying(Attempt<T> attempt) throws IOException {
+        for (int failures = 1; ; failures++) {
+            try {
+                return attempt.run();
+            } catch (StorageException | CompletionException e) {
+                if (failures == MAX_ATTEMPTS) {
+                    throw new IOException("the cloud's storage does not serve: " + e.getMessage(), e);
+                }
+                LOG.debug("a call of the blob service is repeated", e);
+            }
+            try {
+                Thread.sleep(BACKOFF.delay(failures));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw (IOException) new InterruptedIOException("interrupted").initCause(e);
+            }
+        }
+    }
+
+    /** The packs of one volume. */
+    private final class Container implements PackStore {
+
+        private final String container;
+        private final String tag;
+        /** A pack never changes, so further reads of it need not ask the store. */
+        private final Map<String, OpenBlob> opened = new ConcurrentHashMap<>();
+
+        Container(String container, String tag) {
+            this.container = container;
+            this.tag = tag;
+        }
+
+        @Override
+        public String put(byte[] bytes, int lengthBytes) throws IOException {
+            String pack = tag + "-" + Long.toUnsignedString(UUID.randomUUID().getLeastSignificantBits(), Character.MAX_RADIX);
+            return retrying(() -> {
+                try {
+                    write(pack, bytes, lengthBytes);
+                } catch (StorageException e) {
+                    if (e.error() != CONTAINER_NOT_FOUND) {
+                        throw e;
+                    }
+                    blobs.createContainerIfAbsent(container);
+                    write(pack, bytes, lengthBytes);
+                }
+                return pack;
+            });
+        }
+
+        private void write(String pack, byte[] bytes, int lengthBytes) {
+            NewContent content = blobs.upload(container, pack, lengthBytes, new ByteArrayInputStream(bytes, 0, lengthBytes)::read);
+            blobs.put(container, pack, content, Map.of(), BlobConditions.NONE);
+        }
+
+        @Override
+        public byte[] read(String pack, long offset, int lengthBytes) throws IOException {
+            return retrying(() -> {
+                OpenBlob blob = open(pack);
+                if (offset + lengthBytes > blob.state().lengthBytes()) {
+                    throw new SnapshotDamagedException("the pack " + pack + " is too short");
+                }
+                try {
+                    return lengthBytes == 0 ? new byte[0] : blobs.read(blob, offset, lengthBytes);
+                } catch (StorageException e) {
+                    opened.remove(pack);
+                    // The error is the same while the nodes with the bytes are only away.
+                    if (e.error() != INTERNAL_ERROR || !isGone.test(container, pack)) {
+                        throw e;
+                    }
+                }
+                throw new SnapshotDamagedException("bytes of the pack " + pack + " are lost");
+            });
+        }
+
+        private OpenBlob open(String pack) throws SnapshotDamagedException {
+            OpenBlob blob = opened.get(pack);
+            if (blob == null) {
+                blob = blobs.open(container, pack)
+                        .orElseThrow(() -> new SnapshotDamagedException("the pack " + pack + " is missing"));
+                if (opened.size() >= MAX_OPEN_PACKS) {
+                    opened.clear();
+                }
+                opened.put(pack, blob);
+            }
+            return blob;
+        }
+    }
+}
