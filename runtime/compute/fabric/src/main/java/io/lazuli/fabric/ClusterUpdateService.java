@@ -482,7 +482,7 @@ final class ClusterUpdateService implements UpdateService {
     private CompletionStage<DeployablePackage> prepare(
             DeploymentState state, Cause cause, String digest, Overrides earlier, Change change) {
         return manifest(digest).thenCompose(packaged -> {
-            Overrides carried = RoleValues.carriedOver(earlier, packaged, change);
+            Overrides carried = RoleValues.carriedOver(earlier, packaged, VolumeKeys.withRoles(change, earlier, packaged));
             CompletionStage<PackageManifest> withKeys = carried.keys().isEmpty()
                     ? CompletableFuture.completedStage(packaged) : explained(packages.manifest(digest, carried.keys()));
             return withKeys.thenCompose(manifest -> {

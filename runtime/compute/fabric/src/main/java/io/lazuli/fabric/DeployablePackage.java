@@ -20,6 +20,7 @@ import io.lazuli.host.Route;
 import io.lazuli.host.SecretRef;
 import io.lazuli.host.Sizing;
 import io.lazuli.host.Tenancy;
+import io.lazuli.host.VolumeOptions;
 import io.lazuli.host.WebOptions;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.IdentityConf;
@@ -28,6 +29,7 @@ import io.lazuli.host.packages.NetworkConf;
 import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.ProgramCommand;
 import io.lazuli.host.packages.RolePackage;
+import io.lazuli.host.packages.VolumeConf;
 import io.lazuli.host.packages.WorkflowConf;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevel;
@@ -121,6 +123,11 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     /** The lowest at which every node can run it. */
     int formatLevel() {
+        if (roles.stream().anyMatch(role -> !role.options().volumes().equals(VolumeOptions.NONE))
+                || overrides.keys().values().stream().flatMap(keys -> keys.keySet().stream())
+                        .anyMatch(key -> VolumeConf.KEYS.stream().anyMatch(key::startsWith))) {
+            return FormatLevel.VOLUMES;
+        }
         if (roles.stream().anyMatch(RoleSpec::needsNetwork) || overrides.keys().values().stream()
                 .flatMap(keys -> keys.keySet().stream()).anyMatch(key -> NetworkConf.KEYS.stream().anyMatch(key::startsWith))) {
             return FormatLevel.NETWORKS;
@@ -176,6 +183,9 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     /** What needs that level, for people. */
     String feature() {
+        if (formatLevel() == FormatLevel.VOLUMES) {
+            return "volumes and the key update, which need format level " + FormatLevel.VOLUMES;
+        }
         if (formatLevel() == FormatLevel.NETWORKS) {
             return "the keys ports, publish, private and client-networks, which need format level " + FormatLevel.NETWORKS;
         }

@@ -20,9 +20,11 @@ import io.lazuli.host.Route;
 import io.lazuli.host.ScaleRule;
 import io.lazuli.host.SignInRule;
 import io.lazuli.host.Sizing;
+import io.lazuli.host.VolumeOptions;
 import io.lazuli.host.WebOptions;
 import io.lazuli.host.packages.NetworkConf;
 import io.lazuli.host.packages.PackageManifest;
+import io.lazuli.host.packages.VolumeConf;
 import io.lazuli.host.packages.WorkflowConf;
 import io.lazuli.role.delivery.QueueOptions;
 import java.nio.charset.StandardCharsets;
@@ -104,12 +106,13 @@ final class RoleValues {
 
     /** {@code --unset web.scale.max} arrives as the name of a setting. Unless there is one, it means the key. */
     private static String meant(String key, Set<String> known) {
-        return known.contains(key) ? key : key.replaceFirst("^([^.*]+)\\.settings\\.(?=(scale|resources)(\\.|$))", "$1.keys.");
+        return known.contains(key) ? key
+                : key.replaceFirst("^([^.*]+)\\.settings\\.(?=(scale|resources|volumes)(\\.|$))", "$1.keys.");
     }
 
     /** The name of a block, such as {@code web.keys.scale}, stands for all of its keys that are set. */
     private static Stream<String> withinBlock(String key, Set<String> known) {
-        List<String> inner = key.matches("[^.]+\\.keys\\.(publish\\.)?[^.]+")
+        List<String> inner = key.matches("[^.]+\\.keys\\.((publish|volumes)\\.)?[^.]+")
                 ? known.stream().filter(other -> (other + ".").startsWith(key + ".")).toList() : List.of();
         return inner.isEmpty() ? Stream.of(key) : inner.stream();
     }
@@ -209,6 +212,7 @@ final class RoleValues {
         values.putAll(described(options.sizing()));
         values.putAll(described(options.identity()));
         values.putAll(described(options.network()));
+        values.putAll(described(options.volumes()));
         if (role.kind() == RoleKind.JOB) {
             JobOptions job = options.job();
             values.putAll(Map.of("schedule", job.schedule(), "time-zone", job.timeZone(),
@@ -275,6 +279,15 @@ final class RoleValues {
             values.put(key + "." + NetworkConf.TLS, port.tlsHost());
             values.put(key + "." + NetworkConf.PROXY_PROTOCOL, port.proxyProtocol() == 0 ? "" : "v" + port.proxyProtocol());
             values.put(key + "." + NetworkConf.CLIENT_NETWORKS, String.join(", ", port.clientNetworks()));
+        }
+        return values;
+    }
+
+    private static Map<String, String> described(VolumeOptions volumes) {
+        Map<String, String> values = new HashMap<>(Map.of(
+                VolumeConf.UPDATE, volumes.stopFirst() ? VolumeConf.STOP_FIRST : "", VolumeConf.VOLUMES_OF, volumes.ownerRole()));
+        if (volumes.ownerRole().isEmpty()) {
+            volumes.mounts().forEach(mount -> values.putAll(VolumeKeys.of(mount)));
         }
         return values;
     }

@@ -10,14 +10,18 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Finds the keys of the blocks {@code scale} and {@code resources} among the arguments of {@code lazuli set}. The name of a
- * setting may have dots too, so a role that has a setting of that name keeps it.
+ * Finds the keys of the blocks {@code scale}, {@code resources} and {@code volumes} among the arguments of {@code lazuli set}.
+ * The name of a setting may have dots too, so a role that has a setting of that name keeps it.
  */
 final class BlockKeys {
     private static final Pattern ASSIGNMENT =
-            Pattern.compile("([^.=*]+)\\.((?:scale|resources)\\.[^=]+)=.*", Pattern.DOTALL);
+            Pattern.compile("([^.=*]+)\\.((?:scale|resources|volumes)\\.[^=]+)=.*", Pattern.DOTALL);
 
     private BlockKeys() {}
+
+    private static String asListed(String key) {
+        return key.matches("volumes\\.[^.]+\\.size") ? "volumes.NAME" : key;
+    }
 
     /** It asks the cloud only if an argument looks like such a key. */
     static List<String> among(List<String> assignments, Supplier<AdminClient> cloud, String deployment) {
@@ -29,7 +33,7 @@ final class BlockKeys {
         try {
             List<String> settable = admin.call(ConfigApi.KEYS).keys();
             List<ConfigApi.Setting> settings = admin.call(ConfigApi.SHOW, new OfDeployment(deployment)).settings();
-            return alike.stream().filter(key -> settable.contains(key.group(2)) && settings.stream()
+            return alike.stream().filter(key -> settable.contains(asListed(key.group(2))) && settings.stream()
                             .noneMatch(setting -> setting.role().equals(key.group(1)) && setting.key().equals(key.group(2))))
                     .map(Matcher::group).toList();
         } catch (AdminException e) {

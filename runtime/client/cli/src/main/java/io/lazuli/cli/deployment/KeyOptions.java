@@ -54,6 +54,15 @@ public final class KeyOptions {
                     + "such as shop=shop.app; may be repeated.")
     private List<String> databases = List.of();
 
+    @Option(names = "--volume", paramLabel = "VOLUME",
+            description = "Give each instance a directory that lasts: PATH, or [ROLE.]NAME[=PATH][,size=10G] "
+                    + "(default role: each program); may be repeated.")
+    private List<String> volumes = List.of();
+
+    @Option(names = "--no-volume", paramLabel = "[ROLE.]NAME",
+            description = "Run without this volume. Its files are kept; may be repeated.")
+    private List<String> removedVolumes = List.of();
+
     @Option(names = "--key", paramLabel = "[ROLE.]KEY=VALUE",
             description = "Any other key of service.conf, such as start-timeout=10m (default role: web) or databases=shop; "
                     + "may be repeated.")
@@ -69,7 +78,9 @@ public final class KeyOptions {
     void addTo(Overrides all, Supplier<AdminClient> admin) {
         all.keys().addAll(assignments());
         unset.forEach(key -> all.unset().add(withRole(key).replaceFirst("\\.(keys\\.)?", ".keys.")));
-        if (!all.keys().isEmpty()) {
+        if (all.keys().stream().anyMatch(key -> key.startsWith(".volumes.", key.indexOf('.')))) {
+            requireVolumes(admin.get());
+        } else if (!all.keys().isEmpty()) {
             requireSupport(admin.get());
         }
     }
@@ -79,10 +90,16 @@ public final class KeyOptions {
         return assignments().stream().map(key -> "--key=" + key).toList();
     }
 
-    /** A node of an earlier release would ignore the keys. */
-    private static void requireSupport(AdminClient admin) {
+    static void requireVolumes(AdminClient admin) {
+        if (!requireSupport(admin).contains("volumes.NAME")) {
+            throw new CliException("the cloud's version of Lazuli has no volumes; upgrade it first");
+        }
+    }
+
+    /** Returns the keys that can be set. A node of an earlier release would ignore all of them. */
+    private static List<String> requireSupport(AdminClient admin) {
         try {
-            admin.call(ConfigApi.KEYS);
+            return admin.call(ConfigApi.KEYS).keys();
         } catch (AdminException e) {
             throw Overrides.isOfEarlierRelease(e) ? unsupported() : e;
         }
@@ -111,6 +128,7 @@ public final class KeyOptions {
         }
         Stream.of(of("health", health), of("affinity", affinity), of("sessions", sessions), of("fallback", fallback),
                 of("identity", identity), of("sign-in", signIn)).forEach(all::addAll);
+        all.addAll(VolumeFlags.keys(volumes, removedVolumes, System.getProperty("user.home", "")));
         if (isPrivate) {
             all.add(DEFAULT_ROLE + ".private=true");
         }
@@ -124,7 +142,7 @@ public final class KeyOptions {
 
     private static String withRole(String text) {
         String key = text.split("=", 2)[0].strip();
-        if (key.equals("databases")) {
+        if (key.equals("databases") || key.matches("volumes\\.[^.]+\\.(path|size)")) {
             return Overrides.ALL_ROLES + "." + text;
         }
         return key.contains(".") && !OF_BLOCK.matcher(key).matches() ? text : DEFAULT_ROLE + "." + text;

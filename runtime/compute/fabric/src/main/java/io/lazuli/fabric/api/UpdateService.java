@@ -151,26 +151,35 @@ public interface UpdateService {
      * @param reset whether all earlier overrides are dropped
      * @param createDatabases whether the databases are created that the new version names and its project lacks
      * @param weakenSignIn whether a rollback or a swap takes the sign-in of its target also where that is weaker
+     * @param withData whether a rollback also returns the volumes to the state in which its target left them
      */
     record Change(
             String requestId, Overrides overrides, Set<String> unset, boolean reset, UpdatePolicy policy,
-            boolean createDatabases, boolean weakenSignIn) {
+            boolean createDatabases, boolean weakenSignIn, boolean withData) {
 
         public Change(String requestId, Overrides overrides, Set<String> unset, boolean reset, UpdatePolicy policy) {
-            this(requestId, overrides, unset, reset, policy, false, false);
+            this(requestId, overrides, unset, reset, policy, false, false, false);
         }
 
         public Change creatingDatabases(boolean wanted) {
-            return new Change(requestId, overrides, unset, reset, policy, wanted, weakenSignIn);
+            return new Change(requestId, overrides, unset, reset, policy, wanted, weakenSignIn, withData);
         }
 
         /** With these values in the place of its own. */
         public Change with(Overrides newer) {
-            return new Change(requestId, overrides.and(newer), unset, reset, policy, createDatabases, weakenSignIn);
+            return withOnly(overrides.and(newer));
+        }
+
+        public Change withOnly(Overrides others) {
+            return new Change(requestId, others, unset, reset, policy, createDatabases, weakenSignIn, withData);
+        }
+
+        public Change returningData(boolean wanted) {
+            return new Change(requestId, overrides, unset, reset, policy, createDatabases, weakenSignIn, wanted);
         }
 
         public Change weakeningSignIn(boolean wanted) {
-            return new Change(requestId, overrides, unset, reset, policy, createDatabases, wanted);
+            return new Change(requestId, overrides, unset, reset, policy, createDatabases, wanted, withData);
         }
     }
 

@@ -7,6 +7,7 @@ import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.ScaleRule;
 import io.lazuli.host.SecretRef;
+import io.lazuli.host.VolumeMount;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -78,6 +79,11 @@ public record RoleSpec(
     /** Whether it has a key that only a project with its own network can honour. */
     public boolean needsNetwork() {
         return !options.network().equals(NetworkOptions.NONE);
+    }
+
+    /** The volumes that each of its instances has. A job has none of its own. */
+    public List<VolumeMount> ownVolumes() {
+        return kind == RoleKind.JOB ? List.of() : options.volumes().mounts();
     }
 
     public RoleSpec withNetwork(NetworkOptions network) {

@@ -7,6 +7,7 @@ import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.Tenancy;
+import io.lazuli.host.VolumeVersion;
 import io.lazuli.host.WebRoleInfo;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -77,7 +78,9 @@ public record Version(
                 InstanceSpec spec = new InstanceSpec(
                         new InstanceKey(deployment, role.name(), index), generation(role.name(), index), packageDigest,
                         role.kind(), role.roleClass(), role.isolation(), role.settings(), role.stopTimeoutMillis(),
-                        role.memoryMib(), role.options(), roleGeneration(role.name())).withSecrets(role.secrets());
+                        role.memoryMib(), role.options(), roleGeneration(role.name())).withSecrets(role.secrets())
+                        .withVolumeVersion(role.ownVolumes().isEmpty() ? VolumeVersion.NONE
+                                : new VolumeVersion(number, 0, false));
                 copies.add(new DesiredCopy(spec, number, DesiredCopy.Use.PRIMARY, false, endedNodes(role.name(), index)));
             }
         }

@@ -31,7 +31,6 @@ import io.lazuli.host.Isolation;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.Route;
-import io.lazuli.host.VolumeOptions;
 import io.lazuli.kernel.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -306,6 +305,7 @@ final class DurableFormat {
         SizingFormat.writeOptions(json, options.sizing());
         IdentityFormat.writeOptions(json, options.identity());
         NetworkFormat.writeOptions(json, options.network());
+        VolumeFormat.writeOptions(json, options.volumes());
         UpdateFormat.writeDatabases(json, options.databases());
         if (options.maxSteps() != 0) {
             json.put("maxSteps", options.maxSteps());
@@ -325,7 +325,7 @@ final class DurableFormat {
                 field(json, "ownHeap").asBoolean(), json.path("maxUnavailable").asInt(), json.path("beforeUpdate").asInt(),
                 JobFormat.options(json), QueueFormat.options(json), EntityFormat.options(json), json.path("maxSteps").asInt(),
                 WebFormat.options(json), SizingFormat.options(json), UpdateFormat.databases(json), IdentityFormat.options(json),
-                json.path("holdsOnException").asBoolean(), NetworkFormat.options(json), VolumeOptions.NONE);
+                json.path("holdsOnException").asBoolean(), NetworkFormat.options(json), VolumeFormat.options(json));
     }
 
     private static Map<String, Integer> counts(JsonNode object) {

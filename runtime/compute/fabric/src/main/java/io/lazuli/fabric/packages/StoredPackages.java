@@ -127,6 +127,9 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
         if (formatLevel.getAsInt() < FormatLevel.NETWORKS && RoleQuantities.hasNetworkKeys(description.serviceConf())) {
             require(FormatLevel.NETWORKS, "the keys ports, publish, private and client-networks");
         }
+        if (formatLevel.getAsInt() < FormatLevel.VOLUMES && RoleQuantities.hasVolumeKeys(description.serviceConf())) {
+            require(FormatLevel.VOLUMES, "the keys volumes, volumes-of and update");
+        }
         if (formatLevel.getAsInt() >= FormatLevel.UPDATES) {
             blobs.write(digest, jar, description);
         } else if (Files.size(jar) <= PackageRows.MAX_PACKAGE_BYTES) {

@@ -16,6 +16,7 @@ import io.lazuli.host.Route;
 import io.lazuli.host.SecretRef;
 import io.lazuli.host.packages.PackageLimits;
 import io.lazuli.host.packages.RoleQuantities;
+import io.lazuli.host.packages.VolumeConf;
 import io.lazuli.kernel.config.AmbiguousTextException;
 import io.lazuli.kernel.config.Sizes;
 import java.util.ArrayList;
@@ -109,7 +110,8 @@ final class ChangeParameters {
             });
             String role = key.group(1).strip();
             boolean ofAll = role.equals(Overrides.ALL_ROLES)
-                    && (name.equals(Overrides.DATABASES) || name.startsWith(DatabaseRef.BINDING));
+                    && (name.equals(Overrides.DATABASES) || name.startsWith(DatabaseRef.BINDING)
+                            || VolumeConf.OF_VOLUME.matcher(name).matches());
             keys.computeIfAbsent(ofAll ? role : Name.ROLE.checked(role), any -> new HashMap<>()).put(name, value);
         }
         return keys;

@@ -33,6 +33,11 @@ public final class PackageLimits {
     public static final int MAX_PORTS_PER_ROLE = 16;
     /** Of a role, and of each public port. */
     public static final int MAX_CLIENT_NETWORKS = 32;
+    public static final int MAX_VOLUMES_PER_ROLE = 8;
+    public static final int MAX_VOLUME_PATH_BYTES = 255;
+    public static final long MIN_VOLUME_BYTES = 64L << 10;
+    public static final long MAX_VOLUME_BYTES = 16L << 40;
+    public static final long DEFAULT_VOLUME_BYTES = 10L << 30;
     public static final int MAX_COMMAND_WORDS = 128;
     public static final int MAX_COMMAND_CHARS = 4 << 10;
     /** Names and values together. Operating systems bound the environment of a process. */

@@ -39,7 +39,7 @@ public final class RoleKeys {
             .filter(key -> !OF_CODE.contains(key) && !WITH_OWN_FLAG.containsKey(key))
             .flatMap(key -> SizingConf.BLOCKS.containsKey(key)
                     ? SizingConf.BLOCKS.get(key).stream().map(inner -> key + "." + inner) : Stream.of(key))
-            .map(key -> BY_PORT_NAME.contains(key) ? key + ".NAME" : key)
+            .map(key -> BY_PORT_NAME.contains(key) || key.equals(VolumeConf.VOLUMES) ? key + ".NAME" : key)
             .sorted().toList();
 
     private RoleKeys() {}
@@ -59,11 +59,26 @@ public final class RoleKeys {
                     continue;
                 }
                 checkName(key.getKey());
+                if (isIdle(result, role.getKey(), key.getKey(), role.getValue())) {
+                    continue;
+                }
                 result = with(result.toConfig(), ConfigUtil.joinPath("roles", role.getKey()) + ".", key.getKey(),
                         ConfigValueFactory.fromAnyRef(key.getValue(), "--key")).root();
             }
         }
         return result;
+    }
+
+    /** A volume that is turned on keeps the keys of its package. One that is turned off stays so despite its other keys. */
+    private static boolean isIdle(ConfigObject root, String role, String key, Map<String, String> keys) {
+        Matcher volume = VolumeConf.OF_VOLUME.matcher(key);
+        if (!volume.matches()) {
+            return false;
+        }
+        boolean on = VolumeConf.ON.contains(keys.getOrDefault(volume.group("entry"), "on"));
+        String path = ConfigUtil.joinPath("roles", role) + "." + key;
+        return volume.group("inner") != null ? !on
+                : on && root.toConfig().hasPath(path) && root.toConfig().getValue(path) instanceof ConfigObject;
     }
 
     /** A public port is a number or a block. One of its keys never takes the place of the others. */
@@ -80,7 +95,7 @@ public final class RoleKeys {
     }
 
     private static void checkName(String key) throws InvalidPackageException {
-        if (SETTABLE.contains(key) || OF_PORT.matcher(key).matches()) {
+        if (SETTABLE.contains(key) || OF_PORT.matcher(key).matches() || VolumeConf.OF_VOLUME.matcher(key).matches()) {
             return;
         }
         String problem;
@@ -92,6 +107,8 @@ public final class RoleKeys {
             problem = "has an option of its own: " + WITH_OWN_FLAG.get(key);
         } else if (BY_PORT_NAME.contains(key.split("\\.", 2)[0])) {
             problem = "is no key of a port; write these as in web.ports.ssh=22, web.publish.ssh=2222 and web.publish.ssh.tls=on";
+        } else if (key.split("\\.", 2)[0].equals(VolumeConf.VOLUMES)) {
+            problem = "is no key of a volume; write --volume [ROLE.]NAME[=PATH][,size=SIZE], or web.volumes.data.size=20G";
         } else if (SizingConf.BLOCKS.containsKey(key)) {
             problem = "is a block of keys; these can be set: "
                     + String.join(", ", SETTABLE.stream().filter(inner -> inner.startsWith(key + ".")).toList());

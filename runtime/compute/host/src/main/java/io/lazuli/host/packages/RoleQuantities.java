@@ -86,6 +86,11 @@ public record RoleQuantities(List<String> warnings, Optional<String> newForm) {
         return hasKey(serviceConf, NetworkConf.KEYS::contains);
     }
 
+    /** The same for format level 25. */
+    public static boolean hasVolumeKeys(String serviceConf) {
+        return hasKey(serviceConf, VolumeConf.KEYS::contains);
+    }
+
     private static boolean hasKey(String serviceConf, Predicate<String> wanted) {
         Config config = ConfigFile.parse(serviceConf, ConfigParseOptions.defaults()).resolve(ConfigResolveOptions.noSystem());
         return config.getObject("roles").keySet().stream().flatMap(role -> config.getObject("roles." + role).keySet().stream())
@@ -99,6 +104,9 @@ public record RoleQuantities(List<String> warnings, Optional<String> newForm) {
     }
 
     private static Optional<Quantity> kindOf(String key) {
+        if (key.startsWith(VolumeConf.VOLUMES + ".") && key.endsWith("." + VolumeConf.SIZE)) {
+            return Optional.of(Quantity.SIZE);
+        }
         return Optional.ofNullable(switch (key) {
             case "instances", "max-unavailable", "retries", "concurrency", "max-attempts", "max-live" -> Quantity.COUNT;
             case "heartbeat", "retry-delay", "health-interval", "scale.shrink-after" -> Quantity.DURATION;

@@ -46,11 +46,12 @@ import java.util.stream.Stream;
 final class ServiceConf {
 
     static final String PATH = "META-INF/lazuli/service.conf";
+    static final String NAME_REGEX = "[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?";
 
     /** Stored with each deployment of a static site. */
     private static final String STATIC_SITE_CLASS = "io.lazuli.host.site.StaticSite";
-    private static final Pattern ROLE_NAME = Pattern.compile("[a-z0-9]([a-z0-9-]{0,61}[a-z0-9])?");
-    static final Set<String> ROLE_KEYS = Stream.of(WebConf.KEYS, IdentityConf.KEYS, NetworkConf.KEYS, List.of(
+    private static final Pattern ROLE_NAME = Pattern.compile(NAME_REGEX);
+    static final Set<String> ROLE_KEYS = Stream.of(WebConf.KEYS, IdentityConf.KEYS, NetworkConf.KEYS, VolumeConf.KEYS, List.of(
             "class", "kind", "instances", "isolation", "memory", "stop-timeout", "settings", "required-settings",
             "command", "health", "start-timeout", "heartbeat", "routes", "max-unavailable",
             "schedule", "time-zone", "retries", "overlap", "timeout",
@@ -156,7 +157,8 @@ final class ServiceConf {
         }
         SettingsReader top = new SettingsReader(root.toConfig());
         NetworkConf.checkPublicPorts(top, manifests);
-        return new PackageManifest(DatabaseConf.added(top, bindings, JobConf.withMigrations(top, manifests)), name(root));
+        List<RoleManifest> linked = VolumeConf.withOwners(top, JobConf.withMigrations(top, manifests));
+        return new PackageManifest(DatabaseConf.added(top, bindings, linked), name(root));
     }
 
     private static boolean sharesHeap(PackageManifest manifest) {
@@ -224,6 +226,7 @@ final class ServiceConf {
         options = options.withNetwork(NetworkConf.options(object, reader, kind, options.servesHttp(kind)));
         options = SizingConf.added(options, reader, kind)
                 .withIdentity(IdentityConf.options(reader, options.servesHttp(kind), isolation));
+        options = options.withVolumes(VolumeConf.options(object, reader, kind, options));
         if (isolation == Isolation.SERVICE || ProgramCommand.isJava(command)) {
             memoryMib = HeapConf.fitted(reader, memoryMib, options.sizing().resources().memoryMib());
         }

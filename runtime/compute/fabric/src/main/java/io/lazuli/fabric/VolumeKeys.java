@@ -1,0 +1,111 @@
+package io.lazuli.fabric;
+
+import io.lazuli.fabric.api.FabricErrorCode;
+import io.lazuli.fabric.api.FabricException;
+import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.api.UpdateService.Change;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.VolumeMount;
+import io.lazuli.host.packages.PackageManifest;
+import io.lazuli.host.packages.RoleManifest;
+import io.lazuli.host.packages.VolumeConf;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.regex.Matcher;
+
+/** The keys of volumes that are set by hand. A request may give them without a role; a version has them by role. Pure. */
+final class VolumeKeys {
+
+    private static final String PREFIX = VolumeConf.VOLUMES + ".";
+    private static final List<String> UNITS = List.of("", "K", "M", "G", "T");
+    private static final int BITS_PER_UNIT = 10;
+
+    private VolumeKeys() {}
+
+    /** The keys that give a role this volume. */
+    static Map<String, String> of(VolumeMount mount) {
+        return Map.of(PREFIX + mount.name(), "on", pathKey(mount.name()), mount.path(),
+                sizeKey(mount.name()), exactSize(mount.sizeBytes()));
+    }
+
+    static String sizeKey(String volume) {
+        return PREFIX + volume + "." + VolumeConf.SIZE;
+    }
+
+    private static String pathKey(String volume) {
+        return PREFIX + volume + "." + VolumeConf.PATH;
+    }
+
+    static String exactSize(long bytes) {
+        int unit = Math.min(UNITS.size() - 1, Long.numberOfTrailingZeros(bytes) / BITS_PER_UNIT);
+        return (bytes >> (unit * BITS_PER_UNIT)) + UNITS.get(unit);
+    }
+
+    /**
+     * Gives each volume without a role to the programs with instances. A new size alone, and {@code off}, go to the roles that
+     * have the volume.
+     *
+     * @param earlier the overrides that the change starts with
+     * @throws FabricException if no role fits
+     */
+    static Change withRoles(Change change, Overrides earlier, PackageManifest packaged) {
+        Overrides named = change.overrides()
+                .filter((role, property) -> !role.equals(Overrides.ALL_ROLES) || !property.startsWith(Overrides.KEYS + PREFIX));
+        Map<String, Map<String, String>> known = earlier.keys();
+        Map<String, Map<String, String>> byRole = new HashMap<>();
+        change.overrides().keys().forEach((role, keys) -> byVolume(keys).forEach((volume, own) -> {
+            List<RoleManifest> meant =
+                    packaged.roles().stream().filter(one -> role.equals(Overrides.ALL_ROLES) || role.equals(one.name())).toList();
+            List<RoleManifest> having = meant.stream()
+                    .filter(one -> declares(one, known.getOrDefault(one.name(), Map.of()), volume)).toList();
+            if (having.isEmpty() && isOff(own, volume)) {
+                throw refused("there is no volume '" + volume + "' to take away; 'lazuli config NAME' lists the volumes");
+            }
+            if (role.equals(Overrides.ALL_ROLES)) {
+                List<RoleManifest> using =
+                        having.stream().filter(one -> !isOff(known.getOrDefault(one.name(), Map.of()), volume)).toList();
+                boolean resizes = own.containsKey(sizeKey(volume)) && !own.containsKey(pathKey(volume)) && !using.isEmpty();
+                List<RoleManifest> takers = isOff(own, volume) ? having : resizes ? using : programs(packaged);
+                takers.forEach(one -> byRole.computeIfAbsent(one.name(), any -> new HashMap<>()).putAll(own));
+            }
+        }));
+        return change.withOnly(Overrides.ofKeys(byRole).and(named));
+    }
+
+    private static Map<String, Map<String, String>> byVolume(Map<String, String> keys) {
+        Map<String, Map<String, String>> byVolume = new TreeMap<>();
+        keys.forEach((key, value) -> {
+            Matcher volume = VolumeConf.OF_VOLUME.matcher(key);
+            if (volume.matches()) {
+                byVolume.computeIfAbsent(volume.group("name"), any -> new HashMap<>()).put(key, value);
+            }
+        });
+        return byVolume;
+    }
+
+    private static boolean isOff(Map<String, String> keys, String volume) {
+        return VolumeConf.OFF.contains(keys.getOrDefault(PREFIX + volume, ""));
+    }
+
+    private static boolean declares(RoleManifest role, Map<String, String> keys, String volume) {
+        return role.kind() != RoleKind.JOB && (byVolume(keys).containsKey(volume)
+                || role.options().volumes().mounts().stream().anyMatch(mount -> mount.name().equals(volume)));
+    }
+
+    private static List<RoleManifest> programs(PackageManifest packaged) {
+        List<RoleManifest> programs = packaged.roles().stream()
+                .filter(role -> role.kind() != RoleKind.JOB && !role.options().command().isEmpty()).toList();
+        if (programs.isEmpty()) {
+            RoleManifest first = packaged.roles().getFirst();
+            throw refused("the package has no program with instances that could have the volume. Role '" + first.name() + "': "
+                    + VolumeConf.obstacle(first.kind(), first.options()).orElseThrow());
+        }
+        return programs;
+    }
+
+    private static FabricException refused(String message) {
+        return new FabricException(FabricErrorCode.INVALID_PACKAGE, message);
+    }
+}
