@@ -17,6 +17,7 @@ import io.lazuli.host.link.NodeServices;
 import io.lazuli.host.network.SandboxNetworks;
 import io.lazuli.host.packages.PackageSource;
 import io.lazuli.host.program.ExposedPorts;
+import io.lazuli.host.volume.InstanceVolumes;
 import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.DataDisk;
@@ -94,7 +95,8 @@ public final class NodeRoles implements Service {
                 ownAccount, network,
                 node.require(NodeServices.class).and(node.require(NodeServices.OfWorkflows.class)),
                 node.require(RunListener.class), disk(node, fabric), projectResources,
-                node.all(SandboxNetworks.class).stream().findAny().orElse(SandboxNetworks.NONE)), "agent");
+                node.all(SandboxNetworks.class).stream().findAny().orElse(SandboxNetworks.NONE),
+                node.all(InstanceVolumes.class).stream().findAny().orElse(InstanceVolumes.NONE)), "agent");
         if (relay.isPresent()) {
             node.provide(Hooks.DiagnosisTopic.class,
                     new Hooks.DiagnosisTopic(CertificateApi.EXPOSED_TOPIC, () -> exposed(node.system(), agent)));

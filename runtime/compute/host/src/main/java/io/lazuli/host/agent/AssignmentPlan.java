@@ -43,6 +43,7 @@ record AssignmentPlan(List<InstanceSpec> toStart, List<CopyId> toStop) {
     }
 
     private static boolean mayOverlap(InstanceSpec one, InstanceSpec other) {
-        return one.roleGeneration() != other.roleGeneration() && (one.overlaps() || other.overlaps());
+        return one.roleGeneration() != other.roleGeneration() && (one.overlaps() || other.overlaps())
+                && !one.options().volumes().forbidsOverlap() && !other.options().volumes().forbidsOverlap();
     }
 }

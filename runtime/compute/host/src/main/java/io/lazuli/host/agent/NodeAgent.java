@@ -21,6 +21,7 @@ import io.lazuli.host.RoleNetwork;
 import io.lazuli.host.RunListener;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.WebCatalog;
+import io.lazuli.host.WebInstance;
 import io.lazuli.host.agent.RunningInstances.InstanceHeard;
 import io.lazuli.host.agent.RunningInstances.InstanceTerminated;
 import io.lazuli.host.agent.SandboxMonitor.SandboxChanged;
@@ -46,11 +47,13 @@ import io.lazuli.host.place.RunAllocator;
 import io.lazuli.host.process.RoleHost;
 import io.lazuli.host.program.ProgramFiles;
 import io.lazuli.host.program.ProgramFinder;
+import io.lazuli.host.program.ProgramVolumes;
 import io.lazuli.host.publish.WebPublisher;
 import io.lazuli.host.queue.QueueClient;
 import io.lazuli.host.room.NodeResources;
 import io.lazuli.host.room.ResourceSampler;
 import io.lazuli.host.sandbox.Sandboxes;
+import io.lazuli.host.volume.InstanceVolumes;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.FormatLevels;
@@ -104,7 +107,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
 
     /**
      * Before the node leaves: starts no instance any more, and stops all but the web instances, which serve until the controller
-     * has replaced them. Answers when no web instance is left, and queue roles have given their messages back.
+     * has replaced them. Answers when no web instance is left, queue roles have given their messages back, and volumes have
+     * their last snapshots.
      */
     public record HandOver(ActorRef<Done> replyTo) implements LocalCommand {}
 
@@ -137,6 +141,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private final RoleHosts roleHosts;
     private final NodeJobs jobs;
     private final DiskHolds diskHolds;
+    private final VolumeHolds volumeHolds;
+    private final ProgramVolumes programVolumes;
     private final NodeResources nodeResources;
     private final ReportSubscribers subscribers;
     private final RunningInstances instances;
@@ -148,7 +154,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
             ActorContext<Command> context, TimerScheduler<Command> timers, HostSettings settings, NodeId node, String faultDomain,
             Path dataDirectory, PackageFetcher source, StorageAccess storage, RoleNetwork network, NodeServices services,
             RunListener runs, DiskNeeds disk, ProjectResources projectResources, NodeResources nodeResources,
-            SandboxNetworks networks) {
+            SandboxNetworks networks, InstanceVolumes volumes) {
         super(context);
         // Otherwise the part that logs first would give the logger its name.
         context.setLoggerName(NodeAgent.class);
@@ -181,16 +187,20 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         this.networks = networks;
         networks.onChange(() -> self.tell(new SandboxChanged()));
         this.sandboxMonitor = new SandboxMonitor(context, timers, node, sandboxes, disk.warnings());
+        this.programVolumes = new ProgramVolumes(volumes, dataDirectory);
+        blocking.execute(programVolumes::cleanUp);
+        this.volumeHolds = new VolumeHolds(volumes);
+        volumes.onChange(() -> self.tell(new Reconcile()));
         this.instanceSurroundings = new RoleInstance.Surroundings(settings, packages, runner, logs, Clock.system(), allocator,
                 storage, runs, new Grants(projectResources, sandboxes, files, tokens, blocking, networks, storage),
                 new RoleHostNames(context.getSystem().settings().config()),
-                new ProgramFiles(packages.trees(), settings.overlays()), nodeResources);
+                new ProgramFiles(packages.trees(), settings.overlays()), nodeResources, programVolumes);
         this.programFinder = new ProgramFinder(node, packages, sandboxes, settings.environment(), blocking);
         this.roleHosts = new RoleHosts(context,
                 new RoleHost.Surroundings(
                         settings, storage, logs, logDirectory, dataDirectory.resolve("host/work"), nodeResources));
         this.jobs = new NodeJobs(context, node, instanceSurroundings, dataDirectory, blocking);
-        this.diskHolds = new DiskHolds(context, node, settings, dataDirectory.resolve("host"), disk, jobs);
+        this.diskHolds = new DiskHolds(context, node, settings, dataDirectory.resolve("host"), disk, jobs, volumes::usedBytes);
         this.subscribers = new ReportSubscribers(context, timers, Duration.ofMillis(settings.reportDelayMillis()));
         this.instances = new RunningInstances(context, instanceSurroundings, roleHosts, publisher, subscribers::reportSoon);
         context.getSystem().receptionist().tell(Receptionist.register(NodeAgentProtocol.SERVICE_KEY, context.getSelf()));
@@ -204,17 +214,17 @@ public final class NodeAgent extends AbstractBehavior<Command> {
             HostSettings settings, NodeId node, String faultDomain, Path dataDirectory, PackageFetcher source,
             StorageAccess storage, RoleNetwork network, NodeServices services) {
         return create(settings, node, faultDomain, dataDirectory, source, storage, network, services, spec -> () -> { },
-                DiskNeeds.unlimited(), ProjectResources.NONE, SandboxNetworks.NONE);
+                DiskNeeds.unlimited(), ProjectResources.NONE, SandboxNetworks.NONE, InstanceVolumes.NONE);
     }
 
     public static Behavior<Command> create(
             HostSettings settings, NodeId node, String faultDomain, Path dataDirectory, PackageFetcher source,
             StorageAccess storage, RoleNetwork network, NodeServices services, RunListener runs, DiskNeeds disk,
-            ProjectResources projectResources, SandboxNetworks networks) {
+            ProjectResources projectResources, SandboxNetworks networks, InstanceVolumes volumes) {
         NodeResources nodeResources = new NodeResources(settings.room(), dataDirectory);
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> new NodeAgent(
                 context, timers, settings, node, faultDomain, dataDirectory.toAbsolutePath(), source, storage, network,
-                services, runs, disk, projectResources, nodeResources, networks)));
+                services, runs, disk, projectResources, nodeResources, networks, volumes)));
     }
 
     @Override
@@ -275,6 +285,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         if (assign.controllerEpoch() >= controllerEpoch && assign.isCompleteWith(catalog.id())) {
             controllerEpoch = assign.controllerEpoch();
             workload.assign(assign.instances());
+            programVolumes.assign(assign.instances());
             timers.cancel(Timeout.CONTROLLER);
             if (assign.catalog().isNewerThan(catalog)) {
                 catalog = assign.catalog();
@@ -313,23 +324,31 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     private void onStopAll(StopAll stop) {
         workload.leave(spec -> false);
         timers.startSingleTimer(Timeout.LAST_REQUESTS, LAST_REQUESTS_TIMEOUT);
-        answerWhenStopped(jobs.close(Optional.empty(), stop.replyTo()), spec -> true);
+        answerWhenStopped(jobs.close(Optional.empty(), afterFlush(stop.replyTo())), spec -> true);
     }
 
     private void onHandOver(HandOver handOver) {
         workload.leave(spec -> spec.overlaps() && instances.has(spec.copy()));
         timers.startSingleTimer(Timeout.CONTROLLER, CONTROLLER_TIMEOUT);
         answerWhenStopped(
-                jobs.close(Optional.empty(), handOver.replyTo()),
+                jobs.close(Optional.empty(), afterFlush(handOver.replyTo())),
                 spec -> spec.kind() == RoleKind.QUEUE || spec.kind() == RoleKind.WORKFLOW
-                        || (spec.overlaps() && !workload.isSuspended()));
+                        || spec.options().volumes().forbidsOverlap() || (spec.overlaps() && !workload.isSuspended()));
     }
 
     private void onSuspend(NodeAgentProtocol.Suspend suspend) {
         workload.suspend(true);
         timers.startSingleTimer(Timeout.SUSPENSION, suspend.duration());
         timers.startSingleTimer(Timeout.LAST_REQUESTS, LAST_REQUESTS_TIMEOUT);
-        answerWhenStopped(jobs.close(Optional.of(suspend.duration()), suspend.replyTo()), spec -> true);
+        answerWhenStopped(jobs.close(Optional.of(suspend.duration()), afterFlush(suspend.replyTo())), spec -> true);
+    }
+
+    /** Passes the answer on when the last snapshots of volumes are stored. The caller limits the wait. */
+    private ActorRef<Done> afterFlush(ActorRef<Done> replyTo) {
+        return getContext().spawnAnonymous(Behaviors.<Done>receiveMessage(stopped -> {
+            programVolumes.flush().thenRun(() -> replyTo.tell(stopped));
+            return Behaviors.stopped();
+        }));
     }
 
     private void answerWhenStopped(ActorRef<Done> replyTo, Predicate<InstanceSpec> awaited) {
@@ -342,7 +361,11 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         switch (timeout) {
             case CONTROLLER -> workload.leave(spec -> false);
             case LAST_REQUESTS -> publisher.tell(new WebPublisher.CutShort());
-            case PACKAGES -> packageSweeper.sweep(jobs::withPackagesOfRuns, catalog.keptPackages());
+            case PACKAGES -> {
+                blocking.execute(programVolumes::cleanUp);
+                packageSweeper.sweep(
+                        used -> programVolumes.withPackagesOfTakeovers(jobs.withPackagesOfRuns(used)), catalog.keptPackages());
+            }
             case SUSPENSION -> workload.suspend(false);
         }
         reconcile();
@@ -391,14 +414,25 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     }
 
     private void publish() {
-        publisher.tell(new WebPublisher.Publish(catalog, instances.all()
-                .filter(instance -> instance.spec().listens()).map(instance -> instance.published(host)).toList()));
+        Stream<WebInstance> started =
+                instances.all().filter(instance -> instance.spec().listens()).map(instance -> instance.published(host));
+        Stream<WebInstance> waiting = notStarted()
+                .filter(spec -> spec.listens() && spec.options().volumes().forbidsOverlap() && !diskHolds.isHeld(spec))
+                .map(spec -> volumeHolds.published(spec, host));
+        publisher.tell(new WebPublisher.Publish(catalog, Stream.concat(started, waiting).toList()));
+    }
+
+    private Stream<InstanceSpec> notStarted() {
+        return workload.instances().stream().filter(spec -> !instances.has(spec.copy()));
     }
 
     private void reconcile() {
         List<InstanceSpec> assigned = workload.instances().stream().filter(spec -> !diskHolds.isHeld(spec)).toList();
         packageSweeper.use(Stream.concat(assigned.stream(), instances.all().map(Running::spec)));
-        instances.reconcile(assigned);
+        if (volumeHolds.update(workload.instances(), Clock.system().epochMillis())) {
+            subscribers.reportSoon();
+        }
+        instances.reconcile(assigned.stream().filter(spec -> volumeHolds.allows(spec, instances.has(spec.copy()))).toList());
     }
 
     private NodeReport report() {
@@ -406,8 +440,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     }
 
     private NodeReport report(String sandboxProblem, String networkProblem) {
-        Stream<InstanceStatus> held = workload.instances().stream()
-                .filter(spec -> diskHolds.isHeld(spec) && !instances.has(spec.copy())).map(diskHolds::status);
+        Stream<InstanceStatus> held = notStarted()
+                .flatMap(spec -> diskHolds.isHeld(spec) ? Stream.of(diskHolds.status(spec)) : volumeHolds.status(spec).stream());
         return new NodeReport(
                 node, faultDomain, controllerEpoch, settings.maxInstances(),
                 Stream.concat(instances.all().map(Running::shown), held).toList(),

@@ -1,5 +1,6 @@
 package io.lazuli.host.disk;
 
+import io.lazuli.host.InstanceKey;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NodeId;
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
@@ -27,18 +29,21 @@ final class DiskWatch {
     private final DiskNeeds needs;
     private final NodeId node;
     private final Path host;
+    private final Supplier<Map<InstanceKey, Long>> volumeBytes;
     private final DiskJudge judge;
 
-    private DiskWatch(DiskNeeds needs, NodeId node, Path host) {
+    private DiskWatch(DiskNeeds needs, NodeId node, Path host, Supplier<Map<InstanceKey, Long>> volumeBytes) {
         this.needs = needs;
         this.node = node;
         this.host = host;
+        this.volumeBytes = volumeBytes;
         this.judge = new DiskJudge(needs.reserveBytes());
     }
 
-    static Behavior<Tick> create(DiskNeeds needs, NodeId node, Path host, Duration interval, Consumer<FileOwner> stop) {
+    static Behavior<Tick> create(DiskNeeds needs, NodeId node, Path host, Supplier<Map<InstanceKey, Long>> volumeBytes,
+            Duration interval, Consumer<FileOwner> stop) {
         return Behaviors.supervise(Behaviors.<Tick>withTimers(timers -> {
-            DiskWatch watch = new DiskWatch(needs, node, host);
+            DiskWatch watch = new DiskWatch(needs, node, host, volumeBytes);
             timers.startSingleTimer(Tick.LOOK, Duration.ZERO);
             return Behaviors.receiveMessage(tick -> {
                 long beginNanos = Clock.system().nanos();
@@ -67,6 +72,7 @@ final class DiskWatch {
             return new DiskJudge.Look(freeBytes, Map.of());
         }
         Map<FileOwner, Long> bytes = WorkFiles.bytesByOwner(host);
+        volumeBytes.get().forEach((key, used) -> bytes.merge(FileOwner.of(key), used, Long::sum));
         // The room is read again. Otherwise a baseline could have files whose room is lost only later, and they would not count.
         return new DiskJudge.Look(needs.disk().freeBytes(), bytes);
     }
@@ -75,7 +81,7 @@ final class DiskWatch {
     private String warning(List<FileOwner> named, DiskJudge.Look look) {
         return "on the nearly full disk of " + node + ", " + named.stream()
                 .map(owner -> owner + " has at least " + Long.highestOneBit(look.bytes().get(owner) >> 20) + " MiB in "
-                        + owner.place())
+                        + owner.place(volumeBytes.get().keySet()))
                 .collect(Collectors.joining(" and ")) + "; make it keep fewer files, or it is stopped when they fill the disk";
     }
 }

@@ -1,7 +1,9 @@
 package io.lazuli.host.disk;
 
+import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.Isolation;
+import java.util.Set;
 
 /**
  * Whose files a working directory has.
@@ -9,6 +11,10 @@ import io.lazuli.host.Isolation;
  * @param role empty for the current directory of the deployment's role hosts, which they share
  */
 public record FileOwner(String deployment, String role) {
+
+    static FileOwner of(InstanceKey key) {
+        return new FileOwner(key.deployment(), key.role());
+    }
 
     public boolean includes(InstanceSpec spec) {
         return spec.key().deployment().equals(deployment)
@@ -21,8 +27,9 @@ public record FileOwner(String deployment, String role) {
     }
 
     /** Below the node's data directory. */
-    String place() {
-        return isShared() ? "host/work/" + deployment : "host/instances/" + deployment + "." + role + ".*";
+    String place(Set<InstanceKey> withVolumes) {
+        return isShared() ? "host/work/" + deployment : "host/instances/" + deployment + "." + role + ".*"
+                + (withVolumes.stream().map(FileOwner::of).anyMatch(this::equals) ? " and in volumes" : "");
     }
 
     @Override

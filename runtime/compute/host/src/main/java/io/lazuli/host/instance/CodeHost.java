@@ -7,8 +7,10 @@ import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.process.RoleHost;
 import io.lazuli.host.program.ProgramFiles;
+import io.lazuli.host.program.RunVolumes;
 import io.lazuli.host.room.NodeResources;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 
 /**
@@ -20,8 +22,8 @@ public interface CodeHost {
     /** For a program. The events come from other threads. */
     static CodeHost ofProgram(
             InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files, NodeResources room,
-            Consumer<CodeEvent> events) {
-        return new ProgramCodeHost(logs, storage, environment, files, room, events);
+            Function<CodeSpec, RunVolumes> volumes, Consumer<CodeEvent> events) {
+        return new ProgramCodeHost(logs, storage, environment, files, room, volumes, events);
     }
 
     /** For a class in that role host. */
@@ -36,4 +38,9 @@ public interface CodeHost {
 
     /** Makes an end of code that has not stopped; nothing that follows matters. */
     void end(CodeSpec code);
+
+    /** For how long the node has kept the newest run from running, for the sake of its volumes. */
+    default long pausedNanos() {
+        return 0;
+    }
 }

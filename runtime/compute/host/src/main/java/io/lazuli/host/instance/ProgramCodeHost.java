@@ -7,8 +7,10 @@ import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.log.InstanceLogs;
 import io.lazuli.host.program.ProgramFiles;
 import io.lazuli.host.program.ProgramRun;
+import io.lazuli.host.program.RunVolumes;
 import io.lazuli.host.room.NodeResources;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Isolation {@code process}: the code is a program in a process group of its own. */
 final class ProgramCodeHost implements CodeHost {
@@ -19,23 +21,27 @@ final class ProgramCodeHost implements CodeHost {
     private final ProgramFiles files;
     private final NodeResources nodeResources;
     private final Consumer<CodeEvent> events;
+    private final Function<CodeSpec, RunVolumes> openVolumes;
+    private RunVolumes volumes;
     private ProgramRun running;
 
     /** @param events is called from other threads */
     ProgramCodeHost(
             InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files,
-            NodeResources nodeResources, Consumer<CodeEvent> events) {
+            NodeResources nodeResources, Function<CodeSpec, RunVolumes> openVolumes, Consumer<CodeEvent> events) {
         this.logs = logs;
         this.storage = storage;
         this.environment = environment;
         this.files = files;
         this.nodeResources = nodeResources;
+        this.openVolumes = openVolumes;
         this.events = events;
     }
 
     @Override
     public void start(CodeSpec code) {
-        running = ProgramRun.start(code, logs, storage, environment, files, nodeResources, events);
+        volumes = openVolumes.apply(code);
+        running = ProgramRun.start(code, logs, storage, environment, files, nodeResources, volumes, events);
     }
 
     @Override
@@ -46,5 +52,10 @@ final class ProgramCodeHost implements CodeHost {
     @Override
     public void end(CodeSpec code) {
         running.kill();
+    }
+
+    @Override
+    public long pausedNanos() {
+        return volumes == null ? 0 : volumes.pausedNanos();
     }
 }

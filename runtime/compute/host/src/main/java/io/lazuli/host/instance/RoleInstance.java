@@ -5,6 +5,7 @@ import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
 import io.lazuli.host.Isolation;
+import io.lazuli.host.PauseCredit;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RunListener;
 import io.lazuli.host.StartFailure;
@@ -24,6 +25,7 @@ import io.lazuli.host.packages.RoleJars;
 import io.lazuli.host.place.RunAllocator;
 import io.lazuli.host.process.RoleHost;
 import io.lazuli.host.program.ProgramFiles;
+import io.lazuli.host.program.ProgramVolumes;
 import io.lazuli.host.room.NodeResources;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.Failures;
@@ -76,7 +78,7 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
 
     private record CheckDue(long run) implements Command {}
 
-    private record Checked(long run, HealthProbe.Result result) implements Command {}
+    private record Checked(long run, HealthProbe.Result result, PauseCredit pauses) implements Command {}
 
     private record SpawnRoleActor(Behavior<RoleActorSupervisor.Command> supervisor) implements Command {}
 
@@ -98,7 +100,7 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
     public record Surroundings(
             HostSettings settings, PackageCache packages, CodeRunner runner, InstanceLogs logs, Clock clock, RunAllocator places,
             StorageAccess storage, RunListener runs, Grants grants, RoleHostNames hostNames, ProgramFiles programFiles,
-            NodeResources room) {}
+            NodeResources room, ProgramVolumes volumes) {}
 
     private static final DispatcherSelector ROLE_DISPATCHER = DispatcherSelector.fromConfig("lazuli.host.role-dispatcher");
     private static final long NO_PID = 0;
@@ -118,6 +120,8 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
     /** Of the newest run that had code; null before the first. */
     private RunHealth health;
     private HealthCheck healthCheck;
+    /** Of the timeout of the start or stop that is under way. */
+    private PauseCredit pauses;
     /** What the log has last said of the health checks of that run. */
     private String loggedHealth = "";
     /** Of the newest run that has got one. */
@@ -161,7 +165,8 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
         return create(spec, surroundings, agent, context -> {
             ActorRef<Command> self = context.getSelf();
             return new ProgramCodeHost(surroundings.logs(), surroundings.storage(), surroundings.settings().environment(),
-                    surroundings.programFiles(), surroundings.room(), event -> self.tell(new CodeHeard(event)));
+                    surroundings.programFiles(), surroundings.room(),
+                    code -> surroundings.volumes().open(spec, code, reason -> { }), event -> self.tell(new CodeHeard(event)));
         });
     }
 
@@ -253,13 +258,16 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
                 yield List.of();
             }
             case CannotStart failed -> ended(failed.run(), failed.why(), false, nowMillis);
-            case StartTick tick -> judge(tick.run(), RunHealth::startTick, nowMillis);
+            case StartTick tick ->
+                    judge(tick.run(), run -> pauses.spendTick(run.startTickMillis()) ? List.of() : run.startTick(), nowMillis);
             case CheckDue due -> {
                 if (life.isWanted(due.run())) {
                     check(code.orElseThrow());
                 }
                 yield List.of();
             }
+            case Checked checked when !checked.result().problem().isEmpty() && checked.pauses().isLeft() ->
+                    judge(checked.run(), RunHealth::checkPaused, nowMillis);
             case Checked checked ->
                     judge(checked.run(), run -> logged(checked.result(), run.checked(checked.result())), nowMillis);
             case SpawnRoleActor spawn -> {
@@ -267,6 +275,10 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
                 yield List.of();
             }
             case BackoffOver over -> life.backoffOver(nowMillis);
+            case StopTimeout timeout when pauses.isLeft() -> {
+                timers.startSingleTimer(StopTimeout.class, timeout, pauses.spendAll());
+                yield List.of();
+            }
             case StopTimeout timeout -> life.stopTimeout(nowMillis);
         };
     }
@@ -337,10 +349,12 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
     }
 
     private void check(CodeSpec running) {
+        PauseCredit duringCheck = new PauseCredit(host::pausedNanos);
         getContext().pipeToSelf(
                 HealthProbe.check(pid, running, healthCheck),
                 (result, failure) -> new Checked(
-                        running.run(), failure == null ? result : HealthProbe.Result.failed(Errors.describe(failure))));
+                        running.run(), failure == null ? result : HealthProbe.Result.failed(Errors.describe(failure)),
+                        duringCheck));
     }
 
     /** @param lasting whether it counts as a failure of the code even if none has run */
@@ -366,6 +380,7 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
                                 : new NotGranted(start.run(), StartFailure.of("the node cannot start it", failure)));
                 case InstanceLife.Step.StopCode stop -> {
                     code.ifPresent(host::stop);
+                    pauses = new PauseCredit(host::pausedNanos);
                     timers.startSingleTimer(StopTimeout.class, new StopTimeout(), Duration.ofMillis(spec.stopTimeoutMillis()));
                 }
                 case InstanceLife.Step.EndCode end -> {
@@ -410,6 +425,7 @@ public final class RoleInstance extends AbstractBehavior<RoleInstance.Command> {
         timers.startTimerWithFixedDelay(StartTick.class, new StartTick(run), Duration.ofMillis(health.startTickMillis()));
         reportEnd = surroundings.runs().started(spec);
         host.start(starting);
+        pauses = new PauseCredit(host::pausedNanos);
     }
 
     private void forgetRun() {

@@ -111,6 +111,11 @@ final class RunHealth {
         return List.of(new Verdict.Failing(started ? "health check: " + problem : problem), nextCheck());
     }
 
+    /** A check has failed while the node paused the run. It does not count. */
+    List<Verdict> checkPaused() {
+        return List.of(nextCheck());
+    }
+
     List<Verdict> hung() {
         return List.of(new Verdict.Recycle(
                 "exceeded 'heartbeat' (" + text(options.heartbeatTimeoutMillis()) + "): it has not called heartbeat()"));

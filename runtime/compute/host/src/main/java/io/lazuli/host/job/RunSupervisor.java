@@ -6,6 +6,7 @@ import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.JobProtocol;
+import io.lazuli.host.PauseCredit;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RunResult;
 import io.lazuli.host.RunResult.State;
@@ -74,6 +75,8 @@ final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
     /** Null until the code is started, as the next. */
     private CodeSpec code;
     private CodeHost host;
+    /** Of the timeout of the start or stop that is under way. */
+    private PauseCredit pauses;
     private Runnable reportEnd = () -> { };
     private Optional<RunResult> stoppedAs = Optional.empty();
 
@@ -126,9 +129,10 @@ final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
             case Timer timer -> switch (timer) {
                 case FETCH -> prepare();
                 case DECLINE -> finish(RunResult.PENDING);
-                case START -> startTimeout.tick() ? fail("exceeded 'start-timeout': its work has not begun") : this;
+                case START -> !pauses.spendTick(startTimeout.tickMillis()) && startTimeout.tick()
+                        ? fail("exceeded 'start-timeout': its work has not begun") : this;
                 case RUN -> fail("exceeded 'timeout' (" + spec.options().job().timeoutMillis() / 1_000 + " s)");
-                case STOP -> kill();
+                case STOP -> onStopTimeout();
                 case KILLED -> finish(stoppedAs.orElseThrow());
             };
         };
@@ -170,6 +174,7 @@ final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
                 prepared.place(), order.arguments(), prepared.grant());
         reportEnd = node.shared().runs().started(spec);
         host.start(code);
+        pauses = new PauseCredit(host::pausedNanos);
         timers.startTimerWithFixedDelay(Timer.START, Duration.ofMillis(startTimeout.tickMillis()));
         if (spec.options().job().timeoutMillis() > 0) {
             timers.startSingleTimer(Timer.RUN, Duration.ofMillis(spec.options().job().timeoutMillis()));
@@ -182,8 +187,11 @@ final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
         InstanceLogs logs = node.logs().of(key, spec.generation());
         ActorRef<CodeEvent> events = getContext().messageAdapter(CodeEvent.class, Heard::new);
         if (spec.isolation() == Isolation.PROCESS) {
+            ActorRef<Command> self = getContext().getSelf();
+            Consumer<String> evict = reason -> self.tell(new Stop(RunResult.of(State.FAILED, reason)));
             return CodeHost.ofProgram(logs, node.shared().storage(), node.shared().settings().environment(),
-                    node.shared().programFiles(), node.shared().room(), events::tell);
+                    node.shared().programFiles(), node.shared().room(), run -> node.shared().volumes().open(spec, run, evict),
+                    events::tell);
         }
         RoleHost.Surroundings surroundings = new RoleHost.Surroundings(
                 node.shared().settings(), node.shared().storage(), logs, node.logs().directory(key, spec.generation()),
@@ -206,12 +214,17 @@ final class RunSupervisor extends AbstractBehavior<RunSupervisor.Command> {
         if (stoppedAs.isEmpty()) {
             stoppedAs = Optional.of(result);
             host.stop(code);
+            pauses = new PauseCredit(host::pausedNanos);
             timers.startSingleTimer(Timer.STOP, Duration.ofMillis(spec.stopTimeoutMillis()));
         }
         return this;
     }
 
-    private Behavior<Command> kill() {
+    private Behavior<Command> onStopTimeout() {
+        if (pauses.isLeft()) {
+            timers.startSingleTimer(Timer.STOP, pauses.spendAll());
+            return this;
+        }
         host.end(code);
         timers.startSingleTimer(Timer.KILLED, KILL_TIME);
         return this;

@@ -25,6 +25,7 @@ public final class NameFiles {
     private final Path instanceLogs;
     private final Path runLogs;
     private final Path work;
+    private final Path takeovers;
     private final Path marks;
     private final WorkDirectories waste;
 
@@ -33,6 +34,7 @@ public final class NameFiles {
         this.instanceLogs = data.resolve("log/instances");
         this.runLogs = data.resolve("log/runs");
         this.work = data.resolve("host/work");
+        this.takeovers = data.resolve("host/takeovers");
         this.marks = data.resolve("host/tenures");
         this.waste = new WorkDirectories(data.resolve("host/instances"));
     }
@@ -90,14 +92,11 @@ public final class NameFiles {
             throw new IOException("a role host of the former deployment '" + name + "' has not ended yet");
         }
         if (Files.exists(shared, LinkOption.NOFOLLOW_LINKS)) {
-            // What a role has made may resist deletion. That must not keep the next owner from starting.
-            Path aside = waste.reserve(new InstanceKey("purged", name, 0));
-            try {
-                Files.createDirectories(aside.getParent());
-                WorkDirectories.unlock(shared);
-                Files.move(shared, aside);
-            } finally {
-                waste.release(aside);
+            discard(name, shared);
+        }
+        for (Path kept : entries(takeovers)) {
+            if (nameOf(kept).equals(name)) {
+                discard(name, kept);
             }
         }
         DurableFiles.deleteTree(instanceLogs.resolve(name));
@@ -110,6 +109,18 @@ public final class NameFiles {
             if (Files.isDirectory(directory)) {
                 DurableFiles.sync(directory);
             }
+        }
+    }
+
+    /** What a role has made may resist deletion. That must not keep the next owner from starting. */
+    private void discard(String name, Path directory) throws IOException {
+        Path aside = waste.reserve(new InstanceKey("purged", name, 0));
+        try {
+            Files.createDirectories(aside.getParent());
+            WorkDirectories.unlock(directory);
+            Files.move(directory, aside);
+        } finally {
+            waste.release(aside);
         }
     }
 

@@ -33,6 +33,10 @@ final class Executables {
         String path = program.contains("/") ? program : search(program, files::find, ".:" + searchPath).orElseThrow(
                 () -> new FileNotFoundException("'" + program + "' was not found in the package or on the PATH of this node"));
         Path file = files.find(path);
+        if (files.isInVolume(file)) {
+            // Its links and pipes are the program's own, so the node does not open it.
+            return path;
+        }
         if (!visible.test(file)) {
             throw new FileNotFoundException("'" + program + "' was not found in its sandbox");
         }
@@ -43,7 +47,8 @@ final class Executables {
         if (Files.isReadable(file)) {
             try (InputStream in = Files.newInputStream(file)) {
                 Matcher shebang = SHEBANG.matcher(new String(in.readNBytes(MAX_SHEBANG_BYTES), StandardCharsets.UTF_8));
-                if (shebang.lookingAt() && !visible.and(Executables::isExecutable).test(files.find(shebang.group(1)))) {
+                if (shebang.lookingAt() && !files.isInVolume(files.find(shebang.group(1)))
+                        && !visible.and(Executables::isExecutable).test(files.find(shebang.group(1)))) {
                     throw new FileNotFoundException(
                             "the interpreter " + shebang.group(1) + " of '" + program + "' was not found on this node");
                 }

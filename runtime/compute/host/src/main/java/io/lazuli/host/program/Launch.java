@@ -41,7 +41,7 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
     }
 
     /** @param ofContainer the arguments that make {@code java} run a WAR; empty for other roles */
-    static Launch of(CodeSpec code, String connectionString, Map<String, String> ofIdentity, Map<String, String> inherited,
+    static Launch of(CodeSpec code, String connectionString, Map<String, String> ofRun, Map<String, String> inherited,
             List<String> ofContainer) {
         ProgramCommand.referenceTo(code.options().command(), code.grant().secrets().keySet()).ifPresent(key -> {
             throw new StartFailure(StartFailure.Kind.LASTING, "$(" + key + ") would put a secret on its command line;"
@@ -55,7 +55,7 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
         environment.putIfAbsent(ProgramVariables.WORKFLOWS, code.place().workflows().connectionString());
         environment.putAll(code.settings());
         environment.putAll(reserved(code, connectionString));
-        environment.putAll(ofIdentity);
+        environment.putAll(ofRun);
         List<String> command = code.options().command();
         List<String> arguments = new ArrayList<>(command.stream().skip(1).map(word -> expand(word, environment)).toList());
         arguments.addAll(ofContainer);
@@ -161,7 +161,7 @@ record Launch(String program, List<String> arguments, Map<String, String> enviro
                         : "exec env -i " + byShell + " \"$@\" </dev/null") + "\n}\n";
     }
 
-    private static String quote(String text) {
+    static String quote(String text) {
         return "'" + text.replace("'", "'\\''") + "'";
     }
 

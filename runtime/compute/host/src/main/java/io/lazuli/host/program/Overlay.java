@@ -2,6 +2,8 @@ package io.lazuli.host.program;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
  * An overlay file system that only the processes of one run see. It is mounted on the directory that also takes their writes, so
@@ -13,8 +15,9 @@ import java.util.List;
  *
  * @param tree is never written
  * @param scratch an empty directory for the kernel, on the file system of {@code directory}
+ * @param binds the directories that are mounted on top, by their mount points
  */
-record Overlay(Path tree, Path directory, Path scratch) {
+record Overlay(Path tree, Path directory, Path scratch, Map<Path, Path> binds) {
 
     private static final String NAME = "lazuli-overlay";
     /**
@@ -23,7 +26,7 @@ record Overlay(Path tree, Path directory, Path scratch) {
      */
     private static final String MOUNT = """
             layers=lowerdir=/proc/self/fd/3,upperdir=/proc/self/fd/4,workdir=/proc/self/fd/5
-            mount -n -t overlay -o "$layers,volatile,$4" lazuli "$2" 3<"$1" 4<"$2" 5<"$3" && cd "$2" && shift 4 && exec "$@"
+            mount -n -t overlay -o "$layers,volatile,$4" lazuli "$2" 3<"$1" 4<"$2" 5<"$3" && cd "$2" && shift 4 &&
             """;
     private static final String UNSHARE = """
             mount=$1 tree=$2 directory=$3 scratch=$4 user=$(id -u)
@@ -37,8 +40,18 @@ record Overlay(Path tree, Path directory, Path scratch) {
             exec unshare $as --mount --propagation slave /bin/sh -c "$mount" "$0" "$tree" "$directory" "$scratch" $option "$@"
             """;
 
+    Overlay(Path tree, Path directory, Path scratch) {
+        this(tree, directory, scratch, Map.of());
+    }
+
+    Overlay with(Map<Path, Path> otherBinds) {
+        return new Overlay(tree, directory, scratch, otherBinds);
+    }
+
     /** The words that run the command after them in the overlay. */
     List<String> prefix() {
-        return List.of("/bin/sh", "-c", UNSHARE, NAME, MOUNT, tree.toString(), directory.toString(), scratch.toString());
+        String mount = binds.entrySet().stream().map(bind -> "mount -n --bind " + Launch.quote(bind.getValue().toString()) + " "
+                + Launch.quote(bind.getKey().toString()) + " && ").collect(Collectors.joining("", MOUNT, "exec \"$@\""));
+        return List.of("/bin/sh", "-c", UNSHARE, NAME, mount, tree.toString(), directory.toString(), scratch.toString());
     }
 }

@@ -9,7 +9,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.BiConsumer;
 
 /** A program with the processes that it starts. They end with this JVM at the latest. For one thread; blocks. */
 final class ProcessGroup implements AutoCloseable {
@@ -18,6 +17,11 @@ final class ProcessGroup implements AutoCloseable {
     private static final String IGNORE_SIGNALS = "trap '' HUP INT TERM; ";
     private static final String WATCH = "while read -r signal; do kill -$signal -$1; done; kill -KILL -$1 $2";
     private static final int MAX_COMPLAINT_BYTES = 300;
+
+    interface Start {
+        /** Gets the leader and the shell that will become the program, while that waits for the script. */
+        String script(ProcessHandle root, ProcessHandle code) throws IOException;
+    }
 
     private final Machine machine;
     private final Process leader;
@@ -51,11 +55,10 @@ final class ProcessGroup implements AutoCloseable {
     }
 
     void run(String script) throws IOException {
-        run(script, (root, code) -> { });
+        run((root, code) -> script);
     }
 
-    /** @param beforeStart gets the leader and the shell that will become the program, while that waits */
-    void run(String script, BiConsumer<ProcessHandle, ProcessHandle> beforeStart) throws IOException {
+    void run(Start start) throws IOException {
         try (OutputStream shell = leader.getOutputStream()) {
             // Once the shell has answered, the group exists and no signal to it is lost.
             send(shell, "echo\n");
@@ -69,8 +72,7 @@ final class ProcessGroup implements AutoCloseable {
             }
             OomScore.raise(program);
             keepWatched();
-            beforeStart.accept(leader.toHandle(), program);
-            send(shell, script);
+            send(shell, start.script(leader.toHandle(), program));
         }
     }
 

@@ -24,7 +24,9 @@ import java.io.IOException;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -47,6 +49,7 @@ public final class ProgramRun {
     private final CodeSpec code;
     private final ProgramFiles programFiles;
     private final NodeResources nodeResources;
+    private final RunVolumes volumes;
     private final Machine machine;
     private final InstanceLog log;
     private final Consumer<CodeEvent> events;
@@ -57,11 +60,12 @@ public final class ProgramRun {
     private int exitCode = Exits.NO_CODE;
 
     private ProgramRun(
-            CodeSpec code, ProgramFiles files, NodeResources nodeResources, Machine machine, InstanceLog log,
+            CodeSpec code, ProgramFiles files, NodeResources nodeResources, RunVolumes volumes, Machine machine, InstanceLog log,
             Consumer<CodeEvent> events) {
         this.code = code;
         this.programFiles = files;
         this.nodeResources = nodeResources;
+        this.volumes = volumes;
         this.machine = machine;
         this.log = log;
         this.events = events;
@@ -71,14 +75,15 @@ public final class ProgramRun {
     /** Returns at once, as all methods do. */
     public static ProgramRun start(
             CodeSpec code, InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files,
-            NodeResources nodeResources, Consumer<CodeEvent> events) {
-        return start(code, logs, storage, environment, files, nodeResources, events, Machine.THIS);
+            NodeResources nodeResources, RunVolumes volumes, Consumer<CodeEvent> events) {
+        return start(code, logs, storage, environment, files, nodeResources, volumes, events, Machine.THIS);
     }
 
     static ProgramRun start(
             CodeSpec code, InstanceLogs logs, StorageAccess storage, RoleEnvironment environment, ProgramFiles files,
-            NodeResources nodeResources, Consumer<CodeEvent> events, Machine machine) {
-        ProgramRun run = new ProgramRun(code, files, nodeResources, machine, logs.of(code.key()).masking(code.mask()), events);
+            NodeResources nodeResources, RunVolumes volumes, Consumer<CodeEvent> events, Machine machine) {
+        ProgramRun run =
+                new ProgramRun(code, files, nodeResources, volumes, machine, logs.of(code.key()).masking(code.mask()), events);
         // Not virtual: a thread that waits for a pipe keeps its carrier.
         Thread.ofPlatform().daemon().name("program " + code.key())
                 .start(() -> run.live(code.grant().storage().orElse(storage), environment));
@@ -88,6 +93,7 @@ public final class ProgramRun {
     /** SIGTERM for all its processes. */
     public void stop() {
         stopping = true;
+        volumes.cancel();
         news.release();
     }
 
@@ -101,12 +107,7 @@ public final class ProgramRun {
         String reason = "the node failed while it ran the program";
         try (log; RunFiles files = provideFiles(); RunIdentity.Admission admission = code.grant().identity().admit();
                 Sandbox sandbox = code.openSandbox(admission)) {
-            String script = prepare(storage, admission, environment, files, Optional.ofNullable(sandbox));
-            if (code.kind() == RoleKind.WEB && port.isTaken()) {
-                reason = takenByStranger();
-            } else if (!stopping) {
-                reason = execute(script, files, Optional.ofNullable(sandbox));
-            }
+            reason = runIn(storage, admission, environment, files, Optional.ofNullable(sandbox));
         } catch (FileNotFoundException | InvalidPackageException | StartFailure e) {
             reason = "the program cannot start: " + e.getMessage();
         } catch (FileSystemException e) {
@@ -116,7 +117,46 @@ public final class ProgramRun {
         } catch (IOException | InterruptedException | RuntimeException e) {
             reason = "the node cannot run the program: " + Errors.describe(e);
         } finally {
+            volumes.close();
             events.accept(new CodeEvent.Ended(code.run(), stopping ? "" : reason, exitCode));
+        }
+        if (killing) {
+            volumes.sweep();
+        }
+    }
+
+    /** @return why it has ended, unless it was asked to */
+    private String runIn(StorageAccess storage, RunIdentity.Admission admission, RoleEnvironment environment, RunFiles unpacked,
+            Optional<Sandbox> sandbox) throws IOException, InterruptedException {
+        Optional<ServletContainer> container = !code.options().web().runsWar() ? Optional.empty()
+                : Optional.of(ServletContainer.of(code.key(), code.options().web(), code.jars().jar(),
+                        code.place().workDirectory(), code.stopTimeoutMillis()));
+        if (sandbox.isPresent()) {
+            furnish(sandbox.get(), unpacked, container);
+        }
+        try {
+            RunFiles files = volumes.attach(unpacked, sandbox, log);
+            Map<String, String> variables = new HashMap<>(admission.variables());
+            variables.putAll(volumes.variables());
+            Launch launch = Launch.of(code, storage.connectionString(), variables, sandbox.isPresent()
+                    ? sandbox.get().environment(environment, System.getenv()) : environment.ofProgram(System.getenv()),
+                    container.map(ServletContainer::arguments).orElse(List.of()));
+            String script = prepare(launch, files, sandbox);
+            if (code.kind() == RoleKind.WEB && port.isTaken()) {
+                return takenByStranger();
+            }
+            return stopping ? "" : execute(script, files, sandbox);
+        } finally {
+            volumes.detach(unpacked, sandbox, log);
+        }
+    }
+
+    private void furnish(Sandbox sandbox, RunFiles files, Optional<ServletContainer> container) throws IOException {
+        sandbox.serve(code.place().port());
+        sandbox.write(files.directory());
+        sandbox.read(code.jars().jar());
+        if (container.isPresent()) {
+            sandbox.read(container.get().libraries());
         }
     }
 
@@ -127,22 +167,7 @@ public final class ProgramRun {
     }
 
     /** @return the script that starts the program in its working directory */
-    private String prepare(StorageAccess storage, RunIdentity.Admission admission, RoleEnvironment environment, RunFiles files,
-            Optional<Sandbox> sandbox) throws IOException {
-        Optional<ServletContainer> container = !code.options().web().runsWar() ? Optional.empty()
-                : Optional.of(ServletContainer.of(code.key(), code.options().web(), code.jars().jar(),
-                        code.place().workDirectory(), code.stopTimeoutMillis()));
-        Launch launch = Launch.of(code, storage.connectionString(), admission.variables(), sandbox.isPresent()
-                ? sandbox.get().environment(environment, System.getenv()) : environment.ofProgram(System.getenv()),
-                container.map(ServletContainer::arguments).orElse(List.of()));
-        if (sandbox.isPresent()) {
-            sandbox.get().serve(code.place().port());
-            sandbox.get().write(files.directory());
-            sandbox.get().read(code.jars().jar());
-            if (container.isPresent()) {
-                sandbox.get().read(container.get().libraries());
-            }
-        }
+    private String prepare(Launch launch, RunFiles files, Optional<Sandbox> sandbox) throws IOException {
         if (ProgramCommand.isJava(code.options().command())) {
             Files.createDirectories(files.directory().resolve(Launch.JAVA_TEMPORARY_DIRECTORY));
         }
@@ -164,7 +189,10 @@ public final class ProgramRun {
         try (ResourceConsumer consumer = nodeResources.admit(code.key(), code.options().sizing().resources());
                 ProcessGroup group = new ProcessGroup(machine, files.directory(), sandbox, files.overlay())) {
             try {
-                group.run(script, consumer::enter);
+                group.run((root, shell) -> {
+                    consumer.enter(root, shell);
+                    return volumes.enter(root.pid(), consumer) + script;
+                });
             } catch (IOException e) {
                 files.overlay().ifPresent(any -> programFiles.doubtOverlays());
                 throw e;
@@ -190,6 +218,9 @@ public final class ProgramRun {
             }
             if (asked) {
                 return "";
+            }
+            if (volumes.problem().isPresent()) {
+                return volumes.problem().get();
             }
             Optional<String> overrun = consumer.overrun();
             exitCode = overrun.isPresent() ? ResourceConsumer.KILLED_CODE : leader.exitValue();
@@ -231,7 +262,7 @@ public final class ProgramRun {
         if (!stopping && group.leader().isAlive()) {
             events.accept(new CodeEvent.Ready(code.run()));
         }
-        while (!stopping && group.leader().isAlive()) {
+        while (!stopping && group.leader().isAlive() && volumes.problem().isEmpty()) {
             pause(group, WATCHER_CHECK_MILLIS);
         }
         if (stopping && !killing) {
@@ -246,6 +277,7 @@ public final class ProgramRun {
     private void pause(ProcessGroup group, long maxMillis) throws IOException, InterruptedException {
         if (!news.tryAcquire(maxMillis, TimeUnit.MILLISECONDS)) {
             group.keepWatched();
+            volumes.keepWatched();
         }
     }
 

@@ -2,6 +2,7 @@ package io.lazuli.host.room;
 
 import io.lazuli.host.Resources;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;
@@ -81,6 +82,11 @@ public final class ResourceConsumer implements AutoCloseable {
             problems = refused;
         }
         nodeResources.add(this);
+    }
+
+    /** The file {@code cgroup.freeze} of its group, if it has one with cgroup v2. */
+    public synchronized Optional<Path> freezeFile() {
+        return groups.values().stream().map(group -> group.directory().resolve("cgroup.freeze")).filter(kernel::exists).findAny();
     }
 
     /** Raises the limits that it has. They are never lowered, because a JVM does not give memory back when an instance leaves. */

@@ -35,6 +35,7 @@ final class FileView {
     private static final String ETC_OF_RUNTIMES = "{java,java-*,python3*,ld-musl-*}";
     /** The {@code /etc} and {@code /var} of what was installed by hand. */
     private static final List<String> LOCAL_STATE = List.of("/usr/local/etc", "/usr/local/var");
+    private static final List<String> OF_KERNEL = List.of("/proc", "/dev", "/sys");
     /** Never hidden as a whole, because nothing runs without them. */
     private static final Pattern ESSENTIAL = Pattern.compile(
             "/|/etc/ssl/certs|(/usr(/local)?)?(/(s?bin|lib(32|64|x32|exec)?|share))?");
@@ -71,6 +72,28 @@ final class FileView {
     /** Shows the directory {@code source} in the place of {@code path}. Both exist. */
     void write(Path path, Path source) throws IOException {
         rules.put(linked(path), new Rule(Access.WRITE, source.toRealPath()));
+    }
+
+    /** As {@link #write}, for a place that the machine may lack. It has no link in its path. */
+    void mount(Path place, Path source) throws IOException {
+        rules.put(place, new Rule(Access.WRITE, source.toRealPath()));
+    }
+
+    /** Why nothing can be mounted there. No mount may lie below it, or bubblewrap would follow the links that code has left. */
+    Optional<String> mountProblem(Path place) throws IOException {
+        if (OF_KERNEL.stream().anyMatch(place::startsWith)) {
+            return Optional.of("that path belongs to the kernel");
+        }
+        Optional<Path> needed = Stream.concat(
+                rules.keySet().stream().filter(path -> path.startsWith(place))
+                        .filter(path -> rules.get(path).access() != Access.NONE),
+                links.keySet().stream().filter(link -> link.startsWith(place) || place.startsWith(link))).findFirst();
+        if (needed.isPresent()) {
+            return Optional.of("the sandbox needs " + needed.get());
+        }
+        return isRead(place) && !(Files.isDirectory(place) && place.toRealPath().equals(place))
+                ? Optional.of("the sandbox shows that part of the machine read-only, and it has no such directory")
+                : Optional.empty();
     }
 
     /** Shows the file {@code source} read-only in the place of {@code path}, which the machine may lack. */

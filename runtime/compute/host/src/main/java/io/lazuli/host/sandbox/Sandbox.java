@@ -34,10 +34,12 @@ import org.slf4j.LoggerFactory;
  */
 public final class Sandbox implements AutoCloseable {
 
+    /** As the code sees it. It is also its directory for temporary files. */
+    public static final Path HOME = Path.of("/tmp");
+
     static final String PATH = "/usr/local/bin:/usr/bin:/bin";
 
     private static final Logger LOG = LoggerFactory.getLogger(Sandbox.class);
-    private static final Path TMP = Path.of("/tmp");
     private static final Duration POLL = Duration.ofMillis(5);
     private static final int MAX_POLLS = 4_000;
 
@@ -59,7 +61,7 @@ public final class Sandbox implements AutoCloseable {
         this.own = directories.reserve(key);
         try {
             Files.createDirectories(own, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-            view.write(TMP, Files.createDirectory(own.resolve("tmp")));
+            view.write(HOME, Files.createDirectory(home()));
         } catch (IOException e) {
             directories.release(own);
             throw e;
@@ -90,6 +92,21 @@ public final class Sandbox implements AutoCloseable {
         view.write(directory, directory);
     }
 
+    /** Where the node finds {@link #HOME}. */
+    public Path home() {
+        return own.resolve("tmp");
+    }
+
+    /** Why {@link #mount} cannot work at this absolute path, beside all that the sandbox shows so far. */
+    public Optional<String> mountProblem(Path place) throws IOException {
+        return view.mountProblem(place);
+    }
+
+    /** Shows a volume's directory at this place, and nothing that lies beside the directory. */
+    public void mount(Path place, Path volume) throws IOException {
+        view.mount(place, volume);
+    }
+
     /** Gives a role host an empty directory in the place of the one that has the working directories of all runs. */
     public void hostRuns() throws IOException {
         view.write(runs, Files.createDirectory(own.resolve("runs")));
@@ -102,8 +119,8 @@ public final class Sandbox implements AutoCloseable {
     /** All variables that the code gets from its node. */
     public Map<String, String> environment(RoleEnvironment rules, Map<String, String> ofNode) {
         Map<String, String> variables = rules.ofProgram(ofNode);
-        variables.put("HOME", TMP.toString());
-        variables.put("TMPDIR", TMP.toString());
+        variables.put("HOME", HOME.toString());
+        variables.put("TMPDIR", HOME.toString());
         variables.put("PATH", searchPath(variables, this::shows));
         variables.putIfAbsent("LANG", "C.UTF-8");
         return variables;
@@ -162,18 +179,27 @@ public final class Sandbox implements AutoCloseable {
         init.ifPresent(ProcessHandle::destroyForcibly);
     }
 
+    /** Kills all inside and waits. Returns whether they have ended in time. */
+    public boolean end() throws InterruptedException {
+        kill();
+        for (int polls = 0; init.filter(Sandbox::runs).isPresent(); polls++) {
+            if (polls == MAX_POLLS) {
+                return false;
+            }
+            Thread.sleep(POLL);
+        }
+        return true;
+    }
+
     /** Kills all inside. Pid 1 ends last, so afterwards nobody changes the files while the node removes them. */
     @Override
     public void close() {
         kill();
         network.ifPresent(NetworkNamespace::close);
         try {
-            for (int polls = 0; init.filter(Sandbox::runs).isPresent(); polls++) {
-                if (polls == MAX_POLLS) {
-                    LOG.warn("The processes of a sandbox do not end. {} stays until the node's next start", own);
-                    return;
-                }
-                Thread.sleep(POLL);
+            if (!end()) {
+                LOG.warn("The processes of a sandbox do not end. {} stays until the node's next start", own);
+                return;
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

@@ -21,6 +21,7 @@ import io.lazuli.host.StorageAccess;
 import io.lazuli.host.disk.DiskNeeds;
 import io.lazuli.host.link.NodeServices;
 import io.lazuli.host.network.SandboxNetworks;
+import io.lazuli.host.volume.InstanceVolumes;
 import io.lazuli.kernel.NodeId;
 import java.io.IOException;
 import java.net.URI;
@@ -81,6 +82,10 @@ abstract class AgentFixture {
         return DiskNeeds.unlimited();
     }
 
+    InstanceVolumes volumes() {
+        return InstanceVolumes.NONE;
+    }
+
     NodeServices services() {
         return NodeServices.NONE;
     }
@@ -105,7 +110,7 @@ abstract class AgentFixture {
                     "connection string", List.of(URI.create("http://127.0.0.1:1/account")), "account",
                     Base64.getEncoder().encodeToString(new byte[32])),
             new RoleNetwork("127.0.0.1", URI.create("http://127.0.0.1:1")), services(), spec -> () -> { }, disk(),
-            projectResources(), SandboxNetworks.NONE));
+            projectResources(), SandboxNetworks.NONE, volumes()));
     }
 
     @AfterEach

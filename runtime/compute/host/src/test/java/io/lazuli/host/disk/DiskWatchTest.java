@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -41,7 +42,7 @@ class DiskWatchTest {
                 new NodeWarnings(), filled -> CompletableFuture.completedStage(true));
         TestProbe<FileOwner> stopped = kit.createTestProbe();
 
-        kit.spawn(DiskWatch.create(needs, new NodeId("node-1"), host, Duration.ofMillis(10), stopped.ref()::tell));
+        kit.spawn(DiskWatch.create(needs, new NodeId("node-1"), host, Map::of, Duration.ofMillis(10), stopped.ref()::tell));
 
         stopped.expectMessage(new FileOwner("shop", "greedy"));
     }

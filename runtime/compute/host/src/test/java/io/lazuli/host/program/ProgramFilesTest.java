@@ -144,7 +144,7 @@ class ProgramFilesTest {
                 new CodePlace(Programs.HOST, 0, work, URI.create("/roles/"), LinkAddress.NONE), List.of(), grant);
         CompletableFuture<String> end = new CompletableFuture<>();
         ProgramRun.start(code, logs(), Programs.STORAGE, new RoleEnvironment(List.of(), List.of()), files,
-                Programs.room(directory), event -> {
+                Programs.room(directory), Programs.noVolumes(code, directory), event -> {
             if (event instanceof CodeEvent.Ended ended) {
                 end.complete(ended.error());
             }

@@ -226,7 +226,7 @@ class ProgramRunTest {
                         LinkAddress.NONE));
         run = ProgramRun.start(code, logs(), Programs.STORAGE, new RoleEnvironment(List.of(), List.of()),
                 new ProgramFiles(new PackageTrees(), true),
-                Programs.room(directory), events.getRef()::tell, machine);
+                Programs.room(directory), Programs.noVolumes(code, directory), events.getRef()::tell, machine);
     }
 
     private ProcessHandle awaitProcess() {

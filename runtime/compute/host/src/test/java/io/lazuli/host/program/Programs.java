@@ -4,16 +4,21 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.typesafe.config.ConfigFactory;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.Isolation;
 import io.lazuli.host.ResourceSettings;
 import io.lazuli.host.StorageAccess;
+import io.lazuli.host.code.CodeSpec;
 import io.lazuli.host.packages.RoleJarBuilder;
 import io.lazuli.host.room.NodeResources;
+import io.lazuli.host.volume.InstanceVolumes;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 
 /** What the tests of programs share. */
@@ -25,6 +30,11 @@ final class Programs {
             new StorageAccess("Key=a;b", List.of(URI.create("http://127.0.0.1:1/a")), "a", "A".repeat(32));
 
     private Programs() {}
+
+    static RunVolumes noVolumes(CodeSpec code, Path directory) {
+        InstanceSpec spec = new InstanceSpec(code.key(), 1, "", code.kind(), "", Isolation.PROCESS, Map.of(), 0, 0);
+        return new ProgramVolumes(InstanceVolumes.NONE, directory).open(spec, code, reason -> { });
+    }
 
     static NodeResources room(Path directory) {
         return new NodeResources(ResourceSettings.of(ConfigFactory.load()), directory);

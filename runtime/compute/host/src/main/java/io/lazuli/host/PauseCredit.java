@@ -1,0 +1,38 @@
+package io.lazuli.host;
+
+import java.time.Duration;
+import java.util.function.LongSupplier;
+
+/** Extends one timeout of a run by the time for which the node has paused the run since this object was made. */
+public final class PauseCredit {
+
+    /** A long pause extends a timeout in steps of at least this length. */
+    private static final Duration MIN_EXTENSION = Duration.ofMillis(100);
+
+    private final LongSupplier pausedNanos;
+    private long spentNanos;
+
+    /** @param pausedNanos the sum of the run's pauses so far */
+    public PauseCredit(LongSupplier pausedNanos) {
+        this.pausedNanos = pausedNanos;
+        this.spentNanos = pausedNanos.getAsLong();
+    }
+
+    public boolean isLeft() {
+        return pausedNanos.getAsLong() > spentNanos;
+    }
+
+    /** Returns whether a tick of a {@link Countdown} is paid from the credit, and so does not count. */
+    public boolean spendTick(long tickMillis) {
+        boolean left = isLeft();
+        spentNanos += left ? Duration.ofMillis(tickMillis).toNanos() : 0;
+        return left;
+    }
+
+    /** Returns the extension of a timeout that is due while credit is left. */
+    public Duration spendAll() {
+        long leftNanos = pausedNanos.getAsLong() - spentNanos;
+        spentNanos += leftNanos;
+        return Duration.ofNanos(Math.max(leftNanos, MIN_EXTENSION.toNanos()));
+    }
+}

@@ -1,0 +1,69 @@
+package io.lazuli.host.agent;
+
+import io.lazuli.host.CopyId;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.InstanceState;
+import io.lazuli.host.InstanceStatus;
+import io.lazuli.host.WebInstance;
+import io.lazuli.host.volume.InstanceVolumes;
+import io.lazuli.host.volume.InstanceVolumes.Obstacle;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The assigned copies that their volumes keep from running. Part of a {@link NodeAgent}. */
+final class VolumeHolds {
+
+    private record Hold(InstanceSpec spec, Obstacle obstacle, long sinceMillis) {
+
+        /** It has no failures, because the code is not to blame. */
+        InstanceStatus status() {
+            InstanceState state = obstacle.kind() == Obstacle.Kind.FAIL ? InstanceState.FAILED : InstanceState.STARTING;
+            return new InstanceStatus(spec.key(), spec.generation(), state, 0, sinceMillis, obstacle.reason(), 0);
+        }
+    }
+
+    private final InstanceVolumes volumes;
+    private List<InstanceSpec> assigned = List.of();
+    private Map<CopyId, Hold> holds = Map.of();
+
+    VolumeHolds(InstanceVolumes volumes) {
+        this.volumes = volumes;
+        volumes.assign(assigned);
+    }
+
+    /** Reads the obstacles of the instances that the node shall run. Returns whether any has changed. */
+    boolean update(List<InstanceSpec> instances, long nowMillis) {
+        List<InstanceSpec> withVolumes = instances.stream().filter(InstanceSpec::hasVolumes).toList();
+        if (!withVolumes.equals(assigned)) {
+            assigned = withVolumes;
+            volumes.assign(assigned);
+        }
+        Map<CopyId, Hold> before = holds;
+        holds = new HashMap<>();
+        for (InstanceSpec spec : assigned) {
+            Hold old = before.get(spec.copy());
+            volumes.obstacle(spec).ifPresent(obstacle -> holds.put(spec.copy(), new Hold(
+                    spec, obstacle, old != null && old.obstacle().kind() == obstacle.kind() ? old.sinceMillis() : nowMillis)));
+        }
+        return !holds.equals(before);
+    }
+
+    boolean allows(InstanceSpec spec, boolean started) {
+        Hold hold = holds.get(spec.copy());
+        return hold == null || (started && hold.obstacle().kind() == Obstacle.Kind.WAIT);
+    }
+
+    /** Of a copy that does not run. It is empty without an obstacle. */
+    Optional<InstanceStatus> status(InstanceSpec spec) {
+        return Optional.ofNullable(holds.get(spec.copy())).map(Hold::status);
+    }
+
+    /** Of a copy that does not run. Gateways hold requests for one that is starting, and could take an error for a crash. */
+    WebInstance published(InstanceSpec spec, String host) {
+        return status(spec).filter(status -> status.state() == InstanceState.FAILED)
+                .map(failed -> new WebInstance(spec, host, 0, InstanceState.FAILED, failed.lastError()))
+                .orElseGet(() -> new WebInstance(spec, host, 0, InstanceState.STARTING, ""));
+    }
+}

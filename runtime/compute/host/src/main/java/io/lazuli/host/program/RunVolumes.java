@@ -1,0 +1,225 @@
+package io.lazuli.host.program;
+
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.StartFailure;
+import io.lazuli.host.VolumeMount;
+import io.lazuli.host.WorkDirectories;
+import io.lazuli.host.code.CodeSpec;
+import io.lazuli.host.code.Errors;
+import io.lazuli.host.log.InstanceLog;
+import io.lazuli.host.room.ResourceConsumer;
+import io.lazuli.host.sandbox.Sandbox;
+import io.lazuli.host.volume.InstanceVolumes;
+import io.lazuli.kernel.Clock;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/**
+ * The volumes of one run of a program. A run without any has this too, because a new volume may take over its files. It is for
+ * the run's thread and blocks, unless a method says otherwise.
+ */
+public final class RunVolumes {
+
+    private static final long POLL_MILLIS = 20;
+
+    private final ProgramVolumes node;
+    private final InstanceSpec spec;
+    private final CodeSpec code;
+    private final Consumer<String> evict;
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private final Stopwatch waited = new Stopwatch(Clock.system(), Long.MAX_VALUE);
+    private volatile boolean cancelled;
+    private volatile Optional<RunWriter> writer = Optional.empty();
+    private Optional<ProcessMark> mark = Optional.empty();
+    private Optional<VolumeMounts> mounts = Optional.empty();
+    private Optional<InstanceVolumes.Attachment> attachment = Optional.empty();
+    private boolean started;
+
+    RunVolumes(ProgramVolumes node, InstanceSpec spec, CodeSpec code, Consumer<String> evict) {
+        this.node = node;
+        this.spec = spec;
+        this.code = code;
+        this.evict = evict;
+        // A supervisor releases the directory as soon as it has ordered the kill.
+        WorkDirectories.hold(code.place().workDirectory());
+    }
+
+    /** For how long the run has waited for its volumes or was paused. Any thread; it does not block. */
+    public long pausedNanos() {
+        return waited.nanos() + writer.map(RunWriter::pausedNanos).orElse(0L);
+    }
+
+    /** Ends the waits before the start. Any thread; it does not block. */
+    void cancel() {
+        cancelled = true;
+        waited.stop();
+    }
+
+    /** Waits for the volumes, and returns the run's files with them. The sandbox has all its other files already. */
+    RunFiles attach(RunFiles files, Optional<Sandbox> sandbox, InstanceLog log) throws IOException, InterruptedException {
+        if (!spec.hasVolumes() && !node.hasPredecessor(this)) {
+            return files;
+        }
+        waited.start();
+        try {
+            while (!cancelled && node.hasPredecessor(this)) {
+                Thread.sleep(POLL_MILLIS);
+            }
+            if (cancelled) {
+                throw new InterruptedIOException("the start was cancelled");
+            }
+            return spec.hasVolumes() ? mount(files, sandbox, log) : files;
+        } finally {
+            waited.stop();
+        }
+    }
+
+    private RunFiles mount(RunFiles files, Optional<Sandbox> sandbox, InstanceLog log) throws IOException, InterruptedException {
+        if (!Machine.THIS.hasProc()) {
+            throw new StartFailure(StartFailure.Kind.LASTING, "volumes need Linux");
+        }
+        mounts = Optional.of(new VolumeMounts(spec.options().volumes().mounts(), files, sandbox));
+        mark = Optional.of(node.takeMark());
+        writer = Optional.of(new RunWriter(mark.get(), RunWriter.MAX_PAUSE));
+        try {
+            node.endOrphans();
+            attachment = Optional.of(node.attach(this, new User(files, log)));
+        } catch (IOException e) {
+            throw StartFailure.of("its volumes are not available", e);
+        }
+        // A job leaves that to the instance, whose log shall tell of files that were not used.
+        if (isInstance()) {
+            node.takeovers().finish(spec, log);
+        }
+        return mounts.get().mount(attachment.get());
+    }
+
+    Map<String, String> variables() {
+        return mounts.map(VolumeMounts::variables).orElse(Map.of());
+    }
+
+    /** See {@link RunWriter#enter}. */
+    String enter(long rootPid, ResourceConsumer consumer) throws IOException {
+        String firstLine = writer.isEmpty() ? "" : writer.get().enter(rootPid, consumer.freezeFile(), () -> cancelled);
+        started = true;
+        return firstLine;
+    }
+
+    void keepWatched() throws IOException {
+        if (writer.isPresent()) {
+            writer.get().keepWatched();
+        }
+    }
+
+    /** Why the run has to fail. */
+    Optional<String> problem() {
+        return mounts.flatMap(VolumeMounts::problem);
+    }
+
+    /** Ends what is left of the run, gives its volumes back, and keeps its files if a new volume takes them over. */
+    void detach(RunFiles files, Optional<Sandbox> sandbox, InstanceLog log) throws IOException, InterruptedException {
+        try {
+            if (writer.isPresent()) {
+                writer.get().end();
+            }
+        } finally {
+            attachment.ifPresent(InstanceVolumes.Attachment::close);
+        }
+        List<VolumeMount> heirs = toTakeOver();
+        if (heirs.isEmpty()) {
+            return;
+        }
+        try {
+            if (sandbox.isPresent() && !sandbox.get().end()) {
+                throw new IOException("its processes do not end");
+            }
+            if (mounts.isPresent()) {
+                mounts.get().unlink();
+            }
+            node.takeovers().keep(spec, heirs, files, sandbox.map(Sandbox::home), log);
+        } catch (IOException e) {
+            WorkDirectories.hold(files.directory());
+            log.write("WARNING", "no volume can take over the files of this run: " + Errors.describe(e) + "; "
+                    + files.directory() + " stays until the node's next start");
+        }
+    }
+
+    /** The new volumes that would start with the files of this run if it ended now. */
+    List<VolumeMount> toTakeOver() {
+        return started && isInstance() ? node.toTakeOver(spec) : List.of();
+    }
+
+    /** The last call but for {@link #sweep}. */
+    void close() {
+        WorkDirectories.letGo(code.place().workDirectory());
+        node.forget(this, mark);
+        closed.complete(null);
+    }
+
+    /** Removes the working directory if its supervisor has released it while it was held. */
+    void sweep() {
+        node.directories().sweep();
+    }
+
+    InstanceSpec spec() {
+        return spec;
+    }
+
+    boolean isInstance() {
+        return code.kind() != RoleKind.JOB;
+    }
+
+    CompletableFuture<Void> closed() {
+        return closed;
+    }
+
+    private final class User implements InstanceVolumes.User {
+
+        private final RunFiles files;
+        private final InstanceLog log;
+
+        User(RunFiles files, InstanceLog log) {
+            this.files = files;
+            this.log = log;
+        }
+
+        @Override
+        public void seed(VolumeMount mount, Path directory) throws IOException {
+            if (node.takeovers().seed(spec, mount, directory, this::isCancelled)) {
+                log.write("INFO", "volume '" + mount.name() + "' has taken over '" + mount.path() + "' from the previous run");
+            } else if (mount.isInPackage() && Files.isDirectory(files.find(mount.path()))) {
+                SeedCopy.copy(files.content(), Optional.empty(), mount.path(), directory, this::isCancelled);
+            }
+            node.takeovers().noteSeeded(spec, mount);
+        }
+
+        @Override
+        public boolean isCancelled() {
+            return cancelled;
+        }
+
+        @Override
+        public void evict(String reason) {
+            evict.accept(reason);
+        }
+
+        @Override
+        public Pause pause() throws IOException {
+            return writer.orElseThrow().pause();
+        }
+
+        @Override
+        public Set<Long> pids() throws IOException {
+            return writer.orElseThrow().pids();
+        }
+    }
+}

@@ -1,0 +1,55 @@
+package io.lazuli.host.program;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Copies the first files into a volume. It uses {@code cp -a}, which keeps modes, times, holes and both kinds of links, and which
+ * can run in an overlay. Only the kernel can merge an overlay's layers, because the JDK cannot read all their attributes.
+ */
+final class SeedCopy {
+
+    private static final long POLL_MILLIS = 100;
+    private static final int MAX_COMPLAINT_BYTES = 300;
+    private static final int NOTHING_THERE = 44;
+    private static final String SCRIPT = """
+            top=$(pwd -P)
+            [ -d "./$path" ] || exit $nothing
+            cd -P "./$path" || exit
+            case $PWD in "$top"/*) exec cp -a ./. "$volume" </dev/null;; esac
+            exit $nothing
+            """;
+
+    private SeedCopy() {}
+
+    /**
+     * Blocks. No process may change the source meanwhile.
+     *
+     * @return false if the path leads to no directory below {@code top}
+     */
+    static boolean copy(Path top, Optional<Overlay> overlay, String path, Path volume, BooleanSupplier cancelled)
+            throws IOException {
+        try (ProcessGroup group = new ProcessGroup(Machine.THIS, top, Optional.empty(), overlay)) {
+            group.run("{ nothing=" + NOTHING_THERE + " path=" + Launch.quote(path) + " volume="
+                    + Launch.quote(volume.toAbsolutePath().toString()) + "\n" + SCRIPT + "}\n");
+            while (!group.leader().waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
+                if (cancelled.getAsBoolean() || group.output().available() > MAX_COMPLAINT_BYTES) {
+                    group.kill();
+                }
+            }
+            int exitCode = group.leader().exitValue();
+            if (exitCode != 0 && exitCode != NOTHING_THERE) {
+                throw new IOException("cannot copy '" + path + "' into its volume: "
+                        + new String(group.output().readNBytes(MAX_COMPLAINT_BYTES), StandardCharsets.UTF_8).strip());
+            }
+            return exitCode == 0;
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("the copy of '" + path + "' was interrupted", e);
+        }
+    }
+}

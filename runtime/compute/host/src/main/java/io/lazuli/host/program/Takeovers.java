@@ -1,0 +1,154 @@
+package io.lazuli.host.program;
+
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.VolumeMount;
+import io.lazuli.host.WorkDirectories;
+import io.lazuli.host.log.InstanceLog;
+import io.lazuli.host.sandbox.Sandbox;
+import io.lazuli.kernel.files.DurableFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+
+/**
+ * Keeps the files of a stopped run until the new volumes of its successor have taken them over, also across a restart of the
+ * node. Any thread; blocks.
+ *
+ * <pre>
+ * host/takeovers/DEPLOYMENT.ROLE.INDEX.PROJECT.TENURE.CREATED/
+ *     work           the working directory
+ *     tree           a link to the lower layer, if that was an overlay
+ *     home           the home of its sandbox
+ *     volume-NAME    an empty file for each volume that has yet to take its files
+ * </pre>
+ */
+final class Takeovers {
+
+    /** For files that no volume has taken. */
+    static final Duration RETENTION = Duration.ofDays(7);
+
+    private static final String WORK = "work";
+    private static final String TREE = "tree";
+    private static final String HOME = "home";
+    private static final String VOLUME = "volume-";
+
+    private final Path root;
+
+    Takeovers(Path root) {
+        this.root = root;
+    }
+
+    /** Moves the files of a run whose processes have ended. */
+    synchronized void keep(InstanceSpec spec, List<VolumeMount> mounts, RunFiles files, Optional<Path> home, InstanceLog log)
+            throws IOException {
+        Path kept = directoryOf(spec);
+        if (Files.exists(kept)) {
+            log.write("WARNING", "no volume has taken the files of an earlier run" + setAside(kept));
+        }
+        DurableFiles.createDirectories(kept);
+        if (files.overlay().isPresent()) {
+            Files.createSymbolicLink(kept.resolve(TREE), files.content());
+        }
+        for (VolumeMount mount : mounts) {
+            Files.createFile(kept.resolve(VOLUME + mount.name()));
+        }
+        move(files.directory(), kept.resolve(WORK));
+        if (home.isPresent()) {
+            move(home.get(), kept.resolve(HOME));
+        }
+        DurableFiles.sync(kept);
+    }
+
+    /** Returns false if no files wait for this volume. */
+    boolean seed(InstanceSpec spec, VolumeMount mount, Path volume, BooleanSupplier cancelled) throws IOException {
+        Path kept = directoryOf(spec);
+        Path top = kept.resolve(mount.isInPackage() ? WORK : HOME);
+        if (!Files.exists(kept.resolve(VOLUME + mount.name())) || !Files.isDirectory(top)) {
+            return false;
+        }
+        if (!mount.isInPackage()) {
+            Path inHome = Sandbox.HOME.relativize(VolumeMounts.outsidePackage(mount));
+            return SeedCopy.copy(top, Optional.empty(), inHome.toString(), volume, cancelled);
+        }
+        Optional<Overlay> overlay = !Files.isSymbolicLink(kept.resolve(TREE)) ? Optional.empty()
+                : Optional.of(new Overlay(kept.resolve(TREE), top, Files.createTempDirectory(kept, "overlay")));
+        return SeedCopy.copy(top, overlay, mount.path(), volume, cancelled);
+    }
+
+    /** Notes that a volume was new and is filled. The files stay, because the node may die before it has recorded the volume. */
+    synchronized void noteSeeded(InstanceSpec spec, VolumeMount mount) throws IOException {
+        Path note = directoryOf(spec).resolve(VOLUME + mount.name());
+        if (Files.exists(note)) {
+            Files.writeString(note, "seeded");
+        }
+    }
+
+    /** The volumes of this run exist now, and need no seed any more. */
+    synchronized void finish(InstanceSpec spec, InstanceLog log) throws IOException {
+        Path kept = directoryOf(spec);
+        List<String> wanted = entries(kept).stream().map(entry -> entry.getFileName().toString())
+                .filter(name -> name.startsWith(VOLUME)).map(name -> name.substring(VOLUME.length())).toList();
+        if (wanted.isEmpty() || !spec.options().volumes().mounts().stream().map(VolumeMount::name).toList().containsAll(wanted)) {
+            return;
+        }
+        List<String> unused = wanted.stream().filter(name -> kept.resolve(VOLUME + name).toFile().length() == 0).toList();
+        if (unused.isEmpty()) {
+            WorkDirectories.remove(kept);
+        } else {
+            log.write("WARNING", "volume '" + String.join("', '", unused)
+                    + "' exists already, so it does not take over the files of the previous run" + setAside(kept));
+        }
+    }
+
+    /** Removes what is too old. */
+    synchronized void sweep(long nowMillis) throws IOException {
+        for (Path kept : entries(root)) {
+            if (nowMillis - Files.getLastModifiedTime(kept).toMillis() > RETENTION.toMillis()) {
+                WorkDirectories.remove(kept);
+            }
+        }
+    }
+
+    /** The digests of the packages whose trees are lower layers. */
+    synchronized Set<String> packages() throws IOException {
+        Set<String> digests = new HashSet<>();
+        for (Path kept : entries(root)) {
+            if (Files.isSymbolicLink(kept.resolve(TREE))) {
+                digests.add(Files.readSymbolicLink(kept.resolve(TREE)).getFileName().toString().split("\\.", 2)[0]);
+            }
+        }
+        return digests;
+    }
+
+    /** It is the same for an instance, its successors and their jobs, and for nobody else. */
+    Path directoryOf(InstanceSpec spec) {
+        InstanceKey key = spec.volumeOwner();
+        return root.resolve(key.deployment() + "." + key.role() + "." + key.index() + "." + spec.tenancy().project() + "."
+                + spec.tenure() + "." + spec.deploymentCreatedAtMillis());
+    }
+
+    /** Returns the end of a sentence that names the new place. */
+    private String setAside(Path kept) throws IOException {
+        Path aside = Files.createTempDirectory(root, kept.getFileName() + ".unused-");
+        Files.move(kept, aside, StandardCopyOption.ATOMIC_MOVE);
+        return "; the node keeps them for " + RETENTION.toDays() + " days in host/takeovers/" + aside.getFileName();
+    }
+
+    private static void move(Path directory, Path to) throws IOException {
+        if (WorkDirectories.unlock(directory)) {
+            Files.move(directory, to, StandardCopyOption.ATOMIC_MOVE);
+        }
+    }
+
+    private static List<Path> entries(Path directory) throws IOException {
+        return Files.isDirectory(directory) ? DurableFiles.list(directory) : List.of();
+    }
+}

@@ -1,0 +1,139 @@
+package io.lazuli.host.program;
+
+import io.lazuli.host.StartFailure;
+import io.lazuli.host.VolumeMount;
+import io.lazuli.host.WorkDirectories;
+import io.lazuli.host.packages.PackageFiles;
+import io.lazuli.host.sandbox.Sandbox;
+import io.lazuli.host.volume.InstanceVolumes;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.Collectors;
+
+/**
+ * Puts the volumes of one run where its program expects them. A bind mount exists only in the run's namespace, and a sweep
+ * follows no link. So removing the working directory never reaches a volume. For one thread; blocks.
+ */
+final class VolumeMounts {
+
+    private final RunFiles files;
+    private final Optional<Sandbox> sandbox;
+    /** As the program sees them, with the package's links resolved. */
+    private final Map<VolumeMount, Path> points = new LinkedHashMap<>();
+    /** The targets of the links that stand for mounts. */
+    private final Map<VolumeMount, Path> links = new LinkedHashMap<>();
+
+    /** It changes nothing yet. @throws StartFailure if a path cannot be mounted */
+    VolumeMounts(List<VolumeMount> mounts, RunFiles files, Optional<Sandbox> sandbox) throws IOException {
+        this.files = files;
+        this.sandbox = sandbox;
+        for (VolumeMount mount : mounts) {
+            Path point = mount.isInPackage() ? inPackage(mount) : outsidePackage(mount);
+            if (!mount.isInPackage()) {
+                sandbox.orElseThrow(() -> refusal(mount, "only a sandbox has paths outside the package")).mountProblem(point)
+                        .ifPresent(problem -> {
+                            throw refusal(mount, problem);
+                        });
+            }
+            points.forEach((other, taken) -> {
+                if (point.startsWith(taken) || taken.startsWith(point)) {
+                    throw refusal(mount, "it overlaps volume '" + other.name() + "'");
+                }
+            });
+            points.put(mount, point);
+        }
+    }
+
+    static Path outsidePackage(VolumeMount mount) {
+        return PackageFiles.resolve(Sandbox.HOME, mount.path().replaceFirst("^~/", "")).normalize();
+    }
+
+    private Path inPackage(VolumeMount mount) throws IOException {
+        Path top = files.content().toRealPath();
+        Path wanted = PackageFiles.resolve(top, mount.path()).normalize();
+        Path existing = wanted;
+        while (!Files.exists(existing, LinkOption.NOFOLLOW_LINKS)) {
+            existing = existing.getParent();
+        }
+        if (!Files.isDirectory(existing)) {
+            throw refusal(mount, "'" + top.relativize(existing) + "' in the package is not a directory");
+        }
+        Path real = existing.toRealPath().resolve(existing.relativize(wanted));
+        if (!real.startsWith(top) || real.equals(top)) {
+            throw refusal(mount, "it does not lead to a directory inside the package");
+        }
+        return files.directory().resolve(top.relativize(real));
+    }
+
+    /** Returns the run's files with its volumes. */
+    RunFiles mount(InstanceVolumes.Attachment attachment) throws IOException {
+        Map<Path, Path> binds = new LinkedHashMap<>();
+        Map<Path, Path> seen = new HashMap<>();
+        for (VolumeMount mount : points.keySet()) {
+            Path point = points.get(mount);
+            Path volume = attachment.directoryOf(mount).toRealPath();
+            seen.put(point, volume);
+            seen.put(pathOf(mount), volume);
+            if (mount.isInPackage()) {
+                WorkDirectories.remove(point);
+                Files.createDirectories(point.getParent());
+            }
+            if (sandbox.isPresent()) {
+                sandbox.get().mount(mount.isInPackage() ? Files.createDirectory(point).toRealPath() : point, volume);
+            } else if (files.overlay().isPresent()) {
+                binds.put(Files.createDirectory(point), volume);
+            } else {
+                Files.createSymbolicLink(point, volume);
+                links.put(mount, volume);
+            }
+        }
+        return new RunFiles(files.directory(), files.folder(), files.overlay().map(overlay -> overlay.with(binds)), seen);
+    }
+
+    Map<String, String> variables() {
+        return points.keySet().stream().collect(Collectors.toMap(
+                mount -> "LAZULI_VOLUME_" + mount.name().toUpperCase(Locale.ROOT).replace('-', '_'),
+                mount -> mount.isInPackage() ? files.directory() + "/" + mount.path() : outsidePackage(mount).toString()));
+    }
+
+    /** Why the run must not go on: what it writes in the place of a link would be lost. */
+    Optional<String> problem() {
+        return links.keySet().stream().filter(mount -> !isLinked(mount)).findFirst().map(mount ->
+                "the program has removed or replaced '" + mount.path() + "', the link to volume '" + mount.name()
+                        + "'; let it change only what is inside, or put the volume at the directory above");
+    }
+
+    /** After the run, so that no new volume takes over a link to another. */
+    void unlink() throws IOException {
+        for (VolumeMount mount : links.keySet()) {
+            if (isLinked(mount)) {
+                Files.delete(points.get(mount));
+            }
+        }
+    }
+
+    private boolean isLinked(VolumeMount mount) {
+        try {
+            return Files.readSymbolicLink(points.get(mount)).equals(links.get(mount));
+        } catch (IOException noLink) {
+            return false;
+        }
+    }
+
+    private Path pathOf(VolumeMount mount) {
+        return mount.isInPackage() ? PackageFiles.resolve(files.directory(), mount.path()) : outsidePackage(mount);
+    }
+
+    private static StartFailure refusal(VolumeMount mount, String why) {
+        return new StartFailure(
+                StartFailure.Kind.LASTING, "volume '" + mount.name() + "' cannot be mounted at '" + mount.path() + "': " + why);
+    }
+}
