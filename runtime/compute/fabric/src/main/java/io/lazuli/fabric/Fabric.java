@@ -10,6 +10,7 @@ import io.lazuli.fabric.api.Requester;
 import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.controller.Controller;
 import io.lazuli.fabric.controller.MemberWatch;
+import io.lazuli.fabric.controller.VolumeRecords;
 import io.lazuli.fabric.deployment.Deployment;
 import io.lazuli.fabric.project.ProjectRegistry;
 import io.lazuli.fabric.scaler.Scaler;
@@ -71,7 +72,7 @@ public final class Fabric {
                 needs.backlogs(), NodeUses.of(system)::read, new AdmittedCounts(actors.apply(controller))::change);
         ActorRef<Controller.Command> controller = ClusterSingleton.get(system).init(SingletonActor.of(
                 Behaviors.supervise(Controller.create(settings, clock, deployments, MemberWatch::create, packages, storedState,
-                        scaler, needs.blobFeeds())).onFailure(
+                        scaler, needs.blobFeeds(), new VolumeRecords(needs.volumes(), needs.blocking()))).onFailure(
                         SupervisorStrategy.restartWithBackoff(CONTROLLER_RESTART_MIN, CONTROLLER_RESTART_MAX, CONTROLLER_RESTART_JITTER)),
                 "fabric-controller"));
         return new ClusterFabricService(system, needs, actors.apply(controller));

@@ -169,7 +169,7 @@ public final class Gateway implements AutoCloseable {
     public void update(List<WebRoleInfo> roles, List<WebInstance> instances) {
         shared.log.keepOnly(roles.stream().map(WebRoleInfo::deployment).collect(Collectors.toSet()));
         shared.table = shared.table.update(roles, instances, shared.clock.nanos());
-        shared.holdLimiter.keepOnly(shared.table.onDemand().stream().map(ServedRole::demand).collect(Collectors.toSet()));
+        shared.holdLimiter.keepOnly(shared.table.holding().stream().map(ServedRole::demand).collect(Collectors.toSet()));
         shared.portLimiter.keepOnly(port -> shared.table.find(port.deployment(), port.role()).isPresent());
         loops.values().forEach(ProxyLoop::reviewSoon);
     }

@@ -6,8 +6,8 @@ import io.lazuli.gateway.routing.ServedRole;
 import java.util.Optional;
 
 /**
- * Decides whether a request may wait for an instance, and owns its slot meanwhile. A request to a role on demand has a
- * {@link Hold}. Any other has a permit of {@link SharedState#waitingRequests}.
+ * Decides whether a request may wait for an instance, and owns its slot meanwhile. A request to a role that is on demand
+ * or stops first has a {@link Hold}. Any other has a permit of {@link SharedState#waitingRequests}.
  */
 final class InstanceWait {
 

@@ -105,6 +105,9 @@ final class Pages {
 
     /** The states of instances say more than that time has run out. */
     Page notHeld(ServedRole role, HoldRefusal reason) {
+        if (reason == HoldRefusal.TIMEOUT && role.info().gapMillis() > 0 && !role.info().problem().isEmpty()) {
+            return unavailable(role, "waits for a node that can run it");
+        }
         return reason == HoldRefusal.TIMEOUT && !role.instances().isEmpty() ? unavailable(role)
                 : unavailable(role, reason.explanation());
     }

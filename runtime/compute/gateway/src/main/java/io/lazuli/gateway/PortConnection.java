@@ -9,6 +9,7 @@ import io.lazuli.gateway.tcp.BrowserGuard;
 import io.lazuli.gateway.tcp.PortCounters;
 import io.lazuli.gateway.tcp.PortRefusal;
 import io.lazuli.gateway.tcp.PortRoute;
+import io.lazuli.host.InstanceState;
 import io.lazuli.host.WebInstance;
 import io.lazuli.net.relay.StreamEnd;
 import io.netty.channel.Channel;
@@ -193,9 +194,18 @@ final class PortConnection implements BufferedConnection {
         // The end of a drained instance's output waits behind what a slow client has not taken.
         boolean delivering = upstream.wasLastListedAsDraining() && nowNanos - deliveringAtNanos < LOST_GRACE_NANOS;
         boolean halfClosed = lost || client.hasInputEnded() || instance.hasInputEnded();
-        if ((lost && !delivering) || (halfClosed && silentNanos(nowNanos) >= shared.settings.ports().halfClosedNanos())) {
+        if ((lost && !delivering) || (halfClosed && silentNanos(nowNanos) >= shared.settings.ports().halfClosedNanos())
+                || delaysSuccessor(nowNanos)) {
             cut();
         }
+    }
+
+    /** An idle connection must not keep an instance whose successor can start only after it. */
+    private boolean delaysSuccessor(long nowNanos) {
+        long graceNanos = loop.times.streamGraceNanos();
+        return upstream.listed().state() == InstanceState.STOPPING && upstream.withdrawnFor(graceNanos, nowNanos)
+                && silentNanos(nowNanos) >= graceNanos && bufferedBytes() == 0
+                && reviewedTable.role(route.role()).info().gapMillis() > 0;
     }
 
     private void reportTraffic(long nowNanos) {

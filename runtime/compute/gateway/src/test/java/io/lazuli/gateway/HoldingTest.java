@@ -20,6 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -65,6 +67,50 @@ class HoldingTest extends GatewayFixture {
         assertEquals("1", head.get("Retry-After"));
         String text = client.body(head);
         assertTrue(text.contains(cause), text);
+    }
+
+    @Test
+    void aRoleThatStopsFirstHasItsRequestsHeldThroughItsGapAndNoLonger() throws Exception {
+        start("");
+        stoppingFirst("", first.as(InstanceState.STOPPING));
+        Wire early = heldInGap();
+        stoppingFirst("");
+        passMillis(100_000);
+        Wire late = client().request("GET /");
+        settle();
+        assertFalse(early.hasInput());
+        passMillis(141_000);
+        expectRefusal(early, "as long as a request may wait");
+        stoppingFirst("", first.ready());
+        first.asked().ok("");
+        late.expect(200);
+        assertEquals(List.of(), gateway.loads());
+    }
+
+    @Test
+    void requestsWaitForTheNodeOfAVolumeOnlyAfterAnOrderlyStop() throws Exception {
+        start("");
+        stoppingFirst("", first.as(InstanceState.STOPPING));
+        stoppingFirst("node-2 is away");
+        Wire client = heldInGap();
+        passMillis(61_000);
+        expectRefusal(client, "waits for a node");
+
+        stoppingFirst("", first.ready());
+        stoppingFirst("node-2 is away");
+        expectRefusal(client().request("GET /"), "waits for a node");
+    }
+
+    private void stoppingFirst(String problem, WebInstance... instances) {
+        gateway.update(List.of(SHOP.withOutlook(problem, 180_000)), List.of(instances));
+    }
+
+    private Wire heldInGap() throws Exception {
+        CountDownLatch holding = new CountDownLatch(1);
+        gateway.onHolding(holding::countDown);
+        Wire client = client().request("GET /");
+        assertTrue(holding.await(Wire.PATIENCE_MILLIS, TimeUnit.MILLISECONDS));
+        return client;
     }
 
     @Test

@@ -113,6 +113,19 @@ class PrivatePortTest extends NetworkFixture {
     }
 
     @Test
+    void anIdleConnectionDoesNotDelayTheSuccessorOfARoleThatStopsFirst() throws Exception {
+        start("", TCP);
+        joined(call(DECLARED), first);
+        gateway.update(List.of(SHOP.withExposure(TCP).withOutlook("", 180_000)),
+                List.of(listed(first, InstanceState.STOPPING, TCP)));
+        CompletableFuture<Void> idle = gateway.idle(ready(first, TCP)).toCompletableFuture();
+        passMillis(1_000);
+        assertFalse(idle.isDone());
+        passMillis(4_000);
+        await(idle);
+    }
+
+    @Test
     void connectionsPassInstancesThatRefuseAndAreCutWithALostOne() throws Exception {
         start("", TCP);
         list(TCP, at(reservePort(), first.ready(), TCP), ready(second, TCP));

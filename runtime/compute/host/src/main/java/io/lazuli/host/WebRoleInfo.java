@@ -17,10 +17,12 @@ import java.util.Set;
  * @param commands that every version which serves it allows, so that a gateway may pass them on by itself
  * @param onDemand whether a rule sets its count now. Gateways then count its requests, and hold them while it has no instance
  * @param signIn during an update that of the version before it. Each {@link WebInstance} has its own
+ * @param gapMillis how long an instance may take to stop and start again, if it must end before its successor starts. Gateways
+ *     hold requests meanwhile. It is 0 for other roles, and while no instance is expected
  */
 public record WebRoleInfo(
         String deployment, String role, List<Route> routes, String problem, boolean staged, List<Long> roleGenerations,
-        boolean entities, List<String> commands, boolean onDemand, SignInRule signIn, Exposure exposure) {
+        boolean entities, List<String> commands, boolean onDemand, SignInRule signIn, Exposure exposure, long gapMillis) {
 
     /** The role that has the deployment's name for itself. */
     public static final String MAIN_ROLE = "web";
@@ -49,35 +51,45 @@ public record WebRoleInfo(
             String deployment, String role, List<Route> routes, String problem, boolean staged, List<Long> roleGenerations,
             boolean entities, List<String> commands) {
         this(deployment, role, routes, problem, staged, roleGenerations, entities, commands, false, SignInRule.OFF,
-                Exposure.SHARED);
+                Exposure.SHARED, 0);
     }
 
     public WebRoleInfo withExposure(Exposure other) {
-        return new WebRoleInfo(
-                deployment, role, routes, problem, staged, roleGenerations, entities, commands, onDemand, signIn, other);
+        return new WebRoleInfo(deployment, role, routes, problem, staged, roleGenerations, entities, commands, onDemand,
+                signIn, other, gapMillis);
+    }
+
+    public WebRoleInfo withOutlook(String otherProblem, long otherGapMillis) {
+        return new WebRoleInfo(deployment, role, routes, otherProblem, staged, roleGenerations, entities, commands, onDemand,
+                signIn, exposure, otherGapMillis);
+    }
+
+    /** Whether gateways hold its requests while it has no Ready instance. */
+    public boolean holdsRequests() {
+        return !staged && (onDemand || gapMillis > 0);
     }
 
     public WebRoleInfo withSignIn(SignInRule rule) {
-        return new WebRoleInfo(
-                deployment, role, routes, problem, staged, roleGenerations, entities, commands, onDemand, rule, exposure);
+        return new WebRoleInfo(deployment, role, routes, problem, staged, roleGenerations, entities, commands, onDemand,
+                rule, exposure, gapMillis);
     }
 
     /** The same role, with or without a rule that sets its count. */
     public WebRoleInfo withOnDemand(boolean ruled) {
-        return new WebRoleInfo(
-                deployment, role, routes, problem, staged, roleGenerations, entities, commands, ruled, signIn, exposure);
+        return new WebRoleInfo(deployment, role, routes, problem, staged, roleGenerations, entities, commands, ruled,
+                signIn, exposure, gapMillis);
     }
 
     /** The same role as a part of the staged version, which is never on demand. */
     public WebRoleInfo asStaged() {
-        return new WebRoleInfo(
-                deployment, role, routes, problem, true, roleGenerations, entities, List.of(), false, signIn, exposure);
+        return new WebRoleInfo(deployment, role, routes, problem, true, roleGenerations, entities, List.of(), false,
+                signIn, exposure, gapMillis);
     }
 
     /** The same role, of whose commands a gateway passes none on by itself. */
     public WebRoleInfo withoutCommands() {
-        return new WebRoleInfo(
-                deployment, role, routes, problem, staged, roleGenerations, entities, List.of(), onDemand, signIn, exposure);
+        return new WebRoleInfo(deployment, role, routes, problem, staged, roleGenerations, entities, List.of(), onDemand,
+                signIn, exposure, gapMillis);
     }
 
     private String site() {

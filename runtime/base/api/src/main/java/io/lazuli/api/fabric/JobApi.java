@@ -68,18 +68,21 @@ public final class JobApi {
     /**
      * @param requestId makes it safe to repeat the request
      * @param secrets further settings of this run, each {@code key=name of a secret}
+     * @param instance the index of the instance whose volumes the run uses; 0 if it is left out
      */
-    public record RunOptions(@Omittable String requestId, @Omittable List<String> arguments, @Omittable List<String> secrets) {
+    public record RunOptions(@Omittable String requestId, @Omittable List<String> arguments, @Omittable List<String> secrets,
+            @Omittable Integer instance) {
 
         public static final int MAX_ARGUMENTS = 256;
         public static final int MAX_ARGUMENT_CHARS = 4 << 10;
         private static final int MAX_REQUEST_ID_CHARS = 128;
-        private static final Set<String> FIELDS = Set.of("requestId", "arguments", "secrets");
+        private static final Set<String> FIELDS = Set.of("requestId", "arguments", "secrets", "instance");
 
         @JsonCreator(mode = JsonCreator.Mode.DELEGATING)
         static RunOptions read(JsonNode body) {
             if (!body.propertyStream().allMatch(field -> FIELDS.contains(field.getKey()))) {
-                throw ApiException.invalid("the body can have 'arguments', 'secrets' and 'requestId', and nothing else");
+                throw ApiException.invalid(
+                        "the body can have 'arguments', 'secrets', 'instance' and 'requestId', and nothing else");
             }
             JsonNode id = body.path("requestId");
             int length = id.isTextual() ? id.asText().length() : 0;
@@ -90,8 +93,12 @@ public final class JobApi {
             if (body.has("secrets") && !(secrets.isArray() && secrets.valueStream().allMatch(JsonNode::isTextual))) {
                 throw ApiException.invalid("'secrets' must be a list of strings, each key=name");
             }
+            JsonNode instance = body.path("instance");
+            if (body.has("instance") && !(instance.isInt() && instance.intValue() >= 0)) {
+                throw ApiException.invalid("'instance' must be a whole number from 0");
+            }
             return new RunOptions(id.textValue(), body.has("arguments") ? readArguments(body.get("arguments")) : List.of(),
-                    secrets.valueStream().map(JsonNode::asText).toList());
+                    secrets.valueStream().map(JsonNode::asText).toList(), instance.asInt());
         }
 
         private static List<String> readArguments(JsonNode list) {

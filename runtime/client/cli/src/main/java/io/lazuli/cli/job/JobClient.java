@@ -1,6 +1,5 @@
 package io.lazuli.cli.job;
 
-import io.lazuli.cli.admin.Reply;
 import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.api.fabric.JobApi;
@@ -10,6 +9,7 @@ import io.lazuli.api.fabric.OfDeployment;
 import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.admin.Patience;
+import io.lazuli.cli.admin.Reply;
 import io.lazuli.cli.local.Processes;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Console;
@@ -81,9 +81,10 @@ public final class JobClient {
     }
 
     /** Starts one run, however often the request has to be sent. */
-    Run start(RunAddress job, String requestId, List<String> arguments, List<String> secrets) {
-        // An earlier release refuses the field.
-        JobApi.RunOptions options = new JobApi.RunOptions(requestId, arguments, secrets.isEmpty() ? null : secrets);
+    Run start(RunAddress job, String requestId, List<String> arguments, List<String> secrets, int instance) {
+        // An earlier release refuses these fields.
+        JobApi.RunOptions options =
+                new JobApi.RunOptions(requestId, arguments, secrets.isEmpty() ? null : secrets, instance == 0 ? null : instance);
         return patiently(() -> admin.call(JobApi.START, new JobApi.StartRun(job.deployment(), job.role(), options)));
     }
 
@@ -126,7 +127,8 @@ public final class JobClient {
                 return run;
             } else {
                 if (run.state().equals("Pending")) {
-                    console.progress(address + " waits for " + (run.attempt() > 1 ? "its back-off" : "a node"));
+                    console.progress(address + " waits for " + (run.attempt() > 1 ? "its back-off" : "a node")
+                            + (run.error() == null ? "" : ": " + run.error()));
                 } else {
                     console.clearProgress();
                 }

@@ -43,6 +43,9 @@ public final class RunCommand extends CloudCommand {
             description = "A setting of this run only, whose value is that secret of the project; may be repeated.")
     private List<String> secrets = List.of();
 
+    @Option(names = "--instance", paramLabel = "N", description = "The instance whose volumes the run uses (default: 0).")
+    private int instance;
+
     @Option(names = "--request-id", paramLabel = "TEXT", description = "Commands with the same text share one run.")
     private String requestId = UUID.randomUUID().toString();
 
@@ -59,14 +62,14 @@ public final class RunCommand extends CloudCommand {
         // Fails at once if there is no cloud.
         client.list(job.deployment());
         if (detach) {
-            RunAddress run = RunAddress.of(client.start(job, requestId, arguments, secrets));
+            RunAddress run = RunAddress.of(client.start(job, requestId, arguments, secrets, instance));
             console().print(run.toString());
             console().note("'lazuli jobs logs -f " + run + "' shows its log.");
             return 0;
         }
         Runtime.getRuntime().addShutdownHook(new Thread(this::stopAndWait));
         try {
-            return attend(client, RunAddress.of(client.start(job, requestId, arguments, secrets)));
+            return attend(client, RunAddress.of(client.start(job, requestId, arguments, secrets, instance)));
         } catch (AdminException | CliException e) {
             if (e instanceof AdminException refused && refused.status() != HttpURLConnection.HTTP_UNAVAILABLE) {
                 throw e;

@@ -15,9 +15,9 @@ public interface JobService {
     /** Completes when the run is stored. With the request id of a run that is still kept, it gives that run. */
     CompletionStage<RunInfo> start(String deployment, String role, String requestId, List<String> arguments);
 
-    /** The same with further secrets, which {@link UpdateService#secretsOfRun} has checked. */
-    CompletionStage<RunInfo> start(
-            String deployment, String role, String requestId, List<String> arguments, Map<String, SecretRef> secrets);
+    /** The same with further secrets, which {@link UpdateService#secretsOfRun} has checked, and the volumes of that instance. */
+    CompletionStage<RunInfo> start(String deployment, String role, String requestId, List<String> arguments,
+            Map<String, SecretRef> secrets, int instance);
 
     /** Stops the run, or the retry that has taken its place. Completes with that run when the wish is stored. */
     CompletionStage<RunInfo> stop(String deployment, String role, int number);

@@ -69,6 +69,9 @@ final class Balance {
     /** Empty if instances of its role may be moved. */
     static Optional<String> whyItStays(InstanceSpec spec) {
         WebOptions web = spec.options().web();
+        if (spec.hasVolumes()) {
+            return Optional.of("it has a volume");
+        }
         if (spec.options().sizing().pinned()) {
             return Optional.of("it has 'rebalance = false'");
         }

@@ -48,11 +48,16 @@ final class CapacityLedger {
         }
     }
 
-    /** What one copy needs. */
-    record Need(CopyId copy, boolean overlaps, Amount amount) {
+    /** What one copy needs. @param exclusive whether no other copy runs beside it, not even one that overlaps */
+    record Need(CopyId copy, boolean overlaps, Amount amount, boolean exclusive) {
+
+        Need(CopyId copy, boolean overlaps, Amount amount) {
+            this(copy, overlaps, amount, false);
+        }
 
         static Need of(InstanceSpec spec) {
-            return new Need(spec.copy(), spec.overlaps(), Amount.of(spec.options().sizing().resources()));
+            return new Need(spec.copy(), spec.overlaps(), Amount.of(spec.options().sizing().resources()),
+                    spec.options().volumes().forbidsOverlap());
         }
 
         static List<Need> of(List<InstanceSpec> specs) {
@@ -191,6 +196,9 @@ final class CapacityLedger {
     }
 
     private static Amount total(List<Need> copies) {
+        if (copies.stream().anyMatch(Need::exclusive)) {
+            return copies.stream().map(Need::amount).reduce(Amount.ZERO, Amount::max);
+        }
         return copies.stream().filter(Need::overlaps).map(Need::amount).reduce(Amount.ZERO, Amount::plus)
                 .plus(copies.stream().filter(need -> !need.overlaps()).map(Need::amount).reduce(Amount.ZERO, Amount::max));
     }

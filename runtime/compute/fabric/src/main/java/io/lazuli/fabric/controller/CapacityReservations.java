@@ -5,6 +5,7 @@ import io.lazuli.fabric.controller.CapacityLedger.Need;
 import io.lazuli.fabric.controller.ComputeNode.Presence;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.job.JobCoordinators;
+import io.lazuli.fabric.job.VolumeSite;
 import io.lazuli.host.CopyId;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
@@ -102,7 +103,8 @@ final class CapacityReservations {
     }
 
     /** Reserves capacity for the waiting runs, each on the node with the most free memory. @param ledger has all instances */
-    void grant(CapacityLedger ledger, List<ComputeNode> nodes, Map<String, DeploymentState> deployments) {
+    void grant(CapacityLedger ledger, List<ComputeNode> nodes, Map<String, DeploymentState> deployments,
+            Map<InstanceKey, VolumeSite> sites) {
         Map<InstanceKey, NodeId> before = Map.copyOf(grants);
         grants.clear();
         refusals.clear();
@@ -111,7 +113,8 @@ final class CapacityReservations {
         claims.values().stream().flatMap(List::stream).filter(claim -> claim.node().isEmpty()).forEach(claim -> {
             Tenancy tenancy = deployments.get(claim.run().deployment()).tenancy();
             List<ComputeNode> able = open.stream().filter(node -> node.suits(tenancy)).toList();
-            List<NodeId> choice = (able.isEmpty() ? open : able).stream().map(ComputeNode::node).toList();
+            List<NodeId> choice = claim.volumeOwner().map(sites::get).map(site -> site.node().stream().toList())
+                    .orElseGet(() -> (able.isEmpty() ? open : able).stream().map(ComputeNode::node).toList());
             Optional<NodeId> node = Optional.ofNullable(before.get(claim.run())).filter(choice::contains).or(() -> choice.stream()
                     .filter(one -> ledger.fits(one, needs(claim))).max(Comparator.comparingLong(ledger::freeMemoryMib)));
             if (node.isPresent()) {

@@ -30,6 +30,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.PostStop;
+import org.apache.pekko.actor.typed.PreRestart;
 import org.apache.pekko.actor.typed.RecipientRef;
 import org.apache.pekko.actor.typed.javadsl.AbstractBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
@@ -159,7 +161,13 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     record AssignmentAnswered(NodeId node, ActorRef<NodeAgentProtocol.Command> agent, Optional<NodeReport> report)
             implements Command {}
 
-    enum Tick implements Command { RAISE_EPOCH, SETTLE, SETTLE_TIMEOUT, PLAN, UPDATES, RESYNC }
+    record VolumesChanged(InstanceKey instance) implements Command {}
+
+    record VolumesRead(VolumeDriver.Reading reading) implements Command {}
+
+    record VolumesFailed(Throwable failure) implements Command {}
+
+    enum Tick implements Command { RAISE_EPOCH, SETTLE, SETTLE_TIMEOUT, PLAN, UPDATES, RESYNC, VOLUMES }
 
     private final FabricSettings settings;
     private final DeploymentReader reader;
@@ -173,6 +181,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     private final Fleet fleet = new Fleet();
     private final NodeDrains drains;
     private final RemovalDriver removals;
+    private final VolumeDriver volumes;
     private final PlanDriver plans;
     private final ControllerStartup startup;
 
@@ -185,16 +194,17 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     public static Behavior<Command> create(
             FabricSettings settings, Clock clock, Function<String, RecipientRef<Deployment.Command>> deployments,
             Function<ActorRef<? super MembersChanged>, Behavior<?>> watcher, PackageSource packages, StoredState storedState,
-            Function<ActorRef<Command>, Scaler.Surroundings> scaler, BlobFeeds blobFeeds) {
+            Function<ActorRef<Command>, Scaler.Surroundings> scaler, BlobFeeds blobFeeds, VolumeRecords volumeRecords) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> new Controller(
-                context, timers, settings, clock, deployments, watcher, packages, storedState, scaler, blobFeeds)));
+                context, timers, settings, clock, deployments, watcher, packages, storedState, scaler, blobFeeds,
+                volumeRecords)));
     }
 
     private Controller(
             ActorContext<Command> context, TimerScheduler<Command> timers, FabricSettings settings, Clock clock,
             Function<String, RecipientRef<Deployment.Command>> deployments,
             Function<ActorRef<? super MembersChanged>, Behavior<?>> watcher, PackageSource packages, StoredState storedState,
-            Function<ActorRef<Command>, Scaler.Surroundings> scaler, BlobFeeds blobFeeds) {
+            Function<ActorRef<Command>, Scaler.Surroundings> scaler, BlobFeeds blobFeeds, VolumeRecords volumeRecords) {
         super(context);
         ActorRef<BlobFeeds.Wanted> feedKeeper = context.spawn(blobFeeds.keeper(), "blob-feeds");
         this.scaledRoles = new ScaledRoles(context, fleet, scaler.apply(context.getSelf()), clock);
@@ -209,8 +219,9 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
         this.names = new Names(context, settings, clock, fleet, directory, this::checkAbsence);
         this.drains = new NodeDrains(context, settings.askTimeout(), fleet, directory);
         this.removals = new RemovalDriver(context, fleet, names, reader, storedState, this::takeNote);
+        this.volumes = new VolumeDriver(context, timers, fleet, volumeRecords);
         this.plans = new PlanDriver(context, timers, settings.planDelay(), clock, fleet, names,
-                new PlanDriver.Targets(agents, jobs, scaledRoles, feedKeeper, removals, updates));
+                new PlanDriver.Targets(agents, jobs, scaledRoles, feedKeeper, removals, updates, volumes));
         this.startup = new ControllerStartup(timers, settings, clock, fleet, reader, agents, plans::plan);
         this.collector = context.spawn(PackageCollector.create(settings, clock, deployments, packages), "packages");
         context.watch(context.spawn(watcher.apply(context.getSelf()), "members"));
@@ -219,7 +230,13 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
 
     @Override
     public Receive<Command> createReceive() {
-        return newReceiveBuilder().onMessage(Command.class, this::onCommand).build();
+        return newReceiveBuilder().onMessage(Command.class, this::onCommand)
+                .onSignal(PostStop.class, signal -> close()).onSignal(PreRestart.class, signal -> close()).build();
+    }
+
+    private Behavior<Command> close() {
+        volumes.close();
+        return this;
     }
 
     private Behavior<Command> onCommand(Command command) {
@@ -259,6 +276,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
             case AskRebalancer ask -> onAskRebalancer(ask);
             case DrainStored stored -> {
                 drains.onDrainStored(stored);
+                volumes.readAll();
                 news();
             }
             case MembersChanged changed -> onMembersChanged(changed);
@@ -274,18 +292,30 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
             case RemovalConfirmed confirmed -> removals.onRemovalConfirmed(confirmed);
             case Reported reported -> onReport(reported.report());
             case AssignmentAnswered answered -> onAssignmentAnswered(answered);
-            case Tick tick -> {
-                switch (tick) {
-                    case RAISE_EPOCH -> raiseEpoch();
-                    case SETTLE -> startup.onSettleTick();
-                    case SETTLE_TIMEOUT -> startup.onSettleTimeout();
-                    case PLAN -> plans.plan();
-                    case UPDATES -> plans.driveUpdates();
-                    case RESYNC -> onResync();
-                }
+            case VolumesChanged changed -> volumes.onChanged(changed.instance());
+            case VolumesFailed failed -> volumes.onFailed(failed.failure());
+            case VolumesRead read -> {
+                volumes.onRead(read.reading());
+                news();
             }
+            case Tick tick -> onTick(tick);
         }
         return this;
+    }
+
+    private void onTick(Tick tick) {
+        switch (tick) {
+            case RAISE_EPOCH -> raiseEpoch();
+            case SETTLE -> {
+                volumes.readOutdated();
+                startup.onSettleTick();
+            }
+            case SETTLE_TIMEOUT -> startup.onSettleTimeout();
+            case PLAN -> plans.plan();
+            case UPDATES -> plans.driveUpdates();
+            case RESYNC -> onResync();
+            case VOLUMES -> volumes.onPoll();
+        }
     }
 
     private void onRegister(Register register) {
@@ -315,6 +345,7 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     private void onMembersChanged(MembersChanged changed) {
         agents.onMembers(changed.members());
         startup.onMembersChanged();
+        volumes.readAll();
         news();
     }
 
@@ -350,6 +381,9 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
     private void takeNote(DeploymentState state) {
         if (names.all().contains(state.name()) && fleet.update(state)) {
             names.onChanged(state);
+            if (VolumeSites.hasVolumes(state)) {
+                volumes.readOutdated();
+            }
             news();
         }
     }
@@ -389,5 +423,6 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
         agents.resync();
         agents.warnOfSilentNodes();
         plans.plan();
+        volumes.onResync();
     }
 }

@@ -74,6 +74,7 @@ final class ControllerStartup {
         fleet.adopt();
         boolean quiet = clock.nanos() - membersChangedNanos >= settings.quietTime().toNanos();
         if (stage == Stage.SETTLING && fleet.hasNodes() && fleet.nodesWithoutReport().isEmpty()
+                && (fleet.homes().isKnown() || !fleet.wantsVolumes())
                 && (fleet.runsAnything() || !fleet.wantsInstances() || quiet)) {
             run();
         }

@@ -28,6 +28,7 @@ import java.util.stream.Stream;
  * <li>Any other instance stops first, so that its id stays unique.
  * <li>What no other node has room for stays on a drained node.
  * <li>An instance whose node has no room for its next copy moves to a node that has room for all its copies.
+ * <li>An instance that its volumes pin to a node does none of this.
  * </ul>
  */
 final class Evacuation {
@@ -37,14 +38,15 @@ final class Evacuation {
     static Plan plan(
             List<InstanceSpec> desired, Map<InstanceKey, NodeId> placement, List<ComputeNode> nodes,
             Map<NodeId, NodeReport> reports) {
-        return plan(desired, placement, nodes, reports, CapacityLedger.unlimited(), Map.of());
+        return plan(desired, placement, nodes, reports, CapacityLedger.unlimited(), Map.of(), Set.of());
     }
 
     /** @param ledger has what the instances with destinations need there; it is not changed */
     static Plan plan(
             List<InstanceSpec> desired, Map<InstanceKey, NodeId> placement, List<ComputeNode> nodes,
-            Map<NodeId, NodeReport> reports, CapacityLedger ledger, Map<InstanceKey, NodeId> destinations) {
-        Plan plan = move(desired, placement, nodes, reports, ledger, destinations);
+            Map<NodeId, NodeReport> reports, CapacityLedger ledger, Map<InstanceKey, NodeId> destinations,
+            Set<InstanceKey> pinned) {
+        Plan plan = move(desired, placement, nodes, reports, ledger, destinations, pinned);
         if (plan.cramped().isEmpty()) {
             return plan;
         }
@@ -53,7 +55,7 @@ final class Evacuation {
         // A staged copy must not cost a running one its sessions.
         Set<InstanceKey> bound = desired.stream().filter(spec -> spec.overlaps() && Balance.whyItStays(spec).isPresent())
                 .map(InstanceSpec::key).collect(Collectors.toSet());
-        Set<InstanceKey> outgrown = plan.cramped().keySet().stream().map(CopyId::key)
+        Set<InstanceKey> outgrown = plan.cramped().keySet().stream().map(CopyId::key).filter(key -> !pinned.contains(key))
                 .filter(key -> !bound.contains(key) && answering.contains(plan.placement().get(key))).collect(Collectors.toSet());
         Map<InstanceKey, NodeId> others = new HashMap<>(plan.placement());
         others.keySet().removeAll(outgrown);
@@ -66,12 +68,13 @@ final class Evacuation {
                 reserved.take(found.get(spec.key()), List.of(CapacityLedger.Need.of(spec)));
             }
         }
-        return more.equals(destinations) ? plan : move(desired, placement, nodes, reports, reserved, more);
+        return more.equals(destinations) ? plan : move(desired, placement, nodes, reports, reserved, more, pinned);
     }
 
     private static Plan move(
             List<InstanceSpec> desired, Map<InstanceKey, NodeId> placement, List<ComputeNode> nodes,
-            Map<NodeId, NodeReport> reports, CapacityLedger ledger, Map<InstanceKey, NodeId> destinations) {
+            Map<NodeId, NodeReport> reports, CapacityLedger ledger, Map<InstanceKey, NodeId> destinations,
+            Set<InstanceKey> pinned) {
         // Only a report that knows of the drain surely lists all that the node was told to start before.
         Set<NodeId> emptying = nodes.stream().filter(node -> node.presence() == Presence.DRAINING).map(ComputeNode::node)
                 .filter(node -> reports.containsKey(node) && (reports.get(node).drained() || reports.get(node).leaving()))
@@ -81,6 +84,7 @@ final class Evacuation {
         current.putAll(Healing.keep(placement, nodes));
         Set<CopyId> stopping = new HashSet<>();
         Map<InstanceKey, NodeId> open = Healing.keep(destinations, nodes);
+        open.keySet().removeAll(pinned);
         for (InstanceSpec spec : desired) {
             NodeId from = current.get(spec.key());
             NodeId to = open.get(spec.key());
@@ -94,7 +98,7 @@ final class Evacuation {
             }
         }
         Map<InstanceKey, NodeId> kept = new HashMap<>(current);
-        kept.values().removeAll(emptying);
+        kept.entrySet().removeIf(place -> emptying.contains(place.getValue()) && !pinned.contains(place.getKey()));
         Plan moved = Reconciler.plan(desired, kept, nodes, ledger);
 
         Set<CopyId> web = desired.stream().filter(spec -> spec.overlaps()).map(InstanceSpec::copy)
@@ -102,7 +106,7 @@ final class Evacuation {
         Map<InstanceKey, String> stuck = new HashMap<>();
         for (InstanceSpec spec : desired) {
             NodeId node = current.get(spec.key());
-            if (node == null || !emptying.contains(node)) {
+            if (node == null || !emptying.contains(node) || pinned.contains(spec.key())) {
                 continue;
             }
             NodeReport report = reports.get(node);

@@ -12,6 +12,7 @@ import io.lazuli.fabric.deployment.DesiredCopy;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.WebRoles;
 import io.lazuli.fabric.job.JobCoordinators;
+import io.lazuli.fabric.job.VolumeSite;
 import io.lazuli.host.CallableRole;
 import io.lazuli.host.CopyId;
 import io.lazuli.host.InstanceKey;
@@ -72,6 +73,9 @@ final class Fleet {
     /** With all that the newest plan has given away. */
     private CapacityLedger room = CapacityLedger.unlimited();
     private Optional<Course> course = Optional.empty();
+    private final VolumeHomes homes = new VolumeHomes();
+    private VolumePlan volumePlan = VolumePlan.EMPTY;
+    private Map<InstanceKey, VolumeSite> volumeSites = Map.of();
 
     /** Takes note of a deployment's state unless a newer one is known; tells whether it was news. */
     boolean update(DeploymentState state) {
@@ -156,6 +160,19 @@ final class Fleet {
         return deployments.values().stream().anyMatch(state -> !state.desiredInstances().isEmpty());
     }
 
+    boolean wantsVolumes() {
+        return deployments.values().stream().anyMatch(VolumeSites::hasVolumes);
+    }
+
+    VolumeHomes homes() {
+        return homes;
+    }
+
+    /** Of the newest plan. */
+    VolumePlan volumePlan() {
+        return volumePlan;
+    }
+
     boolean runsAnything() {
         return reports.values().stream().flatMap(report -> report.instances().stream())
                 .anyMatch(status -> status.state() != InstanceState.STOPPED);
@@ -208,7 +225,8 @@ final class Fleet {
         String names = String.join(" and ", silent.stream().map(NodeId::value).toList());
         List<InstanceSpec> desired = new ArrayList<>();
         desired().forEach(spec -> {
-            if (held.contains(spec.key()) && !plan.placement().containsKey(spec.key())) {
+            if (held.contains(spec.key()) && !plan.placement().containsKey(spec.key())
+                    && homes.of(spec).stream().noneMatch(VolumeHomes.Entry::hasContent)) {
                 heldBack.put(spec.key(), "waiting for " + names + ", where it may still be running, to answer or to leave the cluster");
             } else {
                 desired.add(spec);
@@ -222,13 +240,20 @@ final class Fleet {
         // What is wanted again while it still stops stays on its node, whose agent keeps its id unique.
         Map<InstanceKey, NodeId> current = Healing.adopt(reports.values());
         current.putAll(plan.placement());
-        Plan next = Evacuation.plan(desired, current, now, reports, room,
-                course.map(one -> Map.of(one.move().spec().key(), one.destination())).orElse(Map.of()));
+        volumePlan = VolumePlanner.plan(this, desired, current, room);
+        desired.removeIf(spec -> volumePlan.waiting().containsKey(spec.key()));
+        Plan next = Evacuation.plan(desired, current, volumePlan.withoutReservedPlaces(now), reports, room,
+                course.map(one -> Map.of(one.move().spec().key(), one.destination())).orElse(Map.of()),
+                volumePlan.pinned().keySet());
         heldBack.putAll(next.unplaced());
-        plan = new Plan(withPredecessors(next), next.placement(), heldBack, next.cramped(), next.stuck());
+        heldBack.putAll(volumePlan.waiting());
+        Map<InstanceKey, String> stuck = new HashMap<>(next.stuck());
+        stuck.putAll(volumePlan.stuck());
+        plan = new Plan(withPredecessors(next), next.placement(), heldBack, next.cramped(), stuck);
         bookings.assigned(plan.assignments());
         plan.assignments().forEach((node, copies) -> copies.forEach(spec -> room.take(node, List.of(CapacityLedger.Need.of(spec)))));
-        bookings.grant(room, now, deployments);
+        volumeSites = VolumeSites.of(this);
+        bookings.grant(room, now, deployments, volumeSites);
         return plan;
     }
 
@@ -239,7 +264,8 @@ final class Fleet {
             NodeId node = next.placement().get(waiting.key());
             Stream<InstanceSpec> old = statuses.getOrDefault(node, Map.of()).getOrDefault(waiting.key(), List.of()).stream()
                     .filter(status -> status.state() != InstanceState.STOPPING && status.state() != InstanceState.STOPPED)
-                    .flatMap(status -> bookings.spec(status.copy()).stream()).filter(spec -> !spec.overlaps());
+                    .flatMap(status -> bookings.spec(status.copy()).stream())
+                    .filter(spec -> !spec.overlaps() || volumePlan.pinned().containsKey(spec.key()));
             if (deployment(waiting.key().deployment()).update().isPresent()) {
                 assignments.put(node, Stream.concat(assignments.get(node).stream(), old).distinct()
                         .sorted(Comparator.comparing(InstanceSpec::key)).toList());
@@ -287,8 +313,13 @@ final class Fleet {
 
     /** Empty if the node has not reported the copy, or only that it has stopped. */
     Optional<InstanceStatus> statusOn(NodeId node, CopyId copy) {
-        return statuses.getOrDefault(node, Map.of()).getOrDefault(copy.key(), List.of()).stream()
-                .filter(status -> status.copy().equals(copy) && status.state() != InstanceState.STOPPED).findFirst();
+        return copiesOn(node, copy.key()).filter(status -> status.copy().equals(copy)).findFirst();
+    }
+
+    /** Those that have not stopped. */
+    Stream<InstanceStatus> copiesOn(NodeId node, InstanceKey key) {
+        return statuses.getOrDefault(node, Map.of()).getOrDefault(key, List.of()).stream()
+                .filter(status -> status.state() != InstanceState.STOPPED);
     }
 
     /** Takes note of the runs of a deployment that need room. */
@@ -304,7 +335,7 @@ final class Fleet {
     JobCoordinators.Cloud forJobs(long epoch, Map<NodeId, ActorRef<NodeAgentProtocol.Command>> agents) {
         return new JobCoordinators.Cloud(epoch, Set.copyOf(nodes.keySet()), Map.copyOf(agents),
                 nodes.values().stream().filter(node -> presence(node) == Presence.AVAILABLE).map(ComputeNode::node).toList(),
-                nodesWith(NodeReport::sandboxProblem), nodesWith(NodeReport::networkProblem), bookings.grants());
+                nodesWith(NodeReport::sandboxProblem), nodesWith(NodeReport::networkProblem), bookings.grants(), volumeSites);
     }
 
     private Set<NodeId> nodesWith(Function<NodeReport, String> problem) {
@@ -330,14 +361,7 @@ final class Fleet {
     List<WebRoleInfo> webRoles() {
         return deployments.values().stream().filter(state -> state.phase() == Phase.ACTIVE)
                 .sorted(Comparator.comparingLong(DeploymentState::createdAtMillis))
-                .flatMap(this::webRoles).toList();
-    }
-
-    private Stream<WebRoleInfo> webRoles(DeploymentState state) {
-        List<DesiredCopy> copies = state.desiredCopies();
-        return WebRoles.served(state).stream().map(role -> new WebRoleInfo(
-                role.deployment(), role.role(), role.routes(), problem(role, copies), role.staged(), role.roleGenerations(),
-                role.entities(), role.commands(), role.onDemand(), role.signIn(), role.exposure()));
+                .flatMap(state -> new RoleOutlooks(this, state).served()).toList();
     }
 
     /** Those of older deployments first. */
@@ -351,30 +375,6 @@ final class Fleet {
     List<WebRoleInfo> claimedRoles() {
         return deployments.values().stream().filter(state -> state.phase() == Phase.ACTIVE)
                 .flatMap(state -> WebRoles.claimed(state).stream()).toList();
-    }
-
-    /** Why no instance of the role has a node; empty if one has. */
-    private String problem(WebRoleInfo role, List<DesiredCopy> copies) {
-        List<CopyId> own = copies.stream().filter(copy -> (copy.use() == DesiredCopy.Use.STAGED) == role.staged())
-                .map(copy -> copy.spec().copy()).filter(copy -> copy.key().role().equals(role.role())).toList();
-        List<InstanceKey> keys = own.stream().map(CopyId::key).toList();
-        if (deployment(role.deployment()).stopped()) {
-            return "its deployment is stopped; 'lazuli start " + role.deployment() + "' starts it";
-        }
-        if (keys.isEmpty() && deployment(role.deployment()).autoscaling().held()) {
-            return "a budget has stopped it; 'lazuli budget' tells which";
-        }
-        if (keys.isEmpty() && role.onDemand()) {
-            return "it has no instance yet; 'lazuli events " + role.deployment() + "' tells what its scale rule has decided";
-        }
-        if (keys.isEmpty()) {
-            return "it is scaled to 0 instances; 'lazuli scale " + role.deployment() + " " + role.role() + "=1' starts one";
-        }
-        if (own.stream().allMatch(plan.cramped()::containsKey)) {
-            return plan.cramped().get(own.getFirst());
-        }
-        return keys.stream().anyMatch(plan.placement()::containsKey) ? ""
-                : plan.unplaced().getOrDefault(keys.getFirst(), "no instance has a node; 'lazuli ps " + role.deployment() + "' shows why");
     }
 
     /** The newest one. */

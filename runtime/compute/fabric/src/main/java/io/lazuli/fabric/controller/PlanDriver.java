@@ -16,14 +16,14 @@ import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 
 /**
- * Makes each plan, and passes it to the agents, jobs, scaler, blob feeds, removals and updates, in that order. It assigns nothing
- * once a newer controller is known. A part of the controller's actor.
+ * Makes each plan, and passes it to the agents, volumes, jobs, scaler, blob feeds, removals and updates, in that order. It
+ * assigns nothing once a newer controller is known. A part of the controller's actor.
  */
 final class PlanDriver {
 
     /** The parts that act on a plan. */
     record Targets(Agents agents, JobCoordinators jobs, ScaledRoles scaledRoles, ActorRef<BlobFeeds.Wanted> blobFeeds,
-            RemovalDriver removals, UpdateDriver updates) {}
+            RemovalDriver removals, UpdateDriver updates, VolumeDriver volumes) {}
 
     private final ActorContext<Command> context;
     private final TimerScheduler<Command> timers;
@@ -78,6 +78,7 @@ final class PlanDriver {
             targets.jobs().close();
         } else {
             targets.agents().assign(names.epoch(), plan);
+            targets.volumes().store(fleet.volumePlan().changes());
             targets.updates().noteFirstStarts();
             targets.jobs().update(fleet.forJobs(names.epoch(), targets.agents().byNode()),
                     names.all().stream().map(fleet::deployment).toList());

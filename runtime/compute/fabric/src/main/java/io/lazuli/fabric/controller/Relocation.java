@@ -74,7 +74,8 @@ final class Relocation {
         if (error.isEmpty()) {
             return arrived && (!isAvailable(fleet, left) || fleet.statusOn(left, spec.copy()).isEmpty() || !atTarget);
         }
-        if (!isAvailable(fleet, move.from()) || !fleet.plan().placement().containsKey(key)) {
+        if (!isAvailable(fleet, move.from()) || !fleet.plan().placement().containsKey(key)
+                || fleet.volumePlan().pinned().containsKey(key)) {
             return true;
         }
         // What stops first stays where it may be running, unless it fails there.

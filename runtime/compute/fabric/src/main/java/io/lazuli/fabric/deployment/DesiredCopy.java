@@ -2,6 +2,7 @@ package io.lazuli.fabric.deployment;
 
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.RoleKind;
+import io.lazuli.host.VolumeVersion;
 import java.util.List;
 
 /**
@@ -32,6 +33,11 @@ public record DesiredCopy(InstanceSpec spec, int version, Use use, boolean watch
 
     boolean isWeb() {
         return spec.kind() == RoleKind.WEB;
+    }
+
+    DesiredCopy awaitingJobs() {
+        VolumeVersion waiting = new VolumeVersion(version, spec.volumeVersion().dataOfVersion(), true);
+        return new DesiredCopy(spec.withVolumeVersion(waiting), version, use, watched, endedNodes);
     }
 
     DesiredCopy as(Use other, boolean isWatched) {

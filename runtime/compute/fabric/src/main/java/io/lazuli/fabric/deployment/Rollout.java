@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -19,6 +20,9 @@ import java.util.stream.Stream;
  * Which copies run at each step of an update. A step is a batch of one update domain: all its web instances, and
  * {@code max-unavailable} instances of each other role. An instance's step depends on its index alone, so scaling does not
  * disturb an update. Roles that are new start in the first step; instances without a successor stop at the end.
+ *
+ * <p>A role whose volumes are migrated stops before the jobs, and all its instances start in the first step. So its old code
+ * meets the migrated data only if the update is undone.
  */
 final class Rollout {
 
@@ -29,6 +33,7 @@ final class Rollout {
     private static final int SIGN_IN_STEP = LAST_STEP - 1;
 
     private final Update update;
+    private final Set<String> migratedRoles;
     private final List<DesiredCopy> oldCopies;
     private final List<DesiredCopy> newCopies;
     /** The old copies that take part in the steps. */
@@ -37,18 +42,24 @@ final class Rollout {
 
     Rollout(String deployment, Version current, Update update) {
         this.update = update;
-        this.oldCopies = current.copies(deployment);
+        this.migratedRoles = update.migratedRoles(current);
+        this.oldCopies = current.copies(deployment).stream()
+                .filter(copy -> !isMigrated(copy) || update.stage() == UpdateStage.REVERTING).toList();
         this.newCopies = update.target().copies(deployment);
         oldCopies.stream().filter(this::rolls).forEach(copy -> rolling.put(copy.spec().key(), copy));
         boolean callersLackSecret = !current.hasSignIn();
         for (DesiredCopy copy : newCopies) {
             DesiredCopy old = rolling.get(copy.spec().key());
             if (rolls(copy) && (old == null || old.spec().generation() != copy.spec().generation())) {
-                int step = current.role(copy.spec().key().role()).isEmpty() ? 0
+                int step = current.role(copy.spec().key().role()).isEmpty() || isMigrated(copy) ? 0
                         : callersLackSecret && copy.spec().options().hasSignIn() ? SIGN_IN_STEP : stepOf(copy);
                 newCopiesByStep.computeIfAbsent(step, first -> new ArrayList<>()).add(copy);
             }
         }
+    }
+
+    private boolean isMigrated(DesiredCopy copy) {
+        return migratedRoles.contains(copy.spec().key().role());
     }
 
     private boolean rolls(DesiredCopy copy) {
@@ -67,8 +78,9 @@ final class Rollout {
     }
 
     List<DesiredCopy> copies() {
-        if (update.stage() == UpdateStage.MIGRATING) {
-            return oldCopies;
+        if (update.isBeforeSteps()) {
+            return Stream.concat(oldCopies.stream(), newCopies.stream().filter(this::isMigrated).map(DesiredCopy::awaitingJobs))
+                    .toList();
         }
         Stream<DesiredCopy> beside = switch (update.cause()) {
             case DEPLOY, SET, ROLLBACK -> Stream.empty();
@@ -102,7 +114,9 @@ final class Rollout {
             }
         }
         return Stream.concat(primary.values().stream(),
-                outgoing.stream().filter(copy -> copy.spec().overlaps()).map(copy -> copy.as(Use.OUTGOING, false)));
+                outgoing.stream().filter(copy -> copy.spec().overlaps())
+                        .filter(copy -> !primary.get(copy.spec().key()).spec().options().volumes().forbidsOverlap())
+                        .map(copy -> copy.as(Use.OUTGOING, false)));
     }
 
     /** The update at its first step. */

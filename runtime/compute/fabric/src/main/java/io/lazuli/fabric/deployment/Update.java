@@ -3,6 +3,11 @@ package io.lazuli.fabric.deployment;
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.UpdateStage;
+import io.lazuli.host.DatabaseRef;
+import io.lazuli.host.VolumeOptions;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The way from the current version to another one.
@@ -22,6 +27,27 @@ public record Update(
     public Update {
         // A node of an earlier version sends none.
         newEventType = newEventType == null ? "" : newEventType;
+    }
+
+    boolean needsMigration(Version current) {
+        boolean newCode = current.number() == 0 || !target.packageDigest().equals(current.packageDigest());
+        boolean newDatabase = !databaseNames(current).containsAll(databaseNames(target));
+        return (newCode || newDatabase) && cause != HistoryEntry.Cause.ROLLBACK && !target.beforeUpdate().isEmpty();
+    }
+
+    private static List<String> databaseNames(Version version) {
+        return version.databases().stream().map(DatabaseRef::database).toList();
+    }
+
+    /** The roles whose volumes its {@code before-update} jobs use. */
+    public Set<String> migratedRoles(Version current) {
+        return !needsMigration(current) ? Set.of() : target.beforeUpdate().stream().map(job -> job.options().volumes())
+                .filter(VolumeOptions::hasMounts).map(VolumeOptions::ownerRole).collect(Collectors.toSet());
+    }
+
+    /** Whether its jobs have yet to succeed. */
+    boolean isBeforeSteps() {
+        return stage == UpdateStage.MIGRATING || step == BEFORE_STEPS;
     }
 
     boolean isReversible() {

@@ -14,7 +14,6 @@ import io.lazuli.fabric.deployment.DeploymentEvent.UpdateMoved;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateReversed;
 import io.lazuli.fabric.deployment.DeploymentEvent.UpdateStarted;
 import io.lazuli.fabric.deployment.DeploymentState.Decision;
-import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.RoleKind;
 import java.util.List;
 import java.util.Optional;
@@ -167,14 +166,7 @@ final class UpdateTransitions {
     }
 
     private boolean needsMigration(Update update) {
-        boolean newCode = versions.number() == 0 || !update.target().packageDigest().equals(state.packageDigest());
-        boolean newDatabase = !databaseNames(RoleSpec.databasesOf(state.roles()))
-                .containsAll(databaseNames(update.target().databases()));
-        return (newCode || newDatabase) && update.cause() != Cause.ROLLBACK && !update.target().beforeUpdate().isEmpty();
-    }
-
-    private static List<String> databaseNames(List<DatabaseRef> databases) {
-        return databases.stream().map(DatabaseRef::database).toList();
+        return update.needsMigration(state.current());
     }
 
     private Decision swap(DeploymentRequest.Swap swap, long nowMillis) {

@@ -12,7 +12,21 @@ import java.util.stream.Stream;
 /** Which versions of a deployment serve which addresses. */
 public final class WebRoles {
 
+    /** For a role without a start timeout of its own. It also covers a migration and the copying of a volume. */
+    private static final long MIN_START_MILLIS = 120_000;
+    private static final long MAX_GAP_MILLIS = 600_000;
+
     private WebRoles() {}
+
+    /** See {@link WebRoleInfo#gapMillis}. The stop timeout counts twice: for the last requests, and for the stop. */
+    public static long gapMillis(DeploymentState state, String name) {
+        List<RoleSpec> roles = state.rolesOfAllVersions().stream().filter(role -> role.name().equals(name)).toList();
+        if (roles.stream().noneMatch(role -> role.options().volumes().forbidsOverlap())) {
+            return 0;
+        }
+        return Math.min(MAX_GAP_MILLIS, 2 * roles.stream().mapToLong(RoleSpec::stopTimeoutMillis).reduce(0, Math::max)
+                + roles.stream().mapToLong(role -> role.options().startTimeoutMillis()).reduce(MIN_START_MILLIS, Math::max));
+    }
 
     /** What gateways route now: production first, then what is staged. */
     public static List<WebRoleInfo> served(DeploymentState state) {

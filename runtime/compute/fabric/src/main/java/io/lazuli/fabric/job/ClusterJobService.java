@@ -43,13 +43,13 @@ public final class ClusterJobService implements JobService {
 
     @Override
     public CompletionStage<RunInfo> start(String deployment, String role, String requestId, List<String> arguments) {
-        return start(deployment, role, requestId, arguments, Map.of());
+        return start(deployment, role, requestId, arguments, Map.of(), 0);
     }
 
     @Override
-    public CompletionStage<RunInfo> start(
-            String deployment, String role, String requestId, List<String> arguments, Map<String, SecretRef> secrets) {
-        return ask(deployment, new JobRequest.StartRun(role, requestId, arguments, secrets), JobReply.Found.class)
+    public CompletionStage<RunInfo> start(String deployment, String role, String requestId, List<String> arguments,
+            Map<String, SecretRef> secrets, int instance) {
+        return ask(deployment, new JobRequest.StartRun(role, requestId, arguments, secrets, instance), JobReply.Found.class)
                 .thenApply(JobReply.Found::run);
     }
 

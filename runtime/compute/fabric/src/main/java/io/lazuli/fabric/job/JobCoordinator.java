@@ -188,7 +188,8 @@ final class JobCoordinator extends EventSourcedBehavior<JobCoordinator.Command, 
     private void tellController(JobCoordinatorState state, JobView view, Optional<DeploymentRequest> verdict) {
         List<JobCoordinators.Claim> claims = state.active().filter(run -> run.resources().isSet())
                 .filter(run -> run.start().isPresent() || run.isStartable(dependencies.clock().epochMillis()))
-                .map(run -> new JobCoordinators.Claim(run.key(view.name()), run.resources(), run.start().map(JobRun.Start::node)))
+                .map(run -> new JobCoordinators.Claim(run.key(view.name()), run.resources(), run.start().map(JobRun.Start::node),
+                        run.volumeOwner(view.name())))
                 .toList();
         dependencies.controller().tell(new JobCoordinators.Notice(
                 view.name(), view.deployment().revision(), state.active().map(JobRun::packageDigest).collect(Collectors.toSet()),

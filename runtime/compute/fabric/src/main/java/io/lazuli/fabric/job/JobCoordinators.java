@@ -40,15 +40,16 @@ public final class JobCoordinators {
      * @param withoutSandbox those that cannot run code in a sandbox
      * @param withoutNetwork those that cannot give a sandbox its own network
      * @param grants where the runs that need memory or CPU may start
+     * @param volumeSites where runs with volumes may start, by the instances that own these
      */
     public record Cloud(
             long epoch, Set<NodeId> members, Map<NodeId, ActorRef<NodeAgentProtocol.Command>> agents, List<NodeId> openNodes,
-            Set<NodeId> withoutSandbox, Set<NodeId> withoutNetwork, Grants grants) {
+            Set<NodeId> withoutSandbox, Set<NodeId> withoutNetwork, Grants grants, Map<InstanceKey, VolumeSite> volumeSites) {
 
         public Cloud(
                 long epoch, Set<NodeId> members, Map<NodeId, ActorRef<NodeAgentProtocol.Command>> agents, List<NodeId> open,
                 Set<NodeId> withoutSandbox) {
-            this(epoch, members, agents, open, withoutSandbox, Set.of(), Grants.NONE);
+            this(epoch, members, agents, open, withoutSandbox, Set.of(), Grants.NONE, Map.of());
         }
 
         public Cloud(
@@ -58,7 +59,7 @@ public final class JobCoordinators {
     }
 
     /** A run that needs memory or CPU. @param node empty while it waits for one */
-    public record Claim(InstanceKey run, Resources resources, Optional<NodeId> node) {}
+    public record Claim(InstanceKey run, Resources resources, Optional<NodeId> node, Optional<InstanceKey> volumeOwner) {}
 
     /**
      * The controller's answer to the waiting claims. Only the controller allocates capacity, so two coordinators never get the

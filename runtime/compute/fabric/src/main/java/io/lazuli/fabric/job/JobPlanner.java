@@ -18,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** One decision about the jobs of a deployment. Gathers events, and knows the state after them. No actors, no I/O. */
@@ -75,8 +76,14 @@ final class JobPlanner {
     }
 
     private Optional<DeploymentRequest> migrate(Version next) {
-        for (RoleSpec job : next.beforeUpdate()) {
-            Optional<JobRun> last = state.newest(run -> view.awaits(run) && run.isOf(job.name()));
+        Predicate<JobRun> onOldData = run -> !run.isMigration() && view.migratesVolumesOf(run.role());
+        state.active().filter(run -> onOldData.test(run) && hasRoom()).forEach(run -> stop(run, "an update migrates its volume"));
+        if (state.active().anyMatch(onOldData)) {
+            return Optional.empty();
+        }
+        for (RoleSpec job : RunVolumes.migrationsOf(next)) {
+            Optional<JobRun> last = state.newest(run -> view.awaits(run) && run.isOf(job.name())
+                    && run.role().options().volumes().ownerIndex() == job.options().volumes().ownerIndex());
             if (last.isEmpty() && obstacle(job).isEmpty() && state.active().noneMatch(JobRun::isMigration)) {
                 add(job, next.packageDigest(), new RunCause(Trigger.UPDATE, "", List.of(), next.number(), nowMillis, 0), 1);
             }
@@ -115,13 +122,13 @@ final class JobPlanner {
         }
         // Runs that may overlap must not pile up while no node takes them.
         boolean queued = state.active().anyMatch(run -> run.isOf(job.name()) && run.isStartable(nowMillis));
-        boolean awaited = view.deployment().migrating().flatMap(next -> next.role(job.name()))
+        boolean awaited = view.migratesVolumesOf(job) || view.deployment().migrating().flatMap(next -> next.role(job.name()))
                 .filter(next -> next.options().beforeUpdate() > 0).isPresent();
         if (queued || awaited || !hasRoom() || isFull() || obstacle(job).isPresent() || cursor.nextMillis() > nowMillis) {
             return cursor;
         }
         Version current = view.deployment().current();
-        add(job, current.packageDigest(), new RunCause(
+        add(RunVolumes.ofInstance(job, 0), current.packageDigest(), new RunCause(
                 Trigger.SCHEDULE, "", List.of(), current.number(), cursor.nextMillis(), cursor.missed(nowMillis)), 1);
         return ScheduleCursor.at(options, nowMillis);
     }

@@ -8,15 +8,20 @@ import java.util.Map;
 /** What a deployment's {@link JobCoordinator} can be asked. Repeating any of them is harmless. */
 public sealed interface JobRequest extends WireMessage {
 
-    /** Adds a run, unless one has this request id. It gets these secrets beside those of its role. */
-    record StartRun(String role, String requestId, List<String> arguments, Map<String, SecretRef> secrets) implements JobRequest {
+    /**
+     * Adds a run, unless one has this request id. It gets these secrets beside those of its role.
+     *
+     * @param instance whose volumes it uses
+     */
+    record StartRun(String role, String requestId, List<String> arguments, Map<String, SecretRef> secrets, int instance)
+            implements JobRequest {
         public StartRun {
             // A node of an earlier version sends none.
             secrets = secrets == null ? Map.of() : Map.copyOf(secrets);
         }
 
         public StartRun(String role, String requestId, List<String> arguments) {
-            this(role, requestId, arguments, Map.of());
+            this(role, requestId, arguments, Map.of(), 0);
         }
     }
 

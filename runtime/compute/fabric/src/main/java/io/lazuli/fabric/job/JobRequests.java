@@ -47,11 +47,13 @@ record JobRequests(JobPlanner planner, JobView view, long nowMillis) {
         }
         boolean ownCode = !OneOffs.takesCommand(named.get());
         List<String> words = start.arguments();
-        Optional<String> unfit = ownCode ? Optional.empty() : OneOffs.objection(view.name(), named.get(), words);
+        Optional<String> unfit = RunVolumes.objection(current, named.get(), start.instance())
+                .or(() -> ownCode ? Optional.empty() : OneOffs.objection(view.name(), named.get(), words));
         if (unfit.isPresent()) {
             return new Refused(FabricErrorCode.RUN_REFUSED, unfit.get());
         }
-        RoleSpec role = ownCode ? named.get().withNetwork(NetworkOptions.NONE) : OneOffs.running(named.get(), words.getFirst());
+        RoleSpec mounted = RunVolumes.ofInstance(named.get(), start.instance());
+        RoleSpec role = ownCode ? mounted.withNetwork(NetworkOptions.NONE) : OneOffs.running(mounted, words.getFirst());
         RunCause cause = new RunCause(Trigger.MANUAL, start.requestId(), ownCode ? words : words.stream().skip(1).toList(),
                 current.number(), nowMillis, 0);
         return objection(role).<JobReply>map(why -> new Refused(FabricErrorCode.RUN_REFUSED, why))
@@ -61,6 +63,9 @@ record JobRequests(JobPlanner planner, JobView view, long nowMillis) {
     private Optional<String> objection(RoleSpec role) {
         if (!view.deployment().missingSettings().isEmpty()) {
             return Optional.of(StopRules.textOfMissing(view.deployment()));
+        }
+        if (view.migratesVolumesOf(role)) {
+            return Optional.of("an update of " + view.name() + " migrates the volume of this run; wait until it has ended");
         }
         if (planner.isFull()) {
             return Optional.of(view.name() + " has " + JobPlanner.MAX_ACTIVE_RUNS + " runs that have not ended; wait for one");

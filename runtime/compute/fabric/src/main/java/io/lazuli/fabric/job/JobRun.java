@@ -10,6 +10,8 @@ import io.lazuli.host.LogTail;
 import io.lazuli.host.Resources;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RunResult;
+import io.lazuli.host.VolumeOptions;
+import io.lazuli.host.VolumeVersion;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.pacing.Backoff;
 import java.util.Optional;
@@ -69,7 +71,8 @@ public record JobRun(
         InstanceSpec spec = new InstanceSpec(
                 key(view.name()), view.generation(), packageDigest, RoleKind.JOB,
                 role.roleClass(), role.isolation(), role.settings(), role.stopTimeoutMillis(), role.memoryMib(), role.options())
-                .withSecrets(role.secrets());
+                .withSecrets(role.secrets()).withVolumeVersion(isMigration() && role.options().volumes().hasMounts()
+                        ? new VolumeVersion(cause.version(), 0, false) : VolumeVersion.NONE);
         Start started = start.orElseThrow();
         return new JobProtocol.Order(started.id(), started.runnerId(), view.deployment().owned(spec), cause.arguments(),
                 is(RunResult.State.STOPPING));
@@ -77,6 +80,12 @@ public record JobRun(
 
     InstanceKey key(String deployment) {
         return new InstanceKey(deployment, role.name(), number);
+    }
+
+    /** The instance whose volumes it uses. */
+    Optional<InstanceKey> volumeOwner(String deployment) {
+        return Optional.of(role.options().volumes()).filter(VolumeOptions::hasMounts)
+                .map(volumes -> new InstanceKey(deployment, volumes.ownerRole(), volumes.ownerIndex()));
     }
 
     Resources resources() {

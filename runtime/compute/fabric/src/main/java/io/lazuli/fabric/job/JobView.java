@@ -6,6 +6,7 @@ import io.lazuli.host.RoleKind;
 import io.lazuli.host.RunResult;
 import io.lazuli.kernel.NodeId;
 import java.util.List;
+import java.util.Optional;
 
 /** What the controller knows, as far as it concerns the jobs of one deployment. */
 record JobView(DeploymentState deployment, JobCoordinators.Cloud cloud) {
@@ -34,12 +35,29 @@ record JobView(DeploymentState deployment, JobCoordinators.Cloud cloud) {
     /** Those that may get this run. One that needs memory or CPU goes only where room is kept for it. */
     List<NodeId> openNodes(JobRun run) {
         NodeId granted = cloud.grants().nodes().get(run.key(name()));
-        return run.resources().isSet() ? openNodes().stream().filter(node -> node.equals(granted)).toList() : openNodes();
+        List<NodeId> open = siteOf(run).map(site -> site.nodeFor(run).stream().toList()).orElseGet(this::openNodes);
+        if (run.resources().isSet()) {
+            return open.stream().filter(node -> node.equals(granted)).toList();
+        }
+        // Runs that start together must not ask two nodes to claim one volume.
+        return run.volumeOwner(name()).filter(owner -> !open.isEmpty())
+                .map(owner -> List.of(open.get(Math.floorMod(owner.toString().hashCode(), open.size())))).orElse(open);
     }
 
-    /** The same result, which says what is missing if the run waits for room. */
+    private Optional<VolumeSite> siteOf(JobRun run) {
+        return run.volumeOwner(name()).map(cloud.volumeSites()::get);
+    }
+
+    /** Whether the update under way migrates the volumes that a run of this role uses, or has migrated them. */
+    boolean migratesVolumesOf(RoleSpec role) {
+        return deployment.update().filter(update -> update.migratedRoles(deployment.current())
+                .contains(role.options().volumes().ownerRole())).isPresent();
+    }
+
+    /** The same result, which says what is missing if the run waits for room or a volume. */
     RunResult shownResult(JobRun run) {
-        String missing = cloud.grants().refusals().get(run.key(name()));
+        String missing = siteOf(run).filter(site -> site.nodeFor(run).isEmpty()).map(VolumeSite::obstacle)
+                .orElse(cloud.grants().refusals().get(run.key(name())));
         return missing != null && run.is(RunResult.State.PENDING) ? RunResult.of(RunResult.State.PENDING, missing) : run.result();
     }
 

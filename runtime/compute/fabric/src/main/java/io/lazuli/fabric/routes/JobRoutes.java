@@ -41,8 +41,12 @@ public record JobRoutes(FabricService fabric) {
     private CompletionStage<RunInfo> start(JobApi.StartRun request, Call call) {
         JobApi.RunOptions options = request.options();
         String requestId = Objects.requireNonNullElseGet(options.requestId(), () -> UUID.randomUUID().toString());
-        if (options.secrets().isEmpty()) {
+        int instance = Objects.requireNonNullElse(options.instance(), 0);
+        if (options.secrets().isEmpty() && instance == 0) {
             return jobs(call).start(request.name(), request.role(), requestId, options.arguments());
+        }
+        if (options.secrets().isEmpty()) {
+            return jobs(call).start(request.name(), request.role(), requestId, options.arguments(), Map.of(), instance);
         }
         ChangeParameters.requireRightToSecrets(call);
         Map<String, String> names = new HashMap<>();
@@ -54,7 +58,7 @@ public record JobRoutes(FabricService fabric) {
             names.put(parts[0], SecretApi.checkedName(parts[1]));
         }
         return fabric.on(call).updates().secretsOfRun(request.name(), request.role(), names).thenCompose(
-                secrets -> jobs(call).start(request.name(), request.role(), requestId, options.arguments(), secrets));
+                secrets -> jobs(call).start(request.name(), request.role(), requestId, options.arguments(), secrets, instance));
     }
 
     private static JobApi.Job job(String deployment, JobInfo job) {

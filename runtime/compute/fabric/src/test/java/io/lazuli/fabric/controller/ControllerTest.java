@@ -31,7 +31,9 @@ import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
 import io.lazuli.fabric.deployment.VersionSpec;
 import io.lazuli.fabric.scaler.IdleScaler;
+import io.lazuli.fabric.volume.VolumeHome;
 import io.lazuli.host.CatalogId;
+import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
@@ -39,6 +41,7 @@ import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.NodeAgentProtocol.Assign;
 import io.lazuli.host.NodeCapacity;
 import io.lazuli.host.NodeReport;
+import io.lazuli.host.RoleKind;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.ManualClock;
@@ -74,6 +77,7 @@ class ControllerTest {
     private final TestProbe<ControllerReply> client = kit.createTestProbe();
     private final TestProbe<DeploymentReply> deploymentReplies = kit.createTestProbe();
     private final ManualClock clock = new ManualClock(1_000_000);
+    private final MemoryVolumes volumes = new MemoryVolumes();
     private final MemoryPackages packages = new MemoryPackages();
     private final Map<String, ActorRef<Deployment.Command>> deployments = new HashMap<>();
     private final Map<Integer, ActorRef<NodeAgentProtocol.Command>> agents = new HashMap<>();
@@ -115,6 +119,26 @@ class ControllerTest {
             }
             return FishingOutcomes.continueAndIgnore();
         });
+    }
+
+    @Test
+    void anInstanceFollowsItsVolumeThroughADrainWithoutAResync() {
+        FormatLevels.of(kit.system()).learn(FormatLevel.VOLUMES);
+        restartWithoutResync();
+        volumes.add(key("wiki/web/0"), "data", "node-2");
+        members(agent(1), agent(2));
+        fish(2, assign -> true);
+        registered("wiki", DIGEST);
+        change("wiki", new DeploymentRequest.Deploy("first", DIGEST, List.of(MemoryVolumes.role(RoleKind.WORKER, 1, 0, "data"))));
+        awaitInstances("wiki/web/0 node-2 READY");
+
+        TestProbe<InstanceKey> hints = kit.createTestProbe();
+        volumes.subscribe(hints.ref()::tell);
+        controller.tell(new Controller.SetDrained(node(2), true, kit.system().ignoreRef()));
+        hints.receiveMessage(PATIENCE);
+        assertEquals(List.of("COPYING_AHEAD node-1"), volumes.moves());
+        volumes.changeHomes(key("wiki/web/0"), VolumeHome::released);
+        awaitInstances("wiki/web/0 node-1 READY");
     }
 
     @Test
@@ -481,7 +505,8 @@ class ControllerTest {
                 listener.tell(new MembersChanged(List.of(members)));
             }
             return Behaviors.empty();
-        }, packages, disposals, self -> IdleScaler.SURROUNDINGS, BlobFeeds.NONE));
+        }, packages, disposals, self -> IdleScaler.SURROUNDINGS, BlobFeeds.NONE,
+                new VolumeRecords(Optional.of(volumes), Runnable::run)));
     }
 
     private void startControllerThatSettlesSoon(ComputeMember... members) {

@@ -81,7 +81,8 @@ final class SizedCloud {
             }
             for (InstanceSpec spec : assigned) {
                 if (ages.keySet().stream().noneMatch(other -> other.key().equals(spec.key())
-                        && (!spec.kind().overlaps() || other.generation() == spec.generation()))) {
+                        && (!spec.overlaps() || other.options().volumes().forbidsOverlap()
+                                || other.generation() == spec.generation()))) {
                     ages.put(spec, 0);
                     starts.put(spec, nowMillis);
                 }

@@ -16,6 +16,7 @@ import io.lazuli.fabric.controller.ComputeNode.Presence;
 import io.lazuli.fabric.controller.Controller;
 import io.lazuli.fabric.controller.ControllerReply;
 import io.lazuli.fabric.controller.MemoryPackages;
+import io.lazuli.fabric.controller.VolumeRecords;
 import io.lazuli.fabric.deployment.Deployment;
 import io.lazuli.fabric.deployment.DeploymentReply;
 import io.lazuli.fabric.deployment.DeploymentRequest;
@@ -130,7 +131,7 @@ abstract class JobCloud {
     void startController() {
         controller = kit.spawn(Controller.create(FabricSettings.of(config), clock, name -> deployment,
                 listener -> Behaviors.ignore(), packages, new NotedDisposals(), self -> IdleScaler.SURROUNDINGS,
-                BlobFeeds.NONE));
+                BlobFeeds.NONE, VolumeRecords.NONE));
         tellMembers();
     }
 

@@ -4,11 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.lazuli.fabric.api.HistoryEntry;
+import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.Samples;
+import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.Work;
 import io.lazuli.fabric.deployment.DeploymentEvent;
+import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.fabric.deployment.VersionSpec;
+import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.JobOptions;
@@ -20,9 +26,13 @@ import io.lazuli.host.RoleOptions;
 import io.lazuli.host.RunResult;
 import io.lazuli.host.RunResult.State;
 import io.lazuli.host.Tenancy;
+import io.lazuli.host.VolumeMount;
+import io.lazuli.host.VolumeOptions;
+import io.lazuli.host.VolumeVersion;
 import io.lazuli.kernel.NodeId;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -169,7 +179,7 @@ class JobPlannerTest {
                 .apply(new DeploymentEvent.TenancyChanged(new Tenancy("a", "a", true, true), 0));
         List<NodeId> both = List.of(NODE, Samples.node(2));
         view = new JobView(own, new JobCoordinators.Cloud(
-                1, Set.copyOf(both), Map.of(), both, Set.of(), Set.of(Samples.node(2)), JobCoordinators.Grants.NONE));
+                1, Set.copyOf(both), Map.of(), both, Set.of(), Set.of(Samples.node(2)), JobCoordinators.Grants.NONE, Map.of()));
         assertEquals(List.of(NODE), view.openNodes());
         start("cache", "first");
         after(0);
@@ -254,6 +264,59 @@ class JobPlannerTest {
                 setbacks());
         report(State.SUCCEEDED);
         assertEquals(List.of(), setbacks());
+    }
+
+    @Test
+    void aRunHasTheVolumesOfOneInstanceAndSaysWhyItWaitsForThem() {
+        deployWithVolumes(Map.of(Samples.key("shop/web/1"), VolumeSite.nowhere("it moves")));
+        assertRefused("no instance 2", ask(new JobRequest.StartRun("web", "a", List.of("ls"), Map.of(), 2)));
+        ask(new JobRequest.StartRun("web", "b", List.of("ls"), Map.of(), 1));
+        after(0);
+        assertEquals(RunResult.of(State.PENDING, "it moves"), view.shownResult(state.runs().getLast()));
+
+        deployWithVolumes(Map.of(Samples.key("shop/web/1"), new VolumeSite(Optional.of(NODE), "")));
+        after(0);
+        InstanceSpec spec = state.runs().getLast().order(view).spec();
+        assertTrue(spec.hasVolumes());
+        assertEquals(Samples.key("shop/web/1"), spec.volumeOwner());
+        assertEquals(VolumeVersion.NONE, spec.volumeVersion());
+    }
+
+    @Test
+    void aMigrationHasEachInstancesVolumesToItself() {
+        deployWithVolumes(Map.of());
+        after(HOUR_MILLIS);
+        DeploymentState old = view.deployment();
+        view = new JobView(old.apply(old.decide(new DeploymentRequest.StartUpdate("next", old.revision(),
+                HistoryEntry.Cause.DEPLOY, new VersionSpec("v2", old.roles(), Overrides.NONE), Overrides.NONE,
+                UpdatePolicy.DEFAULT), 10, nowMillis).event().orElseThrow()), view.cloud());
+        after(HOUR_MILLIS);
+        assertStates(State.STOPPING);
+        report(State.STOPPED);
+        assertRefused("migrates the volume", start("job", "by hand"));
+        report(State.SUCCEEDED);
+        report(State.SUCCEEDED);
+
+        assertEquals(List.of("shop/web/0 0", "shop/web/0 2", "shop/web/1 2"), state.runs().stream()
+                .map(run -> run.order(view).spec()).map(spec -> spec.volumeOwner() + " " + spec.volumeVersion().number())
+                .toList());
+        assertEquals(Optional.of(new DeploymentRequest.AdvanceUpdate(view.deployment().revision())),
+                new JobPlanner(state, view, nowMillis).plan());
+    }
+
+    private void deployWithVolumes(Map<InstanceKey, VolumeSite> sites) {
+        VolumeOptions own = new VolumeOptions(List.of(new VolumeMount("data", "data", 1_000)), false, "", 0);
+        RoleOptions hourly =
+                new RoleOptions(List.of(), "", 0, 0, List.of(), true, 0, 0, new JobOptions("@hourly", "UTC", 0, false, 0));
+        view = new JobView(Samples.deployed("shop", program("web", RoleKind.WEB, 2, RoleOptions.NONE.withVolumes(own)),
+                program("job", RoleKind.JOB, 0, hourly.withVolumes(own.ownedBy("web", 0))),
+                program("release", RoleKind.JOB, 0, RoleOptions.NONE.withBeforeUpdate(1).withVolumes(own.ownedBy("web", 0)))),
+                new JobCoordinators.Cloud(
+                        1, Set.of(NODE), Map.of(), List.of(NODE), Set.of(), Set.of(), JobCoordinators.Grants.NONE, sites));
+    }
+
+    private static RoleSpec program(String name, RoleKind kind, int instances, RoleOptions options) {
+        return new RoleSpec(name, kind, "", Isolation.PROCESS, 16, 0, Map.of(), instances, options);
     }
 
     private List<Work.Problem> setbacks() {

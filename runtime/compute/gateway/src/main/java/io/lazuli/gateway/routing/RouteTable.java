@@ -231,6 +231,11 @@ public final class RouteTable {
 
     /** Sorted by name. */
     public List<ServedRole> onDemand() {
+        return holding().stream().filter(role -> role.info().onDemand()).toList();
+    }
+
+    /** Those whose requests are held. */
+    public List<ServedRole> holding() {
         return roles.values().stream().filter(role -> role.demand() != null).toList();
     }
 

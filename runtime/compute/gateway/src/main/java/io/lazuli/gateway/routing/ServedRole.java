@@ -20,13 +20,15 @@ import java.util.stream.Stream;
  * @param crashed whether an instance has ended by itself and is not Ready again
  * @param turn counts choices, so that instances with equal load take turns
  * @param cookieName of its {@link Affinity}; empty unless one of its instances asks for that
- * @param demand null unless the role is on demand
+ * @param demand null unless its requests are held
  * @param signIn the rules of the role and of its Ready instances, but none that is off
  * @param open whether the role and all its instances serve HTTP to everybody
+ * @param stoppedAtNanos the last update before which an instance was Stopping; empty if one has been Ready since
  */
 public record ServedRole(
         WebRoleInfo info, List<WebInstance> instances, List<Upstream> ready, OptionalLong servedAtNanos, boolean crashed,
-        AtomicInteger turn, String cookieName, RoleDemand demand, List<SignInRule> signIn, boolean open) {
+        AtomicInteger turn, String cookieName, RoleDemand demand, List<SignInRule> signIn, boolean open,
+        OptionalLong stoppedAtNanos) {
 
     /** The longest wait for an instance that has crashed or refuses connections. It may never serve again. */
     static final long FAULT_WAIT_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -35,17 +37,19 @@ public record ServedRole(
 
     static ServedRole withoutInstances(WebRoleInfo info) {
         return new ServedRole(info, List.of(), List.of(), OptionalLong.empty(), false, new AtomicInteger(), "", null,
-                rules(info, List.of()), isOpen(info.exposure()));
+                rules(info, List.of()), isOpen(info.exposure()), OptionalLong.empty());
     }
 
     ServedRole update(WebRoleInfo nextInfo, List<WebInstance> nextInstances, List<Upstream> nextReady, long nowNanos) {
         // A request that waits for the next instance keeps its affinity.
         boolean affinity =
                 nextInstances.isEmpty() ? !cookieName.isEmpty() : nextInstances.stream().anyMatch(WebInstance::cookieAffinity);
+        OptionalLong stopped = has(InstanceState.STOPPING) ? OptionalLong.of(nowNanos) : stoppedAtNanos;
         return new ServedRole(nextInfo, nextInstances, nextReady, serves() ? OptionalLong.of(nowNanos) : servedAtNanos,
                 nextInstances.stream().anyMatch(this::showsCrash), turn, affinity ? Affinity.cookieName(nextInfo) : "",
                 nextDemand(nextInfo, nowNanos), rules(nextInfo, nextReady),
-                isOpen(nextInfo.exposure()) && nextInstances.stream().map(WebInstance::exposure).allMatch(ServedRole::isOpen));
+                isOpen(nextInfo.exposure()) && nextInstances.stream().map(WebInstance::exposure).allMatch(ServedRole::isOpen),
+                nextReady.isEmpty() ? stopped : OptionalLong.empty());
     }
 
     private static boolean isOpen(Exposure exposure) {
@@ -56,7 +60,7 @@ public record ServedRole(
     public ServedRole only(Predicate<WebInstance> usable) {
         return instances.stream().allMatch(usable) ? this : new ServedRole(info, instances.stream().filter(usable).toList(),
                 ready.stream().filter(upstream -> usable.test(upstream.listed())).toList(), servedAtNanos, crashed, turn,
-                cookieName, demand, signIn, open);
+                cookieName, demand, signIn, open, stoppedAtNanos);
     }
 
     private static List<SignInRule> rules(WebRoleInfo info, List<Upstream> ready) {
@@ -65,7 +69,7 @@ public record ServedRole(
     }
 
     private RoleDemand nextDemand(WebRoleInfo nextInfo, long nowNanos) {
-        if (!nextInfo.onDemand() || nextInfo.staged()) {
+        if (!nextInfo.holdsRequests()) {
             return null;
         }
         return demand != null ? demand : new RoleDemand(nowNanos);
@@ -76,9 +80,19 @@ public record ServedRole(
         return !ready.isEmpty() || has(InstanceState.STARTING);
     }
 
-    /** As {@link #waitNanos} for a role on demand. It expects an instance unless one has crashed. */
+    /** As {@link #waitNanos} for a role whose requests are held. It expects an instance unless one has crashed. */
     public long holdNanos(long maxNanos, long nowNanos) {
-        return crashed ? waitNanos(maxNanos, nowNanos) : maxNanos;
+        if (info.gapMillis() == 0) {
+            return crashed ? waitNanos(maxNanos, nowNanos) : maxNanos;
+        }
+        if (crashed || has(InstanceState.UNHEALTHY)) {
+            return waitNanos(maxNanos, nowNanos);
+        }
+        if (info.problem().isEmpty() || serves() || has(InstanceState.STARTING)) {
+            return maxNanos + TimeUnit.MILLISECONDS.toNanos(info.gapMillis());
+        }
+        // A node that has stopped its instance in order is likely to restart. After any other end a person has to act.
+        return stoppedAtNanos.isPresent() && nowNanos - stoppedAtNanos.getAsLong() < maxNanos ? Long.MAX_VALUE : 0;
     }
 
     private boolean showsCrash(WebInstance instance) {

@@ -22,6 +22,7 @@ import io.lazuli.host.RunListener;
 import io.lazuli.host.StorageAccess;
 import io.lazuli.host.WebCatalog;
 import io.lazuli.host.WebInstance;
+import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.agent.RunningInstances.InstanceHeard;
 import io.lazuli.host.agent.RunningInstances.InstanceTerminated;
 import io.lazuli.host.agent.SandboxMonitor.SandboxChanged;
@@ -407,8 +408,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
 
     /** Gateways may hold requests for this instance, so they hear of it without the delay of reports. */
     private void publishIfAwaited(InstanceKey key) {
-        if (catalog.roles().stream().anyMatch(
-                role -> role.onDemand() && role.deployment().equals(key.deployment()) && role.role().equals(key.role()))) {
+        if (catalog.roles().stream().filter(WebRoleInfo::holdsRequests).anyMatch(
+                role -> role.deployment().equals(key.deployment()) && role.role().equals(key.role()))) {
             publish();
         }
     }

@@ -1,0 +1,62 @@
+package io.lazuli.fabric.controller;
+
+import io.lazuli.fabric.deployment.DeploymentState;
+import io.lazuli.fabric.deployment.DesiredCopy;
+import io.lazuli.fabric.deployment.WebRoles;
+import io.lazuli.host.CopyId;
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.InstanceState;
+import io.lazuli.host.InstanceStatus;
+import io.lazuli.host.WebRoleInfo;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Tells gateways whether the roles of one deployment can expect an instance in the newest plan. Pure. */
+record RoleOutlooks(Fleet fleet, DeploymentState state) {
+
+    Stream<WebRoleInfo> served() {
+        List<DesiredCopy> copies = state.desiredCopies();
+        return WebRoles.served(state).stream().map(role -> withOutlook(role, copies.stream()
+                .filter(copy -> (copy.use() == DesiredCopy.Use.STAGED) == role.staged()).map(DesiredCopy::spec)
+                .filter(spec -> spec.key().role().equals(role.role())).toList()));
+    }
+
+    private WebRoleInfo withOutlook(WebRoleInfo role, List<InstanceSpec> own) {
+        long gapMillis = own.isEmpty() ? 0 : WebRoles.gapMillis(state, role.role());
+        if (gapMillis > 0 && own.stream().allMatch(spec -> failure(spec).isPresent())) {
+            return role.withOutlook(failure(own.getFirst()).orElseThrow(), 0);
+        }
+        return role.withOutlook(problem(role, own.stream().map(InstanceSpec::copy).toList()), gapMillis);
+    }
+
+    private Optional<String> failure(InstanceSpec spec) {
+        return fleet.sighting(spec).status().filter(status -> status.state() == InstanceState.FAILED)
+                .map(InstanceStatus::lastError);
+    }
+
+    /** Why no instance of the role has a node; empty if one has. */
+    private String problem(WebRoleInfo role, List<CopyId> own) {
+        Reconciler.Plan plan = fleet.plan();
+        List<InstanceKey> keys = own.stream().map(CopyId::key).toList();
+        if (state.stopped()) {
+            return "its deployment is stopped; 'lazuli start " + role.deployment() + "' starts it";
+        }
+        if (keys.isEmpty() && state.autoscaling().held()) {
+            return "a budget has stopped it; 'lazuli budget' tells which";
+        }
+        if (keys.isEmpty() && role.onDemand()) {
+            return "it has no instance yet; 'lazuli events " + role.deployment() + "' tells what its scale rule has decided";
+        }
+        if (keys.isEmpty()) {
+            return "it is scaled to 0 instances; 'lazuli scale " + role.deployment() + " " + role.role() + "=1' starts one";
+        }
+        if (own.stream().allMatch(plan.cramped()::containsKey)) {
+            return plan.cramped().get(own.getFirst());
+        }
+        return keys.stream().anyMatch(plan.placement()::containsKey) ? ""
+                : plan.unplaced().getOrDefault(
+                        keys.getFirst(), "no instance has a node; 'lazuli ps " + role.deployment() + "' shows why");
+    }
+}

@@ -1,0 +1,49 @@
+package io.lazuli.fabric.controller;
+
+import io.lazuli.fabric.controller.VolumeHomes.Entry;
+import io.lazuli.fabric.volume.Volume;
+import io.lazuli.fabric.volume.VolumeHome;
+import io.lazuli.host.InstanceKey;
+import io.lazuli.kernel.NodeId;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * What volumes demand of one plan.
+ *
+ * @param pinned instances that may run only on this node
+ * @param waiting instances that may run nowhere now, and why
+ * @param targets where the volumes of instances go. Room is reserved there
+ * @param stuck why the volumes of instances cannot leave their drained node
+ * @param changes to be made to the records
+ */
+record VolumePlan(Map<InstanceKey, NodeId> pinned, Map<InstanceKey, String> waiting, Map<InstanceKey, NodeId> targets,
+        Map<InstanceKey, String> stuck, List<Change> changes) {
+
+    static final VolumePlan EMPTY = new VolumePlan(Map.of(), Map.of(), Map.of(), Map.of(), List.of());
+
+    /** @param target as for {@link VolumeHome#movingTo}; absent if the volume shall stay */
+    record Change(Entry seen, Optional<String> target) {
+
+        VolumeHome applyTo(VolumeHome home) {
+            return target.map(home::movingTo).orElseGet(home::staying);
+        }
+
+        /** It leaves out each volume that was claimed or released since it was seen. */
+        static List<Volume> applyAll(List<Change> changes, List<Volume> volumes) {
+            return volumes.stream().map(volume -> changes.stream()
+                    .filter(change -> change.seen.id().equals(volume.id()) && !volume.isDeleted()
+                            && change.seen.home().token().equals(volume.home().token()))
+                    .findAny().map(change -> volume.withHome(change.applyTo(volume.home()))).orElse(volume)).toList();
+        }
+    }
+
+    /** The nodes without the places that are reserved for moves. */
+    List<ComputeNode> withoutReservedPlaces(List<ComputeNode> nodes) {
+        return nodes.stream().map(node -> new ComputeNode(node.node(), node.faultDomain(), node.presence(),
+                node.maxInstances() - Collections.frequency(targets.values(), node.node()), node.sandboxProblem(),
+                node.networkProblem())).toList();
+    }
+}

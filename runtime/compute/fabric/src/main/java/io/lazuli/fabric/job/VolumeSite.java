@@ -1,0 +1,21 @@
+package io.lazuli.fabric.job;
+
+import io.lazuli.kernel.NodeId;
+import java.util.Optional;
+
+/**
+ * Where runs can use the volumes of one instance.
+ *
+ * @param node empty while they can nowhere
+ * @param obstacle why there is no node; with a node, why a {@code before-update} run has to wait. It may be empty then
+ */
+public record VolumeSite(Optional<NodeId> node, String obstacle) {
+
+    public static VolumeSite nowhere(String why) {
+        return new VolumeSite(Optional.empty(), why);
+    }
+
+    Optional<NodeId> nodeFor(JobRun run) {
+        return node.filter(any -> obstacle.isEmpty() || !run.isMigration());
+    }
+}
