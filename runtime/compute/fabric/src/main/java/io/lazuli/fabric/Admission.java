@@ -73,6 +73,8 @@ record Admission(DeploymentRequest request, DeploymentPreconditions terms, Optio
         boolean trusted = request instanceof DeploymentRequest.SetTenancy || requester.caller().mayInCloud(Permission.OPERATE);
         List<RoleSpec> newCode = newCode(next, request, arrives);
         checkIsolation(newCode, name, sandbox, trusted);
+        VolumeAdmission.requireSandbox(
+                request instanceof DeploymentRequest.SetTenancy ? next.rolesOfAllVersions() : newCode, name, sandbox);
         checkNetwork(next, request, project.map(ProjectEntry::tenancy).orElse(next.tenancy()), newCode);
         NetworkAdmission.checkPublicPorts(newCode, state.publicPorts(), projects.network().publicPorts(), cloudNames);
 

@@ -24,7 +24,6 @@ import io.lazuli.fabric.api.UpdateStage;
 import io.lazuli.fabric.controller.Controller;
 import io.lazuli.fabric.controller.ControllerReply;
 import io.lazuli.fabric.deployment.CallableRoles;
-import io.lazuli.fabric.deployment.DeploymentInfos;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
@@ -70,11 +69,13 @@ final class ClusterUpdateService implements UpdateService {
     private final SecretValues secrets;
     private final DatabaseBinder databases;
     private final JobService jobs;
+    private final VolumeChecks volumes;
 
     ClusterUpdateService(FabricActors actors, FabricSettings settings, PackageSource packages, SecretValues secrets,
             DatabaseBinder databases, JobService jobs) {
         this.databases = databases;
         this.jobs = jobs;
+        this.volumes = new VolumeChecks(actors);
         this.secrets = secrets;
         this.actors = actors;
         this.settings = settings;
@@ -164,6 +165,10 @@ final class ClusterUpdateService implements UpdateService {
             // Whoever repeats an interrupted rollback does not want the bad version back.
             boolean repeated = version == 0 && state.update()
                     .filter(update -> update.cause() == Cause.ROLLBACK && update.stage() == UpdateStage.ROLLING).isPresent();
+            if (change.withData() && state.update().isPresent() && (version == state.versions().number()
+                    || state.versions().history().getLast().dataOfVersion() == 0 || (version == 0 && !repeated))) {
+                throw EarlierData.refused("an update of '" + name + "' is under way, and cancelling it returns no data");
+            }
             if (repeated) {
                 return resume(name);
             }
@@ -179,15 +184,20 @@ final class ClusterUpdateService implements UpdateService {
                     .filter((role, property) -> !property.equals(Overrides.INSTANCES) || state.current().role(role).isEmpty());
             UnaryOperator<Overrides> basis =
                     current -> restored.complete() ? restored.and(Overrides.ofCounts(current.counts())) : current;
-            if (change.weakenSignIn() || state.roles().stream().noneMatch(role -> role.options().hasSignIn())) {
-                return start(state, Cause.ROLLBACK, earlier.packageDigest(), basis, change);
-            }
-            return currentOverrides(state)
-                    .thenCompose(current -> prepare(state, Cause.ROLLBACK, earlier.packageDigest(), basis.apply(current), change))
-                    .thenApply(target -> new SignInChanges(state.roles(), target.roles()))
-                    .thenCompose(lost -> start(state, Cause.ROLLBACK, earlier.packageDigest(),
-                            current -> basis.apply(current).and(lost.keeping()), change)
-                            .thenApply(accepted -> accepted.warning(kept(lost, earlier.version(), ""))));
+            return currentOverrides(state).thenCompose(current -> returnTo(state, earlier, basis.apply(current), change));
+        });
+    }
+
+    private CompletionStage<Accepted> returnTo(DeploymentState state, HistoryEntry earlier, Overrides basis, Change change) {
+        String digest = earlier.packageDigest();
+        int version = earlier.version();
+        return prepare(state, Cause.ROLLBACK, digest, basis, change).thenCompose(target -> {
+            SignInChanges lost = new SignInChanges(change.weakenSignIn() ? List.of() : state.roles(), target.roles());
+            KeptVolumes kept = new KeptVolumes(state.roles(), target.roles());
+            Overrides overrides = basis.and(lost.keeping()).and(kept.keeping());
+            return volumes.ofRollback(state, version, target.roles(), change.withData()).thenCompose(ofData ->
+                    start(state, Cause.ROLLBACK, digest, current -> overrides, change, change.withData() ? version : 0).thenApply(
+                            accepted -> accepted.warning(kept(lost, version, "")).warning(kept.warnings()).warning(ofData)));
         });
     }
 
@@ -267,7 +277,10 @@ final class ClusterUpdateService implements UpdateService {
         }
         return actors.change(state.name(), new DeploymentRequest.CancelUpdate(change.requestId(), version))
                 .thenApply(changed -> new Accepted(Effect.CANCELLING, version, lost.warnings())
-                        .warning(NetworkChanges.warnings(serves ? update.target().roles() : List.of(), state.roles())));
+                        .warning(NetworkChanges.warnings(serves ? update.target().roles() : List.of(), state.roles()))
+                        .warning(VolumeAdmission.warnings(serves ? update.target().roles() : List.of(), state.roles())))
+                .thenCompose(accepted -> volumes.ofUndone(state, version)
+                        .thenApply(hint -> accepted.warning(hint.stream().toList())));
     }
 
     @Override
@@ -298,7 +311,7 @@ final class ClusterUpdateService implements UpdateService {
 
     @Override
     public CompletionStage<History> history(String name) {
-        return answering(name, () -> actors.existing(actors.deadlineNanos(), name).thenApply(DeploymentInfos::history));
+        return answering(name, () -> actors.existing(actors.deadlineNanos(), name).thenCompose(volumes::history));
     }
 
     @Override
@@ -314,7 +327,9 @@ final class ClusterUpdateService implements UpdateService {
             Version current = state.current();
             return currentOverrides(state).thenCombine(newest(actors.projectOf(state), current.overrides().secretRefs()),
                     (overrides, newest) -> new Config(
-                            current.number(), AppliedSettings.list(current.roles(), overrides), newest, overrides.keys()));
+                            current.number(), AppliedSettings.list(current.roles(), overrides), newest, overrides.keys(),
+                            current.roles().stream().filter(role -> !role.ownVolumes().isEmpty())
+                                    .collect(Collectors.toMap(RoleSpec::name, RoleSpec::ownVolumes))));
         }));
     }
 
@@ -397,14 +412,21 @@ final class ClusterUpdateService implements UpdateService {
     /** @param basis from the current overrides to those that the change starts with */
     private CompletionStage<Accepted> start(
             DeploymentState state, Cause cause, String digest, UnaryOperator<Overrides> basis, Change change) {
+        return start(state, cause, digest, basis, change, 0);
+    }
+
+    private CompletionStage<Accepted> start(
+            DeploymentState state, Cause cause, String digest, UnaryOperator<Overrides> basis, Change change, int dataOfVersion) {
         return currentOverrides(state).thenCompose(current -> prepare(state, cause, digest, basis.apply(current), change)
                 .thenCompose(checked -> actors.reached(checked.formatLevel(), checked.feature())
                         .thenCompose(level -> preflight(state, cause, checked, change))
                         .thenCombine(signInWarnings(state, cause, checked),
                                 (general, ofSignIn) -> Stream.concat(general.stream(), ofSignIn.stream()).toList())
                         .thenCompose(warnings -> databases.bind(state, cause, checked, change.createDatabases()).thenCompose(
-                                bound -> despiteNote(state, known -> begin(known, cause, bound.pinned(), current, change))
+                                bound -> despiteNote(state, known ->
+                                        begin(known, cause, bound.pinned(), current, change, dataOfVersion))
                                         .thenApply(accepted -> accepted.warning(warnings).warning(bound.warnings())
+                                                .warning(VolumeAdmission.warnings(state.roles(), checked.roles()))
                                                 .warning(cause == Cause.STAGE ? List.of()
                                                         : NetworkChanges.warnings(state.roles(), checked.roles())))))));
     }
@@ -432,22 +454,26 @@ final class ClusterUpdateService implements UpdateService {
     }
 
     private CompletionStage<Accepted> begin(
-            DeploymentState state, Cause cause, DeployablePackage checked, Overrides current, Change change) {
+            DeploymentState state, Cause cause, DeployablePackage checked, Overrides current, Change change, int dataOfVersion) {
         return claimRoutes(state, checked, cause == Cause.STAGE)
                 // Keeping is a write, which a full disk refuses. The way back must stay open then.
                 .thenCompose(claimed -> state.packagesNeeded().contains(checked.digest())
                         ? CompletableFuture.completedStage(null) : keep(checked.digest()))
-                .thenCompose(kept -> ask(state.name(), new DeploymentRequest.StartUpdate(
-                        change.requestId(), state.revision(), cause, checked.spec(), current, change.policy()), change));
+                .thenCompose(kept -> ask(state.name(), new DeploymentRequest.StartUpdate(change.requestId(), state.revision(),
+                        cause, checked.spec(), current, change.policy(), dataOfVersion), change));
     }
 
     /** A rollback is never held up. */
     private CompletionStage<List<String>> preflight(
             DeploymentState state, Cause cause, DeployablePackage checked, Change change) {
+        if (cause == Cause.STAGE) {
+            VolumeAdmission.checkStaging(state.roles(), checked.roles());
+        }
         List<String> paused = RoleValues.pausedRules(state.name(), checked.spec(), change);
         Optional<VersionSpec> running = state.phase() == Phase.ACTIVE ? Optional.of(state.current().spec()) : Optional.empty();
         return cause == Cause.ROLLBACK ? CompletableFuture.completedStage(paused)
                 : actors.preflight().check(checked.spec(), running, () -> actors.hasSandbox(state))
+                        .thenCombine(volumes.checkSizes(state, checked.roles()), (warnings, fit) -> warnings)
                         .thenApply(warnings -> Stream.concat(warnings.stream(), paused.stream()).toList());
     }
 

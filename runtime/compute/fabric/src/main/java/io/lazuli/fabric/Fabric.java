@@ -15,6 +15,7 @@ import io.lazuli.fabric.deployment.Deployment;
 import io.lazuli.fabric.project.ProjectRegistry;
 import io.lazuli.fabric.scaler.Scaler;
 import io.lazuli.fabric.volume.VolumeCatalog;
+import io.lazuli.fabric.volume.VolumeLookup;
 import io.lazuli.host.packages.PackageSource;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.FormatLevels;
@@ -67,7 +68,7 @@ public final class Fabric {
         Function<String, RecipientRef<Deployment.Command>> deployments = name -> sharding.entityRefFor(Deployment.TYPE_KEY, name);
         Function<ActorRef<Controller.Command>, FabricActors> actors = controller -> new FabricActors(
                 new FabricAsking(system, settings.requestTimeout()), FormatLevels.of(system), settings, controller, deployments,
-                needs.projects(), storedState, Requester.CLOUD);
+                needs.projects(), storedState, new VolumeLookup(needs.volumes(), needs.blocking()), Requester.CLOUD);
         Function<ActorRef<Controller.Command>, Scaler.Surroundings> scaler = controller -> new Scaler.Surroundings(
                 needs.backlogs(), NodeUses.of(system)::read, new AdmittedCounts(actors.apply(controller))::change);
         ActorRef<Controller.Command> controller = ClusterSingleton.get(system).init(SingletonActor.of(

@@ -22,6 +22,8 @@ import io.lazuli.fabric.job.JobReply;
 import io.lazuli.fabric.job.JobRequest;
 import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectRegistry;
+import io.lazuli.fabric.volume.VolumeLookup;
+import io.lazuli.fabric.volume.VolumeShares;
 import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.CloudNames;
@@ -51,12 +53,13 @@ final class FabricActors {
     private final Function<String, RecipientRef<Deployment.Command>> deployments;
     private final ProjectRegistry projects;
     private final StoredState storedState;
+    private final VolumeLookup volumes;
     private final Requester requester;
 
     FabricActors(
             FabricAsking asking, FormatLevel level, FabricSettings settings, ActorRef<Controller.Command> controller,
             Function<String, RecipientRef<Deployment.Command>> deployments, ProjectRegistry projects, StoredState storedState,
-            Requester requester) {
+            VolumeLookup volumes, Requester requester) {
         this.asking = asking;
         this.level = level;
         this.settings = settings;
@@ -64,11 +67,16 @@ final class FabricActors {
         this.deployments = deployments;
         this.projects = projects;
         this.storedState = storedState;
+        this.volumes = volumes;
         this.requester = requester;
     }
 
     FabricActors as(Requester other) {
-        return new FabricActors(asking, level, settings, controller, deployments, projects, storedState, other);
+        return new FabricActors(asking, level, settings, controller, deployments, projects, storedState, volumes, other);
+    }
+
+    VolumeLookup volumes() {
+        return volumes;
     }
 
     Requester requester() {
@@ -139,6 +147,7 @@ final class FabricActors {
                 Footprint.of(wanted, settings.cloudDomain()), Quotas.NONE);
         return projects.read().thenAccept(table -> table.find(requester.project()).ifPresent(own -> {
             Admission.checkIsolation(checked.roles(), own.name(), own.sandbox(), true);
+            VolumeAdmission.requireSandbox(checked.roles(), own.name(), own.sandbox());
             NetworkAdmission.requireNetwork(checked.roles(), own.tenancy());
             NetworkAdmission.checkPublicPorts(
                     checked.roles(), List.of(), table.network().publicPorts(), CloudNames.of(asking.system()));
@@ -217,8 +226,17 @@ final class FabricActors {
 
     private CompletionStage<?> admit(Optional<Controller.Growth> growth) {
         return growth.isEmpty() || !level.hasReached(FormatLevel.TEAMS) ? CompletableFuture.completedStage(null)
-                : askController(deadlineNanos(), ControllerReply.Acknowledged.class,
-                        replyTo -> new Controller.Admit(growth.get(), replyTo));
+                : withStoredVolumes(growth.get()).thenCompose(whole -> askController(
+                        deadlineNanos(), ControllerReply.Acknowledged.class, replyTo -> new Controller.Admit(whole, replyTo)));
+    }
+
+    /** The controller adds the volumes that deployments and other requests want. */
+    private CompletionStage<Controller.Growth> withStoredVolumes(Controller.Growth growth) {
+        return growth.quotas().maxVolumesMib() == 0 ? CompletableFuture.completedStage(growth)
+                : askController(deadlineNanos(), ControllerReply.Holdings.class,
+                        replyTo -> new Controller.ListHoldings(Optional.empty(), replyTo))
+                        .thenCombine(volumes.all(), (listed, all) -> growth.withStoredVolumes(VolumeShares.stored(
+                                growth.after().project(), all, listed.holdings(), Optional.of(growth.name()))));
     }
 
     private CompletionStage<?> refuseOlderState(DeploymentState state) {

@@ -21,6 +21,7 @@ import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.api.Tenure;
 import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.UpdateStage;
+import io.lazuli.fabric.api.VolumeShare;
 import io.lazuli.fabric.controller.Controller;
 import io.lazuli.fabric.controller.ControllerReply;
 import io.lazuli.fabric.deployment.Autoscaling;
@@ -121,6 +122,7 @@ public final class FabricWireCatalog implements WireCatalog {
                 .message(1475, DeploymentPreconditions.class)
                 .message(1476, Tenure.class)
                 .message(1477, Footprint.class)
+                .message(2270, VolumeShare.class)
                 .message(1478, Quotas.class)
                 .message(1479, Controller.Growth.class)
                 .message(1480, Controller.Admit.class)

@@ -47,7 +47,7 @@ public final class SavedDeployments {
     /** A backup does not mark restarts. So each takes the place of the version before it, or a rollback would change nothing. */
     private static List<HistoryEntry> withoutRestarted(List<HistoryEntry> versions) {
         return IntStream.range(0, versions.size()).filter(at -> at == versions.size() - 1 || !versions.get(at + 1).isRestart())
-                .mapToObj(versions::get).toList();
+                .mapToObj(at -> versions.get(at).withDataOf(0)).toList();
     }
 
     /** An earlier release did not store what was set by hand. Then it is all that may have been. */

@@ -96,8 +96,10 @@ public final class ConfigApi {
      * Of the live version, in the order of role and key.
      *
      * @param keys of {@code service.conf} that are set by hand, by role and then by key; absent if there are none
+     * @param volumes by role; absent if there are none
      */
-    public record Config(int version, List<Setting> settings, @Omittable Map<String, Map<String, String>> keys) {}
+    public record Config(int version, List<Setting> settings, @Omittable Map<String, Map<String, String>> keys,
+            @Omittable Map<String, List<Deployment.DeclaredVolume>> volumes) {}
 
     /**
      * @param source {@code package}, {@code deployment} or {@code role}; each overrides those before it

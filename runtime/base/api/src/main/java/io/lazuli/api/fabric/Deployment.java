@@ -24,15 +24,16 @@ public record Deployment(
      * @param blobs null unless it takes the changes of blobs
      * @param privateUrl where its project reaches it; null unless it is private
      * @param ports null if it declares none
+     * @param volumes that each of its instances has; null if there are none
      */
     public record Role(
             String name, String kind, int instances, int ready, @Omittable List<String> urls, @Omittable String runs,
             @Omittable ScalingApi.Scaling scaling, @Omittable Blobs blobs, @Omittable String privateUrl,
-            @Omittable List<DeclaredPort> ports) {
+            @Omittable List<DeclaredPort> ports, @Omittable List<DeclaredVolume> volumes) {
 
         public Role(String name, String kind, int instances, int ready, List<String> urls, String runs,
                 ScalingApi.Scaling scaling, Blobs blobs) {
-            this(name, kind, instances, ready, urls, runs, scaling, blobs, null, null);
+            this(name, kind, instances, ready, urls, runs, scaling, blobs, null, null, null);
         }
 
         public Role(
@@ -51,6 +52,8 @@ public record Deployment(
      * @param tlsHost null unless the edge ends TLS
      */
     public record DeclaredPort(String name, String privateAddress, @Omittable Integer publicPort, @Omittable String tlsHost) {}
+
+    public record DeclaredVolume(String name, String path, long sizeBytes) {}
 
     /**
      * Where a queue role gets the changes of blobs from. Figures that are not known now are null.

@@ -83,7 +83,8 @@ public final class UpdateApi {
             @InPath @Named(Name.DEPLOYMENT) String name,
             @InQuery(value = "0 for the one before", fallback = "0") @Range Integer version,
             @InQuery Change change,
-            @InQuery("Whether roles get that version's sign-in also where it lets more people in") Boolean weakenSignIn) {}
+            @InQuery("Whether roles get that version's sign-in also where it lets more people in") Boolean weakenSignIn,
+            @InQuery("Whether volumes return to the state in which that version left them") Boolean withData) {}
 
     public record Swap(
             @InPath @Named(Name.DEPLOYMENT) String name, @InQuery Change change,

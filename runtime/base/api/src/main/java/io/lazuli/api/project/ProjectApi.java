@@ -46,7 +46,8 @@ public final class ProjectApi {
             @InQuery(value = "Whether its code runs in a sandbox", fallback = "true") Boolean sandbox,
             @InQuery(fallback = "0") @Range Integer maxInstances,
             @InQuery(fallback = "0") @Range Long maxMemoryMib,
-            @InQuery("Whether it has its own network; by default it has where the cloud can") Boolean network) {}
+            @InQuery("Whether it has its own network; by default it has where the cloud can") Boolean network,
+            @InQuery(value = "The sizes of all its volumes together", fallback = "0") @Range Long maxVolumesMib) {}
 
     /** What is null stays as it is. */
     public record Change(
@@ -54,7 +55,8 @@ public final class ProjectApi {
             @InQuery("A change restarts all instances of the project") Boolean sandbox,
             @InQuery("0 removes the quota") @Range Integer maxInstances,
             @InQuery("0 removes the quota") @Range Long maxMemoryMib,
-            @InQuery("Its own network, which brings the sandbox; a change restarts all its instances") Boolean network) {}
+            @InQuery("Its own network, which brings the sandbox; a change restarts all its instances") Boolean network,
+            @InQuery("0 removes the quota") @Range Long maxVolumesMib) {}
 
     public record Remove(
             @InPath @Named(Name.PROJECT) String project,
@@ -77,11 +79,12 @@ public final class ProjectApi {
      * @param removedDeployments whose names it keeps until they are purged; those of the default project are not listed
      * @param instances null for a caller who sees only single resources of the project; so is {@code memoryMib}
      * @param network whether it has its own
+     * @param volumesMib the sizes of its volumes; null like {@code instances}, and if it has neither volumes nor such a quota
      */
     public record Project(
             String name, String account, boolean sandbox, long createdAtMillis, List<String> deployments,
             List<String> removedDeployments, List<String> accounts, List<String> databases, @Omittable Quota instances,
-            @Omittable Quota memoryMib, boolean network) {}
+            @Omittable Quota memoryMib, boolean network, @Omittable Quota volumesMib) {}
 
     /** @param limit 0 for none */
     public record Quota(long used, long limit) {}

@@ -8,6 +8,7 @@ import io.lazuli.cli.command.CloudCommand;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Table;
 import io.lazuli.kernel.config.Redactor;
+import io.lazuli.kernel.config.Sizes;
 import java.util.List;
 import java.util.Objects;
 import picocli.CommandLine.Command;
@@ -55,6 +56,12 @@ public final class ConfigCommand extends CloudCommand {
         Table table = new Table("ROLE", "KEY", "FROM", "VALUE");
         config.settings().forEach(setting -> table.row(setting.role(), setting.key(), setting.source(), value(setting)));
         String settings = config.settings().isEmpty() ? name + " has no settings." : table.toString();
+        if (config.volumes() != null) {
+            Table volumes = new Table("ROLE", "VOLUME", "PATH", "SIZE");
+            config.volumes().forEach((role, own) ->
+                    own.forEach(volume -> volumes.row(role, volume.name(), volume.path(), Sizes.format(volume.sizeBytes()))));
+            settings += "\n\n" + volumes;
+        }
         if (config.keys() == null) {
             return settings;
         }

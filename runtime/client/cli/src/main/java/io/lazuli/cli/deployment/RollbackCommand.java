@@ -22,13 +22,20 @@ public final class RollbackCommand extends UpdateCommand {
     @Option(names = "--weaken-sign-in", description = "Take that version's sign-in also where it lets more people in.")
     private Boolean weakenSignIn;
 
+    @Option(names = "--with-data",
+            description = "Also return its volumes to the state in which that version left them. A snapshot is taken first.")
+    private Boolean withData;
+
     @Mixin
     private PolicyOptions policy;
 
     @Override
     public Integer call() {
+        if (withData != null) {
+            KeyOptions.requireVolumes(admin());
+        }
         int status = update(name, UpdateApi.ROLL_BACK,
-                new UpdateApi.RollBack(name, version, policy.addTo(Change.NONE), weakenSignIn));
+                new UpdateApi.RollBack(name, version, policy.addTo(Change.NONE), weakenSignIn, withData));
         patiently(() -> ConfigCommand.secretsOf(admin(), name)).stream().filter(secret -> secret.version() < secret.newest())
                 .forEach(secret -> console().note("lazuli: " + name + " has version " + secret.version() + " of the secret '"
                         + secret.name() + "', not the newest; 'lazuli set " + name + " --secret KEY=" + secret.name()

@@ -72,6 +72,7 @@ public final class ScaleCommand extends CloudCommand {
         AdminClient admin = admin();
         Deployment scaled = admin.call(DeploymentApi.SCALE, new DeploymentApi.Scale(name, new DeploymentApi.Counts(wanted)));
         ScalingText.of(scaled, role -> wanted.containsKey(role.name())).forEach(told()::print);
+        VolumesText.of(scaled, role -> wanted.getOrDefault(role.name(), 0) > 1).forEach(told()::print);
         Optional<CliException> failure = awaitInstances(admin);
         if (json) {
             printJson(admin.ask(DeploymentApi.SHOW, new OfDeployment(name)));

@@ -64,6 +64,7 @@ public final class UpdateWatch {
     }
 
     static void printUrls(Console console, Deployment deployment) {
+        VolumesText.of(deployment, role -> true).forEach(console::print);
         deployment.roles().stream().filter(role -> role.urls() != null)
                 .forEach(role -> printUrls(console, role.name(), role.urls()));
         PortsText.of(deployment).forEach(console::print);

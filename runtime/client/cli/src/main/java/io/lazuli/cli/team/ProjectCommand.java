@@ -59,7 +59,8 @@ final class ProjectCommand extends CloudCommand {
         protected void run() {
             Reply<ProjectApi.Changed> made = adminOfCloud().patient().ask(ProjectApi.CREATE, new ProjectApi.Create(
                     Contexts.checkedProject(name), account, !noSandbox, quotas.maxInstances(), quotas.maxMemoryMib(),
-                    noNetwork ? Boolean.FALSE : null));
+                    noNetwork ? Boolean.FALSE : null, quotas.maxVolumesMib()));
+            quotas.requireApplied(made.value().project());
             print(made, json, answer -> "Created the project " + name + ", with the account " + answer.project().account()
                     + (answer.project().sandbox() ? " and a sandbox" : " and without a sandbox") + "."
                     + (answer.project().network() ? " It has its own network.\n" : "\n")
@@ -133,12 +134,13 @@ final class ProjectCommand extends CloudCommand {
             }
             ProjectApi.Change change = new ProjectApi.Change(Contexts.checkedProject(name),
                     sandbox || noSandbox ? Boolean.valueOf(sandbox) : null, quotas.maxInstances(), quotas.maxMemoryMib(),
-                    network || noNetwork ? Boolean.valueOf(network) : null);
-            if (change.equals(new ProjectApi.Change(name, null, null, null, null))) {
+                    network || noNetwork ? Boolean.valueOf(network) : null, quotas.maxVolumesMib());
+            if (change.equals(new ProjectApi.Change(name, null, null, null, null, null))) {
                 throw new ParameterException(command.commandLine(), "nothing to change: "
-                        + "give --sandbox, --no-sandbox, --network, --no-network, --max-instances or --max-memory");
+                        + "give --sandbox, --no-sandbox, --network, --no-network, --max-instances, --max-memory or --max-volumes");
             }
             Reply<ProjectApi.Changed> changed = adminOfCloud().patient().ask(ProjectApi.CHANGE, change);
+            quotas.requireApplied(changed.value().project());
             // A node of an earlier version ignores the parameter.
             if (network && !changed.value().project().network()) {
                 throw new CliException("the node that has answered knows no networks of projects; upgrade all nodes first");

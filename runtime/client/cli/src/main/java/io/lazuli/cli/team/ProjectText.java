@@ -24,6 +24,9 @@ final class ProjectText {
         Table table = new Table("Project", project.name()).row("Sandbox", sandbox(project)).row("Network", network(project))
                 .row("Instances", instances(project)).row("Memory", memory(project)).row("Own account", project.account())
                 .row("Accounts", names(project.accounts())).row("Deployments", names(project.deployments()));
+        if (project.volumesMib() != null) {
+            table.row("Volumes", use(project.volumesMib(), mib -> ByteCount.of(mib * MIB)));
+        }
         if (!project.databases().isEmpty()) {
             table.row("Databases", names(project.databases()));
         }

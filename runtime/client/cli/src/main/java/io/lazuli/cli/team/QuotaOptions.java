@@ -1,5 +1,6 @@
 package io.lazuli.cli.team;
 
+import io.lazuli.api.project.ProjectApi;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Unambiguous;
 import io.lazuli.kernel.config.Numbers;
@@ -18,6 +19,10 @@ final class QuotaOptions {
     @Option(names = "--max-memory", paramLabel = "SIZE|none", description = "The most memory of all its instances, such as 8G.")
     private String memory;
 
+    @Option(names = "--max-volumes", paramLabel = "SIZE|none",
+            description = "The sizes of all its volumes together, such as 100G.")
+    private String volumes;
+
     /** Null if the option is not given, and 0 for none. */
     Integer maxInstances() {
         if (instances == null) {
@@ -32,12 +37,27 @@ final class QuotaOptions {
 
     /** The same. As in the memory of a role, 1G is 1024M. */
     Long maxMemoryMib() {
-        if (memory == null) {
+        return mib("--max-memory", memory);
+    }
+
+    Long maxVolumesMib() {
+        return mib("--max-volumes", volumes);
+    }
+
+    /** A node of an earlier version ignores the parameter. */
+    void requireApplied(ProjectApi.Project project) {
+        if (volumes != null && maxVolumesMib() != 0 && project.volumesMib() == null) {
+            throw new CliException("all is done but --max-volumes: the cloud's version of Lazuli has no volumes; upgrade it");
+        }
+    }
+
+    private static Long mib(String option, String size) {
+        if (size == null) {
             return null;
         }
-        long mib = Unambiguous.read(() -> Sizes.ofMemory(memory, Long.MAX_VALUE)).orElse(0) / MIB;
-        if (mib == 0 && !memory.equalsIgnoreCase(NONE)) {
-            throw new CliException("--max-memory must be a size from 1M on, such as 8G, or 'none'; not '" + memory + "'");
+        long mib = Unambiguous.read(() -> Sizes.ofMemory(size, Long.MAX_VALUE)).orElse(0) / MIB;
+        if (mib == 0 && !size.equalsIgnoreCase(NONE)) {
+            throw new CliException(option + " must be a size from 1M on, such as 8G, or 'none'; not '" + size + "'");
         }
         return mib;
     }

@@ -10,6 +10,7 @@ import io.lazuli.host.NetworkOptions;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.Route;
 import io.lazuli.host.Tenancy;
+import io.lazuli.host.VolumeMount;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.service.identity.LivingDeployments;
 import java.nio.file.Path;
@@ -206,10 +207,11 @@ public interface FabricService {
      * @param exposure its ports, and who reaches it
      */
     record RoleInfo(String name, RoleKind kind, int instances, int ready, List<Route> routes, String runs,
-            Optional<RoleScaling> scaling, Optional<BlobFeed> blobs, Exposure exposure) {
+            Optional<RoleScaling> scaling, Optional<BlobFeed> blobs, Exposure exposure, List<VolumeMount> volumes) {
         public RoleInfo {
             // A node of an earlier version sends none.
             runs = runs == null ? "" : runs;
+            volumes = volumes == null ? List.of() : List.copyOf(volumes);
             scaling = Objects.requireNonNullElse(scaling, Optional.empty());
             blobs = Objects.requireNonNullElse(blobs, Optional.empty());
             exposure = exposure != null ? exposure
@@ -218,7 +220,7 @@ public interface FabricService {
 
         public RoleInfo(String name, RoleKind kind, int instances, int ready, List<Route> routes, String runs,
                 Optional<RoleScaling> scaling) {
-            this(name, kind, instances, ready, routes, runs, scaling, Optional.empty(), null);
+            this(name, kind, instances, ready, routes, runs, scaling, Optional.empty(), null, List.of());
         }
 
         public RoleInfo(String name, RoleKind kind, int instances, int ready, List<Route> routes, String runs) {

@@ -8,10 +8,11 @@ import java.util.List;
  * @param requestIds of the request that made it, and of one that cancelled it
  * @param atMillis when it was asked for, epoch milliseconds
  * @param error why it failed; empty otherwise. A first version that has not come up has one, although it is live
+ * @param dataOfVersion of a rollback with data: the version to whose state the volumes return. Otherwise it is 0
  */
 public record HistoryEntry(
         int version, Cause cause, String packageDigest, Overrides overrides, List<String> requestIds, long atMillis,
-        Outcome outcome, String error) {
+        Outcome outcome, String error, int dataOfVersion) {
 
     /** Begins the request id of an update that a new version of a secret has caused. No client can send such an id. */
     public static final String FOR_SECRETS = "secrets:";
@@ -28,6 +29,11 @@ public record HistoryEntry(
 
     public HistoryEntry {
         requestIds = List.copyOf(requestIds);
+    }
+
+    public HistoryEntry(int version, Cause cause, String packageDigest, Overrides overrides, List<String> requestIds,
+            long atMillis, Outcome outcome, String error) {
+        this(version, cause, packageDigest, overrides, requestIds, atMillis, outcome, error, 0);
     }
 
     /** Whether all of production has run it, so that a rollback may return to it. */
@@ -51,15 +57,19 @@ public record HistoryEntry(
     }
 
     public HistoryEntry withOverrides(Overrides others) {
-        return new HistoryEntry(version, cause, packageDigest, others, requestIds, atMillis, outcome, error);
+        return new HistoryEntry(version, cause, packageDigest, others, requestIds, atMillis, outcome, error, dataOfVersion);
+    }
+
+    public HistoryEntry withDataOf(int other) {
+        return new HistoryEntry(version, cause, packageDigest, overrides, requestIds, atMillis, outcome, error, other);
     }
 
     public HistoryEntry ended(Outcome how, String why) {
-        return new HistoryEntry(version, cause, packageDigest, overrides, requestIds, atMillis, how, why);
+        return new HistoryEntry(version, cause, packageDigest, overrides, requestIds, atMillis, how, why, dataOfVersion);
     }
 
     public HistoryEntry cancelledBy(String requestId) {
         return new HistoryEntry(version, cause, packageDigest, overrides, List.of(requestIds.getFirst(), requestId), atMillis,
-                outcome == Outcome.RUNNING ? Outcome.CANCELLED : outcome, error);
+                outcome == Outcome.RUNNING ? Outcome.CANCELLED : outcome, error, dataOfVersion);
     }
 }

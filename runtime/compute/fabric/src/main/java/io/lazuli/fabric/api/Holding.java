@@ -11,18 +11,21 @@ import java.util.List;
  * @param needsNetwork whether its current, next or staged version has {@code ports}, {@code private} or
  *     {@code client-networks}. Its project must keep its own network then
  * @param publicPorts what these versions publish, in ascending order. The cloud's range must keep them
+ * @param needsSandbox whether one of these versions has a volume outside its package
+ * @param volumes that these versions want
  */
 public record Holding(
         String name, Tenancy tenancy, ClaimState standing, int instances, long memoryMib, boolean runsInNode,
-        boolean needsNetwork, List<Integer> publicPorts) {
+        boolean needsNetwork, List<Integer> publicPorts, boolean needsSandbox, List<VolumeShare> volumes) {
 
     public Holding {
         // A node of an earlier version sends none.
         publicPorts = publicPorts == null ? List.of() : List.copyOf(publicPorts);
+        volumes = volumes == null ? List.of() : List.copyOf(volumes);
     }
 
     public Holding(String name, Tenancy tenancy, ClaimState standing, int instances, long memoryMib, boolean runsInNode) {
-        this(name, tenancy, standing, instances, memoryMib, runsInNode, false, List.of());
+        this(name, tenancy, standing, instances, memoryMib, runsInNode, false, List.of(), false, List.of());
     }
 
     /** The state of the project's claim on the name. */

@@ -6,6 +6,7 @@ import io.lazuli.host.InstanceKey;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.SecretRef;
+import io.lazuli.host.VolumeMount;
 import io.lazuli.host.WebRoleInfo;
 import java.util.Collection;
 import java.util.List;
@@ -48,6 +49,7 @@ public interface UpdateService {
      * Cancels the update under way. Without one, returns to the package and overrides of an earlier version; counts stay.
      * It takes the versions of secrets that this had. For one that was removed since, it takes the newest of that name.
      * A role keeps a sign-in that the earlier version lacks, by keys that are set by hand, unless the change may weaken it.
+     * It keeps its volumes and their sizes in the same way.
      *
      * @param version 0 for the one that was live before the current one
      */
@@ -108,7 +110,13 @@ public interface UpdateService {
     CompletionStage<Map<String, SecretRef>> secretsOfRun(String name, String role, Map<String, String> secrets);
 
     /** @param newest the number of each secret's newest version, if it has one */
-    record Config(int version, List<Setting> settings, Map<String, Integer> newest, Map<String, Map<String, String>> keys) {}
+    record Config(int version, List<Setting> settings, Map<String, Integer> newest, Map<String, Map<String, String>> keys,
+            Map<String, List<VolumeMount>> volumes) {
+
+        public Config(int version, List<Setting> settings, Map<String, Integer> newest, Map<String, Map<String, String>> keys) {
+            this(version, settings, newest, keys, Map.of());
+        }
+    }
 
     /** @param value empty if it comes from a secret */
     record Setting(String role, String key, Source source, String value, Optional<SecretRef> secret) {}

@@ -5,6 +5,7 @@ import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.fabric.api.Quotas;
 import io.lazuli.fabric.api.StoredState;
+import io.lazuli.fabric.api.VolumeShare;
 import io.lazuli.fabric.controller.ControllerReply.Acknowledged;
 import io.lazuli.fabric.controller.ControllerReply.Refused;
 import io.lazuli.fabric.deployment.Deployment;
@@ -26,6 +27,7 @@ import io.lazuli.kernel.FormatLevels;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.wire.WireMessage;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -77,8 +79,24 @@ public final class Controller extends AbstractBehavior<Controller.Command> {
      * @param claim names the request; empty to ask only whether it would be admitted
      * @param revision to which alone the change will be made
      * @param quotas of the project that it has afterwards
+     * @param storedVolumes of that project, by deployment; empty if it has no quota for them
      */
-    public record Growth(String name, Optional<String> claim, long revision, Footprint before, Footprint after, Quotas quotas) {}
+    public record Growth(String name, Optional<String> claim, long revision, Footprint before, Footprint after, Quotas quotas,
+            Map<String, List<VolumeShare>> storedVolumes) {
+
+        public Growth {
+            // A node of an earlier version sends none.
+            storedVolumes = storedVolumes == null ? Map.of() : Map.copyOf(storedVolumes);
+        }
+
+        public Growth(String name, Optional<String> claim, long revision, Footprint before, Footprint after, Quotas quotas) {
+            this(name, claim, revision, before, after, quotas, Map.of());
+        }
+
+        public Growth withStoredVolumes(Map<String, List<VolumeShare>> stored) {
+            return new Growth(name, claim, revision, before, after, quotas, stored);
+        }
+    }
 
     /** Answered Acknowledged or Refused. This and the next two from the format level {@code TEAMS} on. */
     public record Admit(Growth growth, ActorRef<ControllerReply> replyTo) implements Command, WireMessage {}

@@ -5,10 +5,12 @@ import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.Holding;
 import io.lazuli.fabric.api.Holding.ClaimState;
 import io.lazuli.fabric.api.Quotas;
+import io.lazuli.fabric.api.VolumeShare;
 import io.lazuli.fabric.controller.ControllerReply.Refused;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.Footprint;
 import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.fabric.volume.VolumeShares;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -55,7 +57,8 @@ final class ProjectAdmission {
         Quotas quotas = growth.quotas();
         Optional<Refused> refusal = takenHost(growth, others)
                 .or(() -> excess(growth, others, Footprint::instances, quotas.maxInstances(), "instances"))
-                .or(() -> excess(growth, others, Footprint::memoryMib, quotas.maxMemoryMib(), "MiB of memory"));
+                .or(() -> excess(growth, others, Footprint::memoryMib, quotas.maxMemoryMib(), "MiB of memory"))
+                .or(() -> excessOfVolumes(growth, others));
         if (refusal.isEmpty()) {
             growth.claim().ifPresent(
                     id -> claims.put(id, new Claim(new Share(growth.name(), growth.after()), growth.revision(), nowNanos)));
@@ -91,6 +94,25 @@ final class ProjectAdmission {
                 + "; scale down, or ask an owner of the cloud for a larger quota"));
     }
 
+    private static Optional<Refused> excessOfVolumes(Controller.Growth growth, List<Share> others) {
+        String project = growth.after().project();
+        long limitMib = growth.quotas().maxVolumesMib();
+        List<VolumeShare> stored = growth.storedVolumes().getOrDefault(growth.name(), List.of());
+        long wantedMib = VolumeShare.totalMib(growth.after().volumes(), stored);
+        long hadMib = growth.before().project().equals(project) ? VolumeShare.totalMib(growth.before().volumes(), stored) : 0;
+        if (limitMib == 0 || wantedMib <= hadMib) {
+            return Optional.empty();
+        }
+        Map<String, List<VolumeShare>> wanted = new HashMap<>(Map.of(growth.name(), growth.after().volumes()));
+        others.forEach(other -> wanted.computeIfAbsent(other.deployment(), any -> new ArrayList<>())
+                .addAll(other.footprint().within(project).volumes()));
+        long totalMib = VolumeShares.totalMib(wanted, growth.storedVolumes());
+        return totalMib <= limitMib ? Optional.empty() : Optional.of(new Refused(FabricErrorCode.QUOTA_EXCEEDED, "project '"
+                + project + "' may have " + limitMib + " MiB of volumes: '" + growth.name() + "' would have " + wantedMib
+                + ", and its other deployments have " + (totalMib - wantedMib) + "; give less with --volume NAME,size=SIZE, "
+                + "remove unused ones with 'lazuli volume delete', or ask an owner of the cloud for a larger quota"));
+    }
+
     /** The changes that were admitted for earlier revisions have been made, or never will be. */
     void onChanged(DeploymentState state) {
         claims.values().removeIf(claim -> claim.share().deployment().equals(state.name()) && claim.revision() < state.revision());
@@ -121,7 +143,9 @@ final class ProjectAdmission {
         return new Holding(state.name(), state.tenancy(),
                 state.phase() == DeploymentState.Phase.ABSENT ? ClaimState.REMOVED : ClaimState.DEPLOYED,
                 Footprint.instances(state), Footprint.memoryMib(state), state.runsInNode(),
-                state.rolesOfAllVersions().stream().anyMatch(RoleSpec::needsNetwork), state.publicPorts());
+                state.rolesOfAllVersions().stream().anyMatch(RoleSpec::needsNetwork), state.publicPorts(),
+                state.rolesOfAllVersions().stream().anyMatch(role -> role.volumeOutsidePackage().isPresent()),
+                Footprint.volumes(state));
     }
 
     private void expire(long nowNanos) {

@@ -71,7 +71,13 @@ public sealed interface DeploymentEvent extends DurableRecord {
     sealed interface UpdateEvent extends DeploymentEvent {}
 
     /** Drops the staged version. Creates the deployment if its first version has a migration. */
-    record UpdateStarted(String requestId, Update update, Overrides currentOverrides, long atMillis) implements UpdateEvent {}
+    record UpdateStarted(String requestId, Update update, Overrides currentOverrides, long atMillis, int dataOfVersion)
+            implements UpdateEvent {
+
+        public UpdateStarted(String requestId, Update update, Overrides currentOverrides, long atMillis) {
+            this(requestId, update, currentOverrides, atMillis, 0);
+        }
+    }
 
     record UpdateMoved(UpdateStage stage, int step) implements UpdateEvent {}
 

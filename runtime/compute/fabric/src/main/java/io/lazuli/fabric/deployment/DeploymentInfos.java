@@ -28,7 +28,7 @@ public final class DeploymentInfos {
                     role.name(), role.kind(), role.instances(), (int) ready, role.options().routes(), runs(role.options()),
                     AutoCounts.scaling(state, role.name()),
                     feeds.stream().filter(feed -> feed.role().equals(role.name())).findAny(),
-                    Exposure.of(state.tenancy(), role.kind(), role.options()));
+                    Exposure.of(state.tenancy(), role.kind(), role.options()), role.ownVolumes());
         }).toList();
         return new DeploymentInfo(
                 state.name(), state.packageDigest(), state.createdAtMillis(), state.phase() == Phase.REMOVING, roles,

@@ -31,10 +31,17 @@ public sealed interface DeploymentRequest extends WireMessage {
     /**
      * @param revision of the state from which the target was made
      * @param currentOverrides complete, also where the state's own are not
+     * @param dataOfVersion as in {@link HistoryEntry}
      */
     record StartUpdate(
             String requestId, long revision, HistoryEntry.Cause cause, VersionSpec target, Overrides currentOverrides,
-            UpdatePolicy policy) implements UpdateRequest {}
+            UpdatePolicy policy, int dataOfVersion) implements UpdateRequest {
+
+        public StartUpdate(String requestId, long revision, HistoryEntry.Cause cause, VersionSpec target,
+                Overrides currentOverrides, UpdatePolicy policy) {
+            this(requestId, revision, cause, target, currentOverrides, policy, 0);
+        }
+    }
 
     /** @param staged the version that was seen to be Ready */
     record Swap(String requestId, int staged, UpdatePolicy policy) implements UpdateRequest {}

@@ -18,6 +18,7 @@ import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.PublicPort;
 import io.lazuli.host.Tenancy;
+import io.lazuli.host.VolumeVersion;
 import io.lazuli.kernel.wire.WireMessage;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -367,7 +368,9 @@ public record DeploymentState(
 
     /** The instance or run, with what it has from its deployment. It may call the roles of any version. */
     public InstanceSpec owned(InstanceSpec spec) {
+        VolumeVersion used = spec.volumeVersion();
         return spec.withTenancy(tenancy()).withTenure(tenure.number())
+                .withVolumeVersion(new VolumeVersion(used.number(), versions.dataOfVersion(used.number()), used.awaitsJobs()))
                 .ofDeployment(createdAtMillis, allVersions().anyMatch(Version::hasSignIn));
     }
 

@@ -1,6 +1,7 @@
 package io.lazuli.fabric.deployment;
 
 import io.lazuli.fabric.api.HistoryEntry.Cause;
+import io.lazuli.fabric.api.VolumeShare;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.Route;
 import io.lazuli.host.Tenancy;
@@ -19,11 +20,23 @@ import java.util.stream.Stream;
  *
  * @param memoryMib the memory of each instance's role, added up
  */
-public record Footprint(Tenancy tenancy, int instances, long memoryMib, Set<String> hosts) {
+public record Footprint(Tenancy tenancy, int instances, long memoryMib, Set<String> hosts, List<VolumeShare> volumes) {
+
+    public Footprint {
+        // A node of an earlier version sends none.
+        volumes = volumes == null ? List.of() : List.copyOf(volumes);
+    }
 
     public static Footprint of(DeploymentState state, String cloudDomain) {
         return new Footprint(state.tenancy(), instances(state), memoryMib(state),
-                routes(state, cloudDomain).stream().map(Route::host).collect(Collectors.toUnmodifiableSet()));
+                routes(state, cloudDomain).stream().map(Route::host).collect(Collectors.toUnmodifiableSet()), volumes(state));
+    }
+
+    /** They count also while the deployment is stopped. */
+    public static List<VolumeShare> volumes(DeploymentState state) {
+        return state.phase() != DeploymentState.Phase.ACTIVE ? List.of() : state.rolesOfAllVersions().stream()
+                .flatMap(role -> role.ownVolumes().stream().map(mount -> VolumeShare.of(role.name(), mount, 0, role.instances())))
+                .distinct().toList();
     }
 
     public static int instances(DeploymentState state) {
@@ -64,14 +77,15 @@ public record Footprint(Tenancy tenancy, int instances, long memoryMib, Set<Stri
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Whether this needs more instances or memory of its project than the other does. */
+    /** Whether this needs more instances, memory or volumes of its project than the other does. */
     public boolean isLargerThan(Footprint other) {
         Footprint had = other.within(project());
-        return instances > had.instances || memoryMib > had.memoryMib;
+        return instances > had.instances || memoryMib > had.memoryMib
+                || VolumeShare.totalMib(volumes, had.volumes) > VolumeShare.totalMib(had.volumes, List.of());
     }
 
     /** What of it the project has. */
     public Footprint within(String project) {
-        return project().equals(project) ? this : new Footprint(tenancy, 0, 0, Set.of());
+        return project().equals(project) ? this : new Footprint(tenancy, 0, 0, Set.of(), List.of());
     }
 }

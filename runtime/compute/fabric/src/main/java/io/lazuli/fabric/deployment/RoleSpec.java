@@ -11,6 +11,7 @@ import io.lazuli.host.VolumeMount;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -84,6 +85,11 @@ public record RoleSpec(
     /** The volumes that each of its instances has. A job has none of its own. */
     public List<VolumeMount> ownVolumes() {
         return kind == RoleKind.JOB ? List.of() : options.volumes().mounts();
+    }
+
+    /** Only a sandbox can give it such a volume. */
+    public Optional<VolumeMount> volumeOutsidePackage() {
+        return ownVolumes().stream().filter(mount -> !mount.isInPackage()).findFirst();
     }
 
     public RoleSpec withNetwork(NetworkOptions network) {

@@ -98,7 +98,8 @@ final class UpdateTransitions {
         if (versions.update().isPresent() && replaced.isEmpty()) {
             Update running = versions.update().get();
             // Whoever repeats a command that was interrupted follows its update.
-            boolean same = running.cause() == start.cause() && isSame(running.target(), start);
+            boolean same = running.cause() == start.cause() && isSame(running.target(), start)
+                    && versions.dataOfVersion(running.target().number()) == start.dataOfVersion();
             return same && running.stage() != UpdateStage.REVERTING ? Decision.nothing() : busy(running);
         }
         if (!state.autoscaling().isAllBetween(start.revision(), state.revision())) {
@@ -106,7 +107,7 @@ final class UpdateTransitions {
         }
         Version current = state.current().withOverrides(start.currentOverrides());
         boolean staging = start.cause() == Cause.STAGE;
-        if (!staging && isSame(current, start)) {
+        if (!staging && isSame(current, start) && start.dataOfVersion() == 0) {
             return Decision.nothing();
         }
         Optional<Version> underTest = underTest();
@@ -114,18 +115,24 @@ final class UpdateTransitions {
             return conflict("version " + underTest.get().number() + " of '" + name + "' is staged and would lack this change; "
                     + "run 'lazuli swap " + name + "' or 'lazuli swap " + name + " --discard' first");
         }
-        // With the first sign-in all roles start anew, because they need the secret that passes it.
-        boolean firstSignIn =
-                !current.hasSignIn() && start.target().roles().stream().anyMatch(role -> role.options().hasSignIn());
-        Version target = AutoCounts.carried(state, (firstSignIn ? current.withOnly(List.of()) : current)
+        Version target = AutoCounts.carried(state, current.withOnly(mayGoOn(current, start))
                 .successor(versions.nextNumber(), start.target(), staging, state.revision() + 1));
         Update update = new Update(start.cause(), target, start.policy(), UpdateStage.MIGRATING, 0,
                 replaced.map(Update::newEventType).orElse(""), false);
         if (needsMigration(update) && !StopRules.stillMissing(state.missingSettings(), target).isEmpty()) {
             return conflict(StopRules.textOfMissing(state));
         }
-        return Decision.persist(new UpdateStarted(
-                start.requestId(), needsMigration(update) ? update : rollout(update).begun(), current.overrides(), nowMillis));
+        return Decision.persist(new UpdateStarted(start.requestId(), needsMigration(update) ? update : rollout(update).begun(),
+                current.overrides(), nowMillis, start.dataOfVersion()));
+    }
+
+    /** The roles that keep their instances if they run the same. Data returns to a volume only before a start. */
+    private static List<RoleSpec> mayGoOn(Version current, DeploymentRequest.StartUpdate start) {
+        // With the first sign-in all roles start anew, because they need the secret that passes it.
+        boolean firstSignIn =
+                !current.hasSignIn() && start.target().roles().stream().anyMatch(role -> role.options().hasSignIn());
+        return firstSignIn ? List.of()
+                : current.roles().stream().filter(role -> start.dataOfVersion() == 0 || role.ownVolumes().isEmpty()).toList();
     }
 
     private static boolean isSame(Version version, DeploymentRequest.StartUpdate start) {
@@ -232,7 +239,8 @@ final class UpdateTransitions {
         return switch (event) {
             case UpdateStarted e -> state.next(
                     state.current().withOverrides(e.currentOverrides()),
-                    withoutUpdate().started(e.update(), e.requestId(), e.atMillis()));
+                    withoutUpdate().started(e.update(), e.requestId(), e.atMillis())
+                            .withLastEntry(entry -> entry.withDataOf(e.dataOfVersion())));
             case NewEventTypeNoted e -> changed(versions, update().withNewEventType(e.className()));
             case UpdateHalted e ->
                     changed(versions.withLastEntry(entry -> entry.ended(Outcome.RUNNING, e.error())), update().halt());

@@ -64,6 +64,12 @@ public record Versions(
                 .findFirst().map(HistoryEntry::version).orElse(0);
     }
 
+    /** See {@link HistoryEntry#dataOfVersion}. */
+    public int dataOfVersion(int version) {
+        return history.stream().filter(entry -> entry.version() == version).mapToInt(HistoryEntry::dataOfVersion).findAny()
+                .orElse(0);
+    }
+
     int nextNumber() {
         return history.isEmpty() ? 1 : history.getLast().version() + 1;
     }

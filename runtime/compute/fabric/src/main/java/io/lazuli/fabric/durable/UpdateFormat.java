@@ -56,6 +56,7 @@ final class UpdateFormat {
             case UpdateStarted e -> {
                 json.put("requestId", e.requestId()).put("atMillis", e.atMillis());
                 writeOverrides(json, e.currentOverrides());
+                writeDataOfVersion(json, e.dataOfVersion());
                 writeUpdate(json.putObject("update"), e.update());
             }
             case UpdateMoved e -> json.put("stage", e.stage().name()).put("step", e.step());
@@ -74,7 +75,8 @@ final class UpdateFormat {
     static UpdateEvent read(String manifest, JsonNode json) {
         return switch (manifest) {
             case "update-started/1" -> new UpdateStarted(
-                    text(json, "requestId"), update(field(json, "update")), overrides(json), number(json, "atMillis"));
+                    text(json, "requestId"), update(field(json, "update")), overrides(json), number(json, "atMillis"),
+                    json.path("dataOfVersion").asInt());
             case "update-moved/1" -> new UpdateMoved(UpdateStage.valueOf(text(json, "stage")), (int) number(json, "step"));
             case "update-reversed/1" -> new UpdateReversed(
                     text(json, "error"), text(json, "requestId"), Optional.ofNullable(json.get("step")).map(JsonNode::asInt));
@@ -159,6 +161,13 @@ final class UpdateFormat {
                 .put("atMillis", entry.atMillis()).put("outcome", entry.outcome().name()).put("error", entry.error());
         entry.requestIds().forEach(json.putArray("requestIds")::add);
         writeOverrides(json, entry.overrides());
+        writeDataOfVersion(json, entry.dataOfVersion());
+    }
+
+    private static void writeDataOfVersion(ObjectNode json, int version) {
+        if (version != 0) {
+            json.put("dataOfVersion", version);
+        }
     }
 
     static HistoryEntry entry(JsonNode json) {
@@ -167,7 +176,7 @@ final class UpdateFormat {
         return new HistoryEntry(
                 (int) number(json, "version"), HistoryEntry.Cause.valueOf(text(json, "cause")), text(json, "packageDigest"),
                 overrides(json), requestIds, number(json, "atMillis"), HistoryEntry.Outcome.valueOf(text(json, "outcome")),
-                text(json, "error"));
+                text(json, "error"), json.path("dataOfVersion").asInt());
     }
 
     private static void writeUpdate(ObjectNode json, Update update) {

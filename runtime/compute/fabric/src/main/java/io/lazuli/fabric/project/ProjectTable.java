@@ -79,6 +79,9 @@ public record ProjectTable(SortedMap<String, ProjectEntry> entries, CloudNetwork
         ObjectNode json = JsonNodeFactory.instance.objectNode().put("account", entry.account()).put("sandbox", entry.sandbox())
                 .put("maxInstances", entry.quotas().maxInstances()).put("maxMemoryMib", entry.quotas().maxMemoryMib())
                 .put("createdAtMillis", entry.createdAtMillis());
+        if (entry.quotas().maxVolumesMib() != 0) {
+            json.put("maxVolumesMib", entry.quotas().maxVolumesMib());
+        }
         if (entry.hasNetworkSettings()) {
             json.set("network", NetworkJson.json(entry.rules()).put("on", entry.network()));
         }
@@ -88,7 +91,8 @@ public record ProjectTable(SortedMap<String, ProjectEntry> entries, CloudNetwork
     public static ProjectEntry entry(String name, JsonNode json) {
         boolean network = json.path("network").path("on").asBoolean();
         return ProjectEntry.open(name, json.required("account").asText(), network || json.required("sandbox").asBoolean(),
-                new Quotas(json.required("maxInstances").asInt(), json.required("maxMemoryMib").asLong()),
+                new Quotas(json.required("maxInstances").asInt(), json.required("maxMemoryMib").asLong(),
+                        json.path("maxVolumesMib").asLong()),
                 json.required("createdAtMillis").asLong())
                 .withNetwork(network).withRules(NetworkJson.rules(json.path("network")));
     }

@@ -29,6 +29,7 @@ import io.lazuli.host.NodeUse.InstanceUse;
 import io.lazuli.host.PrivateName;
 import io.lazuli.host.PublicPort;
 import io.lazuli.host.RoleKind;
+import io.lazuli.host.VolumeMount;
 import io.lazuli.host.WebRoleInfo;
 import java.util.HashMap;
 import java.util.List;
@@ -131,10 +132,15 @@ public record DeploymentRoutes(
                 role.blobs().map(feed -> blobs.getOrDefault(feed, new Deployment.Blobs(feed.source(), feed.queue())))
                         .orElse(null),
                 role.exposure().options().isPrivate() ? "http://" + PrivateName.of(info.name(), role.name()) + "/" : null,
-                role.exposure().options().hasPorts() ? portsOf(info.name(), role) : null)).toList();
+                role.exposure().options().hasPorts() ? portsOf(info.name(), role) : null,
+                role.volumes().isEmpty() ? null : declared(role.volumes()))).toList();
         return new Deployment(info.name(), info.packageDigest(), info.createdAtMillis(), info.removing(), roles,
                 info.stopped() ? true : null, info.stopped() ? info.missingSettings() : null,
                 info.project().equals(Resource.DEFAULT_PROJECT) ? null : info.project());
+    }
+
+    static List<Deployment.DeclaredVolume> declared(List<VolumeMount> mounts) {
+        return mounts.stream().map(one -> new Deployment.DeclaredVolume(one.name(), one.path(), one.sizeBytes())).toList();
     }
 
     private static List<Deployment.DeclaredPort> portsOf(String deployment, RoleInfo role) {

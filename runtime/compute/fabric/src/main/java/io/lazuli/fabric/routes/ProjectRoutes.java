@@ -25,7 +25,8 @@ public record ProjectRoutes(ProjectService projects) {
             call.note(((request.sandbox() == null ? "" : "sandbox " + request.sandbox())
                     + network(request.sandbox(), request.network())
                     + (request.maxInstances() == null ? "" : " instances " + request.maxInstances())
-                    + (request.maxMemoryMib() == null ? "" : " MiB " + request.maxMemoryMib())).strip());
+                    + (request.maxMemoryMib() == null ? "" : " MiB " + request.maxMemoryMib())
+                    + (request.maxVolumesMib() == null ? "" : " volumes MiB " + request.maxVolumesMib())).strip());
             return changed(request.project(), projects.change(request));
         });
         routes.serve(ProjectApi.REMOVE, (request, call) -> {

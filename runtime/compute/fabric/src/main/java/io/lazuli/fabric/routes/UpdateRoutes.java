@@ -9,6 +9,7 @@ import io.lazuli.api.fabric.Accepted;
 import io.lazuli.api.fabric.ConfigApi;
 import io.lazuli.api.fabric.ConfigApi.Settings;
 import io.lazuli.api.fabric.Deployed;
+import io.lazuli.api.fabric.Deployment;
 import io.lazuli.api.fabric.UpdateApi;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.HistoryEntry;
@@ -19,6 +20,7 @@ import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.PackageSource;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -35,9 +37,7 @@ public record UpdateRoutes(FabricService fabric, PackageSource packages, Functio
         routes.answer(UpdateApi.DEPLOY, (request, call) -> request.isPlain() ? create(request, call) : deploy(request, call));
         routes.answer(UpdateApi.SET, (request, call) ->
                 updates(call).set(request.name(), ChangeParameters.read(request.change())).thenApply(UpdateRoutes::answer));
-        routes.answer(UpdateApi.ROLL_BACK, (request, call) -> updates(call)
-                .rollBack(request.name(), request.version(), read(request.change(), request.weakenSignIn()))
-                .thenApply(UpdateRoutes::answer));
+        routes.answer(UpdateApi.ROLL_BACK, this::rollBack);
         routes.answer(UpdateApi.SWAP, (request, call) -> updates(call)
                 .swap(request.name(), read(request.change(), request.weakenSignIn())).thenApply(UpdateRoutes::answer));
         routes.answer(UpdateApi.RESUME, (request, call) -> updates(call).resume(request.name()).thenApply(UpdateRoutes::answer));
@@ -57,6 +57,15 @@ public record UpdateRoutes(FabricService fabric, PackageSource packages, Functio
                 (request, call) -> updates(call).config(request.name()).thenApply(found -> config(found, true)));
         routes.serve(ConfigApi.REVEAL,
                 (request, call) -> updates(call).config(request.name()).thenApply(found -> config(found, false)));
+    }
+
+    private CompletionStage<Answer<Accepted>> rollBack(UpdateApi.RollBack request, Call call) {
+        UpdateService.Change change =
+                read(request.change(), request.weakenSignIn()).returningData(Boolean.TRUE.equals(request.withData()));
+        if (change.withData()) {
+            call.note("with the data of its volumes");
+        }
+        return updates(call).rollBack(request.name(), request.version(), change).thenApply(UpdateRoutes::answer);
     }
 
     private UpdateService updates(Call call) {
@@ -118,13 +127,15 @@ public record UpdateRoutes(FabricService fabric, PackageSource packages, Functio
     }
 
     private static ConfigApi.Config config(UpdateService.Config config, boolean masked) {
+        Map<String, List<Deployment.DeclaredVolume>> volumes = new TreeMap<>();
+        config.volumes().forEach((role, mounts) -> volumes.put(role, DeploymentRoutes.declared(mounts)));
         return new ConfigApi.Config(config.version(), config.settings().stream().map(setting -> {
             boolean hidden = masked && Masking.hides(setting.key(), setting.value());
             ConfigApi.SecretUse secret = setting.secret().map(pinned -> new ConfigApi.SecretUse(
                     pinned.name(), pinned.version(), config.newest().getOrDefault(pinned.name(), 0))).orElse(null);
             return new ConfigApi.Setting(setting.role(), setting.key(), ApiJson.word(setting.source()),
                     hidden || secret != null ? null : setting.value(), hidden, secret);
-        }).toList(), config.keys().isEmpty() ? null : config.keys());
+        }).toList(), config.keys().isEmpty() ? null : config.keys(), volumes.isEmpty() ? null : volumes);
     }
 
     private UpdateApi.History history(UpdateService.History history) {

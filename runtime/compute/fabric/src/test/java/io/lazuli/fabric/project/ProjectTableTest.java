@@ -40,7 +40,8 @@ class ProjectTableTest {
                         ProjectTable.MAX_SHARED_PORTS / ProjectTable.MAX_PROJECTS, new SharedPort(name, name, 65_535, name)));
         SortedMap<String, ProjectEntry> entries = new TreeMap<>();
         IntStream.range(0, ProjectTable.MAX_PROJECTS).mapToObj("%063d"::formatted).forEach(project -> entries.put(project,
-                ProjectEntry.open(project, "a".repeat(24), true, new Quotas(Integer.MAX_VALUE, Long.MAX_VALUE), Long.MAX_VALUE)
+                ProjectEntry.open(project, "a".repeat(24), true,
+                        new Quotas(Integer.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE), Long.MAX_VALUE)
                         .createdBy("f".repeat(16)).in(ProjectEntry.Phase.CLOSING, name).withNetwork(true).withRules(rules)));
         ProjectTable table = new ProjectTable(entries, new CloudNetwork(
                 Collections.nCopies(RuleList.MAX_ENTRIES, longest.ports()), Collections.nCopies(RuleList.MAX_ENTRIES, longest)));

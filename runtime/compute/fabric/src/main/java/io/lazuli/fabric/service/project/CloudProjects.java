@@ -8,6 +8,7 @@ import io.lazuli.fabric.api.Tenure;
 import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectTable;
 import io.lazuli.fabric.project.StoredProjects;
+import io.lazuli.fabric.volume.VolumeLookup;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.databases.DatabaseOwners;
 import io.lazuli.service.projects.Ownership;
@@ -26,7 +27,7 @@ import java.util.concurrent.CompletionStage;
  * @param homeAccount the one that the roles of the default project get
  */
 record CloudProjects(StoredProjects stored, FabricService fabric, AccountOwners accounts, DatabaseOwners databases,
-        String homeAccount) implements Projects {
+        String homeAccount, VolumeLookup volumes) implements Projects {
 
     @Override
     public CompletionStage<List<Project>> list() {

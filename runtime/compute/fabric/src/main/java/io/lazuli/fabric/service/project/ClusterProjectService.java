@@ -24,15 +24,15 @@ record ClusterProjectService(CloudProjects projects, ProjectChanges changes, Mov
     @Override
     public CompletionStage<List<ProjectApi.Project>> list() {
         View view = new View(caller, Optional.empty(), Map.of());
-        return projects.inventory().thenApply(inventory -> inventory.table().listed().stream()
-                .flatMap(entry -> inventory.describe(entry, projects.accountOf(entry), view).stream()).toList());
+        return projects.inventory().thenCombine(projects.volumes().all(), (inventory, volumes) -> inventory.table().listed()
+                .stream().flatMap(entry -> inventory.describe(entry, projects.accountOf(entry), view, volumes).stream()).toList());
     }
 
     @Override
     public CompletionStage<ProjectApi.Project> show(String project) {
-        return projects.inventory().thenApply(inventory -> {
+        return projects.inventory().thenCombine(projects.volumes().all(), (inventory, volumes) -> {
             ProjectEntry entry = inventory.table().get(project);
-            return inventory.describe(entry, projects.accountOf(entry), View.ALL).orElseThrow();
+            return inventory.describe(entry, projects.accountOf(entry), View.ALL, volumes).orElseThrow();
         });
     }
 

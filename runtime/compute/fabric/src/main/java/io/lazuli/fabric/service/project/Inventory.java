@@ -9,6 +9,8 @@ import io.lazuli.fabric.api.Holding;
 import io.lazuli.fabric.api.Holding.ClaimState;
 import io.lazuli.fabric.project.ProjectEntry;
 import io.lazuli.fabric.project.ProjectTable;
+import io.lazuli.fabric.volume.Volume;
+import io.lazuli.fabric.volume.VolumeShares;
 import io.lazuli.service.network.PortRange;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +40,7 @@ record Inventory(ProjectTable table, List<Holding> holdings, Map<String, String>
     }
 
     /** Empty if the caller sees neither the project nor anything in it. */
-    Optional<ProjectApi.Project> describe(ProjectEntry entry, String account, View view) {
+    Optional<ProjectApi.Project> describe(ProjectEntry entry, String account, View view, List<Volume> volumes) {
         String name = entry.name();
         List<String> deployments = seen(deployments(name, ClaimState.DEPLOYED), Resource::deployment, name, view);
         List<String> removed = seen(deployments(name, ClaimState.REMOVED), Resource::deployment, name, view);
@@ -52,8 +54,11 @@ record Inventory(ProjectTable table, List<Holding> holdings, Map<String, String>
                 new ProjectApi.Quota(holdingsOf(name).mapToLong(Holding::instances).sum(), entry.quotas().maxInstances());
         ProjectApi.Quota memoryMib =
                 new ProjectApi.Quota(holdingsOf(name).mapToLong(Holding::memoryMib).sum(), entry.quotas().maxMemoryMib());
+        ProjectApi.Quota volumesMib =
+                new ProjectApi.Quota(VolumeShares.totalMib(name, volumes, holdings), entry.quotas().maxVolumesMib());
         return Optional.of(new ProjectApi.Project(name, account, entry.sandbox(), entry.createdAtMillis(), deployments, removed,
-                ownAccounts, ownDatabases, whole ? instances : null, whole ? memoryMib : null, entry.network()));
+                ownAccounts, ownDatabases, whole ? instances : null, whole ? memoryMib : null, entry.network(),
+                whole && (volumesMib.used() > 0 || volumesMib.limit() > 0) ? volumesMib : null));
     }
 
     /** Why the project cannot be removed, if it owns anything beside its own account. */
@@ -79,6 +84,15 @@ record Inventory(ProjectTable table, List<Holding> holdings, Map<String, String>
         if (!inNode.isEmpty()) {
             throw new FabricException(FabricErrorCode.SANDBOX_IMPOSSIBLE, "roles with isolation = node cannot run in a "
                     + "sandbox; first update, move or remove " + some(inNode));
+        }
+    }
+
+    /** @throws FabricException if a deployment of the project has a volume that only a sandbox can mount */
+    void requireNoNeedOfSandbox(String project) {
+        List<String> needing = holdingsOf(project).filter(Holding::needsSandbox).map(Holding::name).sorted().toList();
+        if (!needing.isEmpty()) {
+            throw new FabricException(FabricErrorCode.SANDBOX_IMPOSSIBLE, "volumes outside their package need the sandbox of "
+                    + "project '" + project + "'; first update, move or remove " + some(needing));
         }
     }
 

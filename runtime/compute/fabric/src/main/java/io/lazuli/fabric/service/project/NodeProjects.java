@@ -10,6 +10,8 @@ import io.lazuli.fabric.project.StoredProjects;
 import io.lazuli.fabric.routes.NetworkRoutes;
 import io.lazuli.fabric.routes.ProjectRoutes;
 import io.lazuli.fabric.service.ComputeNodes;
+import io.lazuli.fabric.volume.VolumeCatalog;
+import io.lazuli.fabric.volume.VolumeLookup;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.security.ConfiguredAccounts;
 import io.lazuli.service.Descriptor;
@@ -46,7 +48,8 @@ public final class NodeProjects implements Service {
     public void start(ServiceContext node) {
         FabricService fabric = node.require(FabricService.class);
         CloudProjects projects = new CloudProjects(node.require(StoredProjects.class), fabric, node.require(AccountOwners.class),
-                node.require(DatabaseOwners.class), node.require(ConfiguredAccounts.class).home().account());
+                node.require(DatabaseOwners.class), node.require(ConfiguredAccounts.class).home().account(),
+                new VolumeLookup(node.all(VolumeCatalog.class).stream().findFirst(), node.blocking()));
         ComputeNodes nodes = new ComputeNodes(node.system());
         NetworkMarker marker = new NetworkMarker(node, projects.stored());
         NetworkSupport networks = new NetworkSupport(node, nodes, marker);

@@ -14,6 +14,7 @@ import io.lazuli.fabric.project.ProjectEntry.Phase;
 import io.lazuli.fabric.project.StoredProjects;
 import io.lazuli.fabric.service.ComputeNodes;
 import io.lazuli.fabric.service.project.NetworkSupport.Verdict;
+import io.lazuli.kernel.FormatLevel;
 import io.lazuli.service.IsolationGaps;
 import io.lazuli.service.network.ProjectNetwork;
 import java.time.Duration;
@@ -51,8 +52,9 @@ record ProjectChanges(
         long begunNanos = stored.clock().nanos();
         ProjectEntry entry = ProjectEntry.open(
                 request.project(), Objects.requireNonNullElseGet(request.account(), () -> accountFor(request.project())),
-                request.sandbox(), new Quotas(request.maxInstances(), request.maxMemoryMib()), stored.clock().epochMillis())
-                .createdBy(requestId);
+                request.sandbox(), new Quotas(request.maxInstances(), request.maxMemoryMib(), request.maxVolumesMib()),
+                stored.clock().epochMillis()).createdBy(requestId);
+        requireLevel(entry.quotas());
         return stored.read().thenApply(table -> table.added(entry))
                 .thenCompose(possible -> projects.accounts().of(entry.account()))
                 .thenCompose(owner -> {
@@ -163,6 +165,10 @@ record ProjectChanges(
         ProjectEntry after = changed(before, request);
         long begunNanos = projects.stored().clock().nanos();
         boolean getsSandbox = after.sandbox() && !before.sandbox();
+        requireLevel(after.quotas());
+        if (before.sandbox() && !after.sandbox()) {
+            inventory.requireNoNeedOfSandbox(name);
+        }
         if (getsSandbox) {
             inventory.requireSandboxable(name);
         }
@@ -175,10 +181,19 @@ record ProjectChanges(
                 .thenApply(verdict -> both(warnings, verdict.required(name).warnings())));
     }
 
+    /** A node of an earlier version would drop the quota when it stores the projects. */
+    void requireLevel(Quotas quotas) {
+        if (quotas.maxVolumesMib() != 0 && !projects.stored().level().hasReached(FormatLevel.VOLUMES)) {
+            throw new FabricException(FabricErrorCode.UNAVAILABLE,
+                    "not every node of the cloud is known to support a quota of volumes; upgrade and start all nodes first");
+        }
+    }
+
     private static ProjectEntry changed(ProjectEntry entry, ProjectApi.Change request) {
         ProjectEntry changed = entry.with(Objects.requireNonNullElse(request.sandbox(), entry.sandbox()), new Quotas(
                 Objects.requireNonNullElse(request.maxInstances(), entry.quotas().maxInstances()),
-                Objects.requireNonNullElse(request.maxMemoryMib(), entry.quotas().maxMemoryMib())));
+                Objects.requireNonNullElse(request.maxMemoryMib(), entry.quotas().maxMemoryMib()),
+                Objects.requireNonNullElse(request.maxVolumesMib(), entry.quotas().maxVolumesMib())));
         return request.network() == null ? changed : changed.withNetwork(request.network());
     }
 

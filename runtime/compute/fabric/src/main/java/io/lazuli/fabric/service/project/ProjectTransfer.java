@@ -76,6 +76,7 @@ record ProjectTransfer(CloudProjects projects, ProjectChanges changes) implement
             throw new BackupException(Reason.FAILED, "not all nodes know projects; upgrade them first");
         }
         ProjectEntry saved = entry(item);
+        FabricCalls.await(projects.table().thenRun(() -> changes.requireLevel(saved.quotas())));
         // A machine that lacks a tool keeps nobody from the data. The instances wait for it.
         if (saved.network()) {
             FabricCalls.await(changes.networks().examineCluster().thenApply(verdict -> verdict.required(saved.name())));

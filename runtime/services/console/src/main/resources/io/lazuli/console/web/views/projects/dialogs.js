@@ -33,11 +33,12 @@ function settingFields(project) {
   });
   explain();
   return [quotaField('Most instances', 'maxInstances', project?.instances),
-    quotaField('Most memory of all instances (MiB)', 'maxMemoryMib', project?.memoryMib), sandbox, network, consequence];
+    quotaField('Most memory of all instances (MiB)', 'maxMemoryMib', project?.memoryMib),
+    quotaField('Most size of all volumes (MiB)', 'maxVolumesMib', project?.volumesMib), sandbox, network, consequence];
 }
 
-const settings = ({ sandbox, maxInstances, maxMemoryMib }) =>
-  ({ sandbox, maxInstances: Number(maxInstances), maxMemoryMib: Number(maxMemoryMib) });
+const settings = ({ sandbox, maxInstances, maxMemoryMib, maxVolumesMib }) =>
+  ({ sandbox, maxInstances: Number(maxInstances), maxMemoryMib: Number(maxMemoryMib), maxVolumesMib: Number(maxVolumesMib) });
 
 async function done(title, answer) {
   if (!answer) return undefined;

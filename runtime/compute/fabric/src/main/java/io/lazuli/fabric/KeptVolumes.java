@@ -1,0 +1,79 @@
+package io.lazuli.fabric;
+
+import io.lazuli.fabric.api.Overrides;
+import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.VolumeMount;
+import io.lazuli.host.packages.PackageLimits;
+import io.lazuli.host.packages.VolumeConf;
+import io.lazuli.kernel.config.Sizes;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** The keys by which a rollback keeps the volumes, and the larger sizes, that its target lacks. Pure. */
+final class KeptVolumes {
+
+    private final Map<String, Map<String, String>> keys = new TreeMap<>();
+    private final List<String> warnings = new ArrayList<>();
+
+    KeptVolumes(List<RoleSpec> current, List<RoleSpec> target) {
+        for (RoleSpec role : target) {
+            if (VolumeConf.obstacle(role.kind(), role.options()).isEmpty()) {
+                named(current, role).ifPresent(now -> keep(now.ownVolumes(), role));
+            }
+        }
+        Set<String> owners = new TreeSet<>(keys.keySet());
+        target.stream().filter(role -> !role.ownVolumes().isEmpty()).forEach(role -> owners.add(role.name()));
+        target.stream().filter(role -> role.kind() == RoleKind.JOB && !role.options().command().isEmpty())
+                .forEach(job -> keepOwner(job, named(current, job), owners));
+    }
+
+    Overrides keeping() {
+        return Overrides.ofKeys(keys);
+    }
+
+    List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+
+    private void keep(List<VolumeMount> present, RoleSpec role) {
+        List<VolumeMount> mounts = new ArrayList<>(role.ownVolumes());
+        for (VolumeMount mount : present) {
+            Optional<VolumeMount> earlier = mounts.stream().filter(one -> one.name().equals(mount.name())).findAny();
+            if (earlier.isEmpty() && mounts.size() < PackageLimits.MAX_VOLUMES_PER_ROLE
+                    && mounts.stream().noneMatch(other -> VolumeConf.overlap(mount, other))) {
+                mounts.add(mount);
+                keysOf(role).putAll(VolumeKeys.of(mount));
+                warnings.add("role '" + role.name() + "' keeps its volume '" + mount.name() + "', which that version lacks; "
+                        + "'lazuli set' with --no-volume " + role.name() + "." + mount.name() + " takes it away");
+            } else if (earlier.filter(old -> old.sizeBytes() < mount.sizeBytes()).isPresent()) {
+                keysOf(role).put(VolumeKeys.sizeKey(mount.name()), VolumeKeys.exactSize(mount.sizeBytes()));
+                warnings.add("volume '" + mount.name() + "' of role '" + role.name() + "' keeps its larger size of "
+                        + Sizes.format(mount.sizeBytes()) + ", by a key that 'lazuli config' shows");
+            }
+        }
+    }
+
+    /** A rollback takes no keys from a person, so it must never ask whose volumes a job uses. */
+    private void keepOwner(RoleSpec job, Optional<RoleSpec> now, Set<String> owners) {
+        String earlier = job.options().volumes().ownerRole();
+        String owner = !earlier.isEmpty() ? earlier
+                : now.map(role -> role.options().volumes().ownerRole()).filter(owners::contains).orElse("");
+        if (job.options().beforeUpdate() > 0 ? owners.size() > 1 && !warnings.isEmpty() : !owner.equals(earlier)) {
+            keysOf(job).put(VolumeConf.VOLUMES_OF, owner);
+        }
+    }
+
+    private Map<String, String> keysOf(RoleSpec role) {
+        return keys.computeIfAbsent(role.name(), any -> new TreeMap<>());
+    }
+
+    private static Optional<RoleSpec> named(List<RoleSpec> roles, RoleSpec like) {
+        return roles.stream().filter(role -> role.name().equals(like.name())).findAny();
+    }
+}

@@ -1,0 +1,70 @@
+package io.lazuli.fabric;
+
+import io.lazuli.fabric.api.HistoryEntry;
+import io.lazuli.fabric.api.UpdateService.History;
+import io.lazuli.fabric.deployment.DeploymentInfos;
+import io.lazuli.fabric.deployment.DeploymentState;
+import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.fabric.volume.Volume;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads the volumes that a change of versions must know. */
+record VolumeChecks(FabricActors actors) {
+
+    private static final Logger LOG = LoggerFactory.getLogger(VolumeChecks.class);
+    /** A way back and a history must not wait long for a hint. */
+    private static final long HINT_TIMEOUT_MILLIS = 3_000;
+
+    CompletionStage<Void> checkSizes(DeploymentState state, List<RoleSpec> target) {
+        return read(state, target).thenAccept(volumes -> VolumeAdmission.checkSizes(state.roles(), target, volumes));
+    }
+
+    /** Gives sentences for people. Only a rollback with data can fail. */
+    CompletionStage<List<String>> ofRollback(DeploymentState state, int version, List<RoleSpec> target, boolean withData) {
+        return withData ? read(state, target).thenApply(volumes -> new EarlierData(state, volumes).require(version, target))
+                : hints(state, read(state, target)).thenApply(data -> data.ofRollback(version));
+    }
+
+    CompletionStage<Optional<String>> ofUndone(DeploymentState state, int version) {
+        return hints(state, read(state)).thenApply(data -> data.ofUndone(version));
+    }
+
+    /** If the last update has undone itself, its error names the snapshots from before it. */
+    CompletionStage<History> history(DeploymentState state) {
+        History history = DeploymentInfos.history(state);
+        if (history.versions().isEmpty() || history.versions().getLast().outcome() != HistoryEntry.Outcome.FAILED) {
+            return CompletableFuture.completedStage(history);
+        }
+        List<HistoryEntry> versions = new ArrayList<>(history.versions());
+        HistoryEntry failed = versions.removeLast();
+        return ofUndone(state, failed.version()).thenApply(hint -> {
+            versions.add(hint.map(text -> failed.ended(failed.outcome(), failed.error() + "; " + text)).orElse(failed));
+            return new History(history.current(), history.staged(), history.stagedRoles(), history.update(), versions);
+        });
+    }
+
+    private static CompletionStage<EarlierData> hints(DeploymentState state, CompletionStage<List<Volume>> reading) {
+        return reading.toCompletableFuture().orTimeout(HINT_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
+                .exceptionally(failure -> {
+                    LOG.warn("The snapshots of '{}' cannot be named: {}", state.name(), failure.toString());
+                    return List.of();
+                }).thenApply(volumes -> new EarlierData(state, volumes));
+    }
+
+    private CompletionStage<List<Volume>> read(DeploymentState state, List<RoleSpec> roles) {
+        return VolumeAdmission.hasVolumes(roles) ? read(state) : CompletableFuture.completedStage(List.of());
+    }
+
+    private CompletionStage<List<Volume>> read(DeploymentState state) {
+        return actors.volumes().of(state.name()).thenApply(all -> all.stream()
+                .filter(volume -> volume.owner().project().equals(actors.projectOf(state))
+                        || volume.owner().deploymentCreatedAtMillis() == state.createdAtMillis()).toList());
+    }
+}
