@@ -79,7 +79,7 @@ class VolumeKeysTest {
     }
 
     @Test
-    @Needs(Prerequisite.SANDBOX)
+    @Needs(Prerequisite.BUBBLEWRAP)
     void aVolumeOutsideThePackageKeepsItsSandbox() {
         run("project create boxed --no-network");
         deploy("flows", "--project boxed --volume ~/.flows");
