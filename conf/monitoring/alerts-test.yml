@@ -772,3 +772,41 @@ tests:
         exp_alerts:
           - exp_labels: {job: lazuli, severity: warning, instance: "a"}
             exp_annotations: {summary: "a cannot give sandboxes their own networks. See 'lazuli doctor'."}
+
+  - interval: 1m
+    input_series:
+      - series: 'lazuli_volume_used_bytes{job="lazuli", instance="a", volume="wiki/web/0/data"}'
+        values: 89+0x9 90+0x60
+      - series: 'lazuli_volume_size_bytes{job="lazuli", instance="a", volume="wiki/web/0/data"}'
+        values: 100+0x9 100+0x60
+      - series: 'lazuli_volume_unsaved_seconds{job="lazuli", instance="a", volume="wiki/web/0/data"}'
+        values: 600+0x9 601+0x60
+      - series: 'lazuli_volume_waiting{job="lazuli", instance="a", volume="wiki/web/0/data"}'
+        values: 0+0x9 1+0x60
+      - series: 'lazuli_volume_damaged{job="lazuli", instance="a", volume="wiki/web/0/data"}'
+        values: 0+0x9 1+0x60
+    alert_rule_test:
+      - {alertname: LazuliVolumeNearlyFull, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliVolumeNearlyFull
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, volume: "wiki/web/0/data"}
+            exp_annotations: {summary: "The volume wiki/web/0/data uses 90 % of its size or more. See 'lazuli status'."}
+      - {alertname: LazuliVolumeSnapshotOverdue, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliVolumeSnapshotOverdue
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: warning, volume: "wiki/web/0/data"}
+            exp_annotations: {summary: "The volume wiki/web/0/data has changes whose snapshot is overdue. See 'lazuli status'."}
+      - {alertname: LazuliVolumeWaits, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliVolumeWaits
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: critical, volume: "wiki/web/0/data"}
+            exp_annotations: {summary: "The volume wiki/web/0/data waits for its node or for a failover. See 'lazuli status'."}
+      - {alertname: LazuliVolumeDamaged, eval_time: 9m, exp_alerts: []}
+      - alertname: LazuliVolumeDamaged
+        eval_time: 45m
+        exp_alerts:
+          - exp_labels: {job: lazuli, severity: critical, volume: "wiki/web/0/data"}
+            exp_annotations: {summary: "The volume wiki/web/0/data has a damaged newest snapshot. See 'lazuli status'."}

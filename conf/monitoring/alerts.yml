@@ -416,6 +416,34 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot give sandboxes their own networks. See 'lazuli doctor'."
 
+      - alert: LazuliVolumeNearlyFull
+        expr: max by (job, volume) (lazuli_volume_used_bytes / lazuli_volume_size_bytes) >= 0.9
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "The volume {{ $labels.volume }} uses 90 % of its size or more. See 'lazuli status'."
+
+      - alert: LazuliVolumeSnapshotOverdue
+        expr: max by (job, volume) (lazuli_volume_unsaved_seconds) > 600
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "The volume {{ $labels.volume }} has changes whose snapshot is overdue. See 'lazuli status'."
+
+      - alert: LazuliVolumeWaits
+        expr: max by (job, volume) (lazuli_volume_waiting) > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "The volume {{ $labels.volume }} waits for its node or for a failover. See 'lazuli status'."
+
+      - alert: LazuliVolumeDamaged
+        expr: max by (job, volume) (lazuli_volume_damaged) > 0
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "The volume {{ $labels.volume }} has a damaged newest snapshot. See 'lazuli status'."
+
       - alert: LazuliAuditLogStalled
         expr: lazuli_audit_waiting > 0
         for: 10m

@@ -53,6 +53,7 @@ import io.lazuli.storage.workflow.service.NodeWorkflows;
 import io.lazuli.vault.keys.NodeKeyring;
 import io.lazuli.vault.secrets.NodeSecrets;
 import io.lazuli.volume.store.NodeVolumeStore;
+import io.lazuli.volume.upkeep.NodeVolumeUpkeep;
 import io.lazuli.workflow.NodeWorkflowLinks;
 import java.util.List;
 import java.util.Optional;
@@ -95,6 +96,7 @@ public final class Services {
                 new NodeEntities(),
                 new NodeUsage(),
                 new NodeDatabaseWatch(),
+                new NodeVolumeUpkeep(),
                 new NodeAccounts(),
                 new NodeProjects(),
                 new NodeReports(),

@@ -30,6 +30,8 @@ import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.job.ClusterJobService;
 import io.lazuli.fabric.project.ProjectRegistry;
+import io.lazuli.fabric.volume.Volume;
+import io.lazuli.fabric.volume.VolumeDisposal;
 import io.lazuli.host.ExitCall;
 import io.lazuli.host.FilledDisk;
 import io.lazuli.host.InstanceKey;
@@ -308,6 +310,30 @@ final class ClusterFabricService implements FabricService {
         // The entity refuses a name that has gone to another project.
         return tenure(name).thenCompose(tenure -> FabricAsking.answering(() -> storedState.holdings(name)))
                 .thenApply(StoredState.Holdings::any);
+    }
+
+    @Override
+    public CompletionStage<VolumeDisposal.NameState> nameState(String name) {
+        return answering(name, () -> actors.askDeployment(asking.deadlineNanos(), name, new DeploymentRequest.Get())
+                .thenApply(state -> new VolumeDisposal.NameState(state.revision(), state.tenure().project(),
+                        Optional.of(state.createdAtMillis()).filter(any -> state.phase() == DeploymentState.Phase.ACTIVE))));
+    }
+
+    @Override
+    public CompletionStage<VolumeDisposal.Forecast> volumesAtRemoval(String name, Disposal wanted) {
+        return answering(name, () -> actors.askDeployment(asking.deadlineNanos(), name, new DeploymentRequest.Get())
+                .thenApplyAsync(state -> new VolumeDisposal.Forecast(volumeNames(name),
+                        state.phase() == DeploymentState.Phase.REMOVING && wanted != Disposal.PURGE ? state.disposal() : wanted),
+                        blocking));
+    }
+
+    private List<String> volumeNames(String name) {
+        try {
+            return needs.volumes().stream().flatMap(catalog -> catalog.of(name).stream()).filter(volume -> !volume.isDeleted())
+                    .map(Volume::fullName).sorted().toList();
+        } catch (RuntimeException e) {
+            throw new FabricException(FabricErrorCode.UNAVAILABLE, "the store did not answer; try again", e);
+        }
     }
 
     @Override

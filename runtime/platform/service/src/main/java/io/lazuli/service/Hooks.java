@@ -160,7 +160,11 @@ public final class Hooks {
      *
      * @param what it looks at, in the plural
      */
-    public record TroubleSource(String what, Supplier<CompletionStage<List<TroubleApi.Trouble>>> reader) {}
+    public record TroubleSource(String what, Supplier<CompletionStage<List<TroubleApi.Trouble>>> reader) {
+
+        /** The troubles of this source are events too. */
+        public static final String VOLUMES = "volumes";
+    }
 
     /** Says which nodes are drained, as far as this node has heard. */
     public interface KnownDrains {

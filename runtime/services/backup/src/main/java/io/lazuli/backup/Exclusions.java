@@ -11,7 +11,7 @@ import java.util.TreeSet;
 
 /**
  * The items that a restore leaves out. A project goes with all that it owns, an account with all that is in it, a deployment
- * with its hub, and a database with the reports and archives of its name. One thread.
+ * with its hub and volumes, and a database with the reports and archives of its name. One thread.
  */
 final class Exclusions {
 
@@ -63,7 +63,7 @@ final class Exclusions {
             throw new BackupException(Reason.FAILED, "there is no " + Examples.of(unmatched) + " to leave out; write "
                     + "account:NAME, queue:ACCOUNT/NAME, table:ACCOUNT/NAME, container:ACCOUNT/NAME, hub:ACCOUNT/NAME, "
                     + "database:NAME, archive:NAME, reports:NAME, deployment:NAME, project:NAME, secret:PROJECT/NAME, archive, "
-                    + "network, identity, access, audit or billing");
+                    + "volume:DEPLOYMENT/ROLE/INDEX/NAME, network, identity, access, audit or billing");
         }
     }
 

@@ -34,8 +34,9 @@ final class Export implements AutoCloseable {
     private static final int MAX_TRIES_OF_A_DATABASE = 3;
     /** Lets a failover end. */
     private static final Duration PAUSE_BETWEEN_TRIES = Duration.ofSeconds(5);
+    private static final Set<ItemKind> OF_INTERNAL_BLOBS = Set.of(ItemKind.ARCHIVE, ItemKind.VOLUME);
 
-    /** The cloud answers, but does not give all of a database or of an archive. */
+    /** The cloud answers, but does not give all of a database, an archive or a volume. */
     private static final class BrokenItem extends RuntimeException {
 
         BrokenItem(BackupException cause) {
@@ -104,15 +105,15 @@ final class Export implements AutoCloseable {
         }
     }
 
-    /** A database that fails must not cost the rest its backup. Nor must an archive, whose lost blobs nobody can delete. */
+    /** A database that fails must not cost the rest its backup. Nor must lost internal blobs, which nobody can delete. */
     private StoredItem exportOrNoteGap(Item item) {
         for (int tries = 1; ; tries++) {
             try {
                 return exportItem(item);
             } catch (BrokenItem e) {
                 Interrupts.check();
-                // The parts of an archive that have failed are claimed, so a second try would not read them.
-                if (tries == MAX_TRIES_OF_A_DATABASE || item.kind().equals(ItemKind.ARCHIVE)) {
+                // The parts of blobs that have failed are claimed, so a second try would not read them.
+                if (tries == MAX_TRIES_OF_A_DATABASE || OF_INTERNAL_BLOBS.contains(item.kind())) {
                     gaps.put(StoredItem.describe(item), e.getMessage());
                     return new StoredItem(bare(item), false, "", List.of(), false, Totals.NONE);
                 }
@@ -125,7 +126,7 @@ final class Export implements AutoCloseable {
         try {
             return context.tuning().retry().get(call);
         } catch (BackupException e) {
-            throw kind.isOfDatabase() && e.reason() != Reason.GONE ? new BrokenItem(e) : e;
+            throw (kind.isOfDatabase() || kind.equals(ItemKind.VOLUME)) && e.reason() != Reason.GONE ? new BrokenItem(e) : e;
         }
     }
 
@@ -137,7 +138,7 @@ final class Export implements AutoCloseable {
         requireRestorable(TransferJson.bytes(TransferJson.toJson(item)), StoredItem.describe(item), "its definition");
         ItemReader reader = new ItemReader(item);
         forEach(cursor -> ask(item.kind(), () -> checkpoint.entries(item, cursor)), reader::add);
-        if (item.kind().equals(ItemKind.ARCHIVE)) {
+        if (OF_INTERNAL_BLOBS.contains(item.kind())) {
             partReaders.awaitAll();
             reader.requireAllParts();
         }

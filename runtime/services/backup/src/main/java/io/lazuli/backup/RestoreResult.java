@@ -17,6 +17,7 @@ import java.util.Map;
  * @param keptArchives likewise those of which an archive was left out, because the cloud has all its times
  * @param leftOutArchives likewise why archives that only came along could not be restored, by their {@code DATABASE/ID}
  * @param missing likewise what the database of a partial restore lacks
+ * @param volumes likewise what has become of each volume of these deployments, by its name
  */
 public record RestoreResult(Generation generation, Map<ItemKind, Totals> restored, long skippedItems, List<String> keptAccounts,
         List<String> withoutSecrets, List<String> deployments,
@@ -24,4 +25,5 @@ public record RestoreResult(Generation generation, Map<ItemKind, Totals> restore
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> archives,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> keptArchives,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> leftOutArchives,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> missing) {}
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> missing,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> volumes) {}

@@ -78,6 +78,7 @@ final class RestoreRun {
     private final Set<String> archives = new TreeSet<>();
     private final Set<String> keptArchives = new TreeSet<>();
     private final Map<String, String> leftOutArchives = new ConcurrentSkipListMap<>();
+    private final Map<String, String> volumes = new ConcurrentSkipListMap<>();
     private volatile List<String> missing = List.of();
     private int surveyedItems;
     private int passedItems;
@@ -144,6 +145,7 @@ final class RestoreRun {
                 requireNoObstacle();
             }
             forEachToRestore(this::restore);
+            noteVolumesThatAreLeftOut();
             if (!damaged.isEmpty()) {
                 throw new DamageException("all was restored except " + damaged);
             }
@@ -157,7 +159,19 @@ final class RestoreRun {
         }
         return new RestoreResult(generation.generation(), restored, skippedItems, keptAccounts.stream().sorted().toList(),
                 withoutSecrets.stream().sorted().toList(), deployments.stream().sorted().toList(),
-                hubs.stream().sorted().toList(), List.copyOf(archives), List.copyOf(keptArchives), leftOutArchives, missing);
+                hubs.stream().sorted().toList(), List.copyOf(archives), List.copyOf(keptArchives), leftOutArchives, missing,
+                volumes);
+    }
+
+    /** Its deployment would start without its files, and nobody would know why. */
+    private void noteVolumesThatAreLeftOut() {
+        if (generation.manifest().kinds().contains(ItemKind.VOLUME)) {
+            selection.forEach(ItemKind.VOLUME, stored -> {
+                if (deployments.contains(StoredItem.deploymentOf(stored.item()))) {
+                    volumes.putIfAbsent(stored.item().name(), "was LEFT OUT; unless the cloud has it, it starts as a new one");
+                }
+            });
+        }
     }
 
     private void forEachWanted(ItemKind kind, Consumer<StoredItem> consumer) {
@@ -306,6 +320,10 @@ final class RestoreRun {
             fillUntilItAppears(stored, item);
             changes.appeared(item, exists);
             noteRestored(stored, item);
+            if (exists && item.kind().equals(ItemKind.VOLUME)) {
+                volumes.merge(item.name(), "; the one before is kept as replaced-ID, which 'lazuli volume list' shows",
+                        String::concat);
+            }
             synchronized (this) {
                 restored.merge(item.kind(), stored.totals(), Totals::plus);
             }
@@ -399,6 +417,10 @@ final class RestoreRun {
         }
         if (item.kind().equals(ItemKind.ARCHIVE)) {
             archives.add(item.archivedDatabase());
+        }
+        if (item.kind().equals(ItemKind.VOLUME)) {
+            String time = item.properties().path(Item.SNAPSHOT_AT).asText();
+            volumes.put(item.name(), time.isEmpty() ? "had NO SNAPSHOT, and starts as a new one" : "has its state of " + time);
         }
         if (item.kind().equals(ItemKind.HUB)) {
             boolean goesToOwnAccount = !StoredItem.deploymentOf(item).isEmpty() && !isRenamed(item);

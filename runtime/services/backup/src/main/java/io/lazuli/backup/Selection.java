@@ -146,7 +146,7 @@ final class Selection {
         if (named.isEmpty()) {
             return kind.hasAccount() || askedAccounts.isEmpty();
         }
-        return kind.equals(ItemKind.ACCOUNT) || kind.equals(ItemKind.HUB)
+        return kind.equals(ItemKind.ACCOUNT) || kind.equals(ItemKind.HUB) || kind.equals(ItemKind.VOLUME)
                 || named.keySet().stream().map(ItemName::kind).anyMatch(asked -> asked.equals(kind)
                         || (asked.equals(ItemKind.DATABASE) && kind.equals(ItemKind.REPORTS)));
     }

@@ -40,17 +40,19 @@ record StoredItem(Item item, boolean hasSecrets, String encryptedSecrets, List<S
         return item.kind() + "/" + item.account() + "/" + item.name();
     }
 
-    /** The deployment whose state this item of an account is; empty if there is none. */
+    /** The deployment whose state this hub or volume is; empty if there is none. */
     static String deploymentOf(Item item) {
-        return item.kind().equals(ItemKind.HUB) ? item.properties().path(Item.DEPLOYMENT).asText() : "";
+        return List.of(ItemKind.HUB, ItemKind.VOLUME).contains(item.kind())
+                ? item.properties().path(Item.DEPLOYMENT).asText() : "";
     }
 
-    /** The project of a project, an account, a secret, a deployment or what is of a database; empty for other items. */
+    /** The project of a project, an account, a secret, a deployment, a volume or what is of a database; otherwise empty. */
     static String projectOf(Item item) {
         if (item.kind().equals(ItemKind.PROJECT)) {
             return item.name();
         }
-        return item.kind().isOfDatabase() || List.of(ItemKind.ACCOUNT, ItemKind.SECRET, ItemKind.DEPLOYMENT).contains(item.kind())
+        return item.kind().isOfDatabase()
+                || List.of(ItemKind.ACCOUNT, ItemKind.SECRET, ItemKind.DEPLOYMENT, ItemKind.VOLUME).contains(item.kind())
                 ? item.properties().path(Item.PROJECT).asText(Resource.DEFAULT_PROJECT) : "";
     }
 

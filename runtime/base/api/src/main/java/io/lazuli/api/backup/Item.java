@@ -15,7 +15,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
  */
 public record Item(ItemKind kind, String account, String name, ObjectNode properties, ObjectNode secrets, String location) {
 
-    /** The property by which an item of an account says that it is restored and left out with that deployment. */
+    /** The property by which a hub or a volume says that it is restored and left out with that deployment. */
     public static final String DEPLOYMENT = "deployment";
     /** The property that names the project of an account, a deployment, a secret or a database. The default may be missing. */
     public static final String PROJECT = "project";
@@ -25,6 +25,8 @@ public record Item(ItemKind kind, String account, String name, ObjectNode proper
     public static final String SECRETS = "secretNames";
     /** The property of a deployment that lists the databases which it names. */
     public static final String DATABASES = "databaseNames";
+    /** The property of a volume that tells when its snapshot was taken. It is missing if there was none. */
+    public static final String SNAPSHOT_AT = "snapshotAt";
 
     /** Of an {@link ItemKind#ARCHIVE}: the name of its database. */
     public String archivedDatabase() {

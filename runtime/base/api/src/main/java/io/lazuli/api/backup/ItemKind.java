@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 /**
  * What an {@link Item} is. A service may define a kind of its own. The name is part of the backup format, and says all that a
  * backup needs to know of the kind. A restore goes through the kinds in their natural order, in which an item follows what it
- * needs: the network, projects, accounts with their data, secrets, databases, deployments, the billing, other kinds by name,
- * access, the audit log, and last the archives of databases, which are large and which nothing needs.
+ * needs: the network, projects, accounts with their data, secrets, databases, volumes, deployments, the billing, other kinds by
+ * name, access, the audit log, and last the archives of databases, which are large and which nothing needs.
  *
  * @param name 1 to 40 of A-Z, 0-9 and _, with a letter first. It begins with {@code ACCOUNT_} if the items lie in accounts
  */
@@ -44,13 +44,15 @@ public record ItemKind(@JsonValue String name) implements Comparable<ItemKind> {
     public static final ItemKind REPORTS = new ItemKind("REPORTS");
     /** The base backups and the WAL of a database, which may be deleted. Its name is {@code DATABASE/ID}. */
     public static final ItemKind ARCHIVE = new ItemKind("ARCHIVE");
+    /** The newest snapshot of a volume. Its name is {@code DEPLOYMENT/ROLE/INDEX/NAME}. */
+    public static final ItemKind VOLUME = new ItemKind("VOLUME");
 
     /** The kinds of a cloud that names none. */
     public static final List<ItemKind> BUILT_IN = List.of(ACCOUNT, QUEUE, TABLE, CONTAINER, DEPLOYMENT, BILLING);
 
     private static final List<ItemKind> OF_ACCOUNTS = List.of(ACCOUNT, QUEUE, TABLE, CONTAINER);
     private static final List<ItemKind> FIRST =
-            List.of(NETWORK, PROJECT, ACCOUNT, QUEUE, TABLE, CONTAINER, SECRET, DATABASE, DEPLOYMENT, BILLING);
+            List.of(NETWORK, PROJECT, ACCOUNT, QUEUE, TABLE, CONTAINER, SECRET, DATABASE, VOLUME, DEPLOYMENT, BILLING);
     private static final List<ItemKind> LAST = List.of(ACCESS, AUDIT, ARCHIVE);
 
     /** @throws IllegalArgumentException if that is no name of a kind */

@@ -83,7 +83,10 @@ public final class DeploymentApi {
             String state) {}
 
     /** @param state {@code kept}, {@code deleted}, {@code adopted-kept} or {@code purged}; null if none was stored */
-    public record Removal(@Omittable String state) {}
+    public record Removal(@Omittable String state, @Omittable RemovedVolumes volumes) {}
+
+    /** @param fate {@code expiring} after a week, {@code kept} or {@code deleted} */
+    public record RemovedVolumes(List<String> names, String fate) {}
 
     public record Scale(@InPath @Named(Name.DEPLOYMENT) String name, @InBody("Numbers by role") Counts counts) {}
 
@@ -118,7 +121,8 @@ public final class DeploymentApi {
             @InQuery("For so long a new instance must be Ready") @Range(max = 3_600) Integer minReadySeconds,
             @InQuery("So long its code may take to become Ready") @Range(max = 3_600) Integer healthTimeoutSeconds) {}
 
-    public record State(boolean stored) {}
+    /** @param volumes their names; null if there is none */
+    public record State(boolean stored, @Omittable List<String> volumes) {}
 
     public record ReadLog(
             @InPath @Named(Name.DEPLOYMENT) String name,

@@ -27,7 +27,7 @@ public final class TroubleApi {
 
     /** The gravest comes first. */
     public enum Kind {
-        DATABASE, INSTANCES, JOB, POISON, UPDATE, SCHEDULE, BACKLOG, WORKFLOWS, SCALING, REPORT;
+        DATABASE, VOLUME, INSTANCES, JOB, POISON, UPDATE, SCHEDULE, BACKLOG, WORKFLOWS, SCALING, REPORT, STRANDED;
 
         public boolean isOf(Trouble trouble) {
             return name().equalsIgnoreCase(trouble.kind());
@@ -59,7 +59,7 @@ public final class TroubleApi {
      * @param kind a {@link Kind} in lower case
      * @param deployment null for a database, and for a queue or hub that only its account is known of
      * @param role of the deployment, or the name of a report
-     * @param name of the queue, hub or database
+     * @param name of the queue, hub, database or volume
      * @param count of instances, runs, messages or workflows
      * @param sinceMillis null if it is not known
      * @param cause one line that the user's code may have written; empty if it is not known

@@ -173,6 +173,7 @@ public final class RestoreCommand extends RepositoryCommand {
             text.add("The database lacks what these statements would have made:");
             result.missing().forEach(line -> text.add("  " + line));
         }
+        result.volumes().forEach((name, outcome) -> text.add("The volume " + name + " " + outcome + "."));
         if (!result.deployments().isEmpty()) {
             text.add("Deployments and their schedules are stopped. This starts them: lazuli start "
                     + String.join(" ", result.deployments()));

@@ -39,6 +39,7 @@ final class LostBlobsCommand extends CloudCommand {
     private long goneBlobs;
     private long unreachableBlobs;
     private boolean complete = true;
+    private boolean hasPacks;
 
     @Override
     public Integer call() {
@@ -94,6 +95,7 @@ final class LostBlobsCommand extends CloudCommand {
             printBlob(blob, goneBlobs + unreachableBlobs == 0);
             if (blob.state().equals(LostBlobApi.GONE)) {
                 goneBlobs++;
+                hasPacks |= blob.account().equals("lazuli-system") && blob.container().startsWith("volume-");
             } else {
                 unreachableBlobs++;
             }
@@ -125,6 +127,10 @@ final class LostBlobsCommand extends CloudCommand {
             console().print("Bytes of " + blobs(goneBlobs) + " are gone. A node that returns with its old disk brings them back."
                     + "\nOtherwise restore the blobs from a backup, upload them again, or delete them."
                     + " See the page \"Lost blobs\" of the manual.");
+        }
+        if (hasPacks) {
+            console().print("Blobs in lazuli-system/volume-ID hold snapshots of volumes. The directories on the nodes are not"
+                    + " affected. The same page says how to mend the snapshots.");
         }
         if (!complete) {
             console().print("The search is incomplete, because some rows cannot be read. See 'lazuli status', then repeat it.");

@@ -21,7 +21,7 @@ import picocli.CommandLine.Parameters;
 
 @Destroys
 @Command(name = "rm", description = "Stops and removes a deployment, with what its actors, entities and workflows have stored. "
-        + "Queues, tables and blobs are kept.")
+        + "Queues, tables and blobs are kept. Volumes are kept for a week.")
 public final class RemoveCommand extends CloudCommand {
 
     private static final int NOT_FOUND = 404;
@@ -35,13 +35,14 @@ public final class RemoveCommand extends CloudCommand {
     private boolean noWait;
 
     @Option(names = "--keep-state",
-            description = "Keep what its actors, entities and workflows have stored, for the next deployment of this name.")
+            description = "Keep its volumes and what its actors, entities and workflows have stored, for the next deployment "
+                    + "of this name.")
     private boolean keepState;
 
     @Option(names = "--delete-state", description = "Also delete the events that it stored under an earlier release of Lazuli.")
     private boolean deleteState;
 
-    @Option(names = "--purge", description = "Delete all its state and logs, and free its name for other projects. "
+    @Option(names = "--purge", description = "Delete all its state, volumes and logs, and free its name for other projects. "
             + "This works on a deployment that was removed before, too.")
     private boolean purge;
 
@@ -61,7 +62,7 @@ public final class RemoveCommand extends CloudCommand {
             Keyboard.find().ifPresent(keyboard -> confirm(admin, keyboard));
         }
         String disposal = purge ? "purge" : keepState ? "keep" : deleteState ? "delete-all" : "delete";
-        String fate = admin.call(DeploymentApi.REMOVE, new DeploymentApi.Remove(name, disposal)).state();
+        DeploymentApi.Removal removal = admin.call(DeploymentApi.REMOVE, new DeploymentApi.Remove(name, disposal));
         long deadline = System.nanoTime() + STOP_TIMEOUT_MILLIS * 1_000_000;
         while (!noWait && isThere(admin)) {
             if (System.nanoTime() - deadline > 0) {
@@ -71,7 +72,7 @@ public final class RemoveCommand extends CloudCommand {
             console().progress("stopping the instances of " + name);
             Processes.pause();
         }
-        console().print("Removed " + name + "." + switch (fate) {
+        console().print("Removed " + name + "." + switch (removal.state()) {
             case "deleted" -> " What its actors, entities and workflows stored is deleted.";
             case "kept" -> " What its actors, entities and workflows stored is kept for the next deployment of this name.";
             case "adopted-kept" -> " Its events from an earlier release of Lazuli are kept; any others are deleted.";
@@ -79,14 +80,29 @@ public final class RemoveCommand extends CloudCommand {
                     : " Its state and logs are deleted, and its name is free.";
             case null, default -> "";
         });
+        if (removal.volumes() != null) {
+            console().print(textOf(removal.volumes()));
+        }
         return 0;
+    }
+
+    private String textOf(DeploymentApi.RemovedVolumes volumes) {
+        String names = ": " + String.join(", ", volumes.names()) + ".";
+        String wayBack = "\nTo get them back, deploy the name " + name + " again in the same project, with the same volumes.";
+        return switch (volumes.fate()) {
+            case "deleted" -> "Its volumes are deleted, with all their snapshots" + names;
+            case "expiring" -> "Its volumes are kept for a week, and then deleted" + names + wayBack;
+            default -> "Its volumes are kept until you delete them" + names + wayBack;
+        };
     }
 
     private void confirm(AdminClient admin, Keyboard keyboard) {
         List<Deployment.Role> roles = found(admin, DeploymentApi.SHOW).map(Deployment::roles).orElse(List.of());
         // A cloud of an earlier release does not tell.
-        Optional<Boolean> stored = found(admin, DeploymentApi.STATE).map(DeploymentApi.State::stored);
-        List<String> losses = losses(roles, stored);
+        Optional<DeploymentApi.State> state = found(admin, DeploymentApi.STATE);
+        List<String> losses = new ArrayList<>(losses(roles, state.map(DeploymentApi.State::stored)));
+        state.map(DeploymentApi.State::volumes).filter(any -> purge)
+                .ifPresent(volumes -> volumes.forEach(volume -> losses.add("the volume " + volume + " with its snapshots")));
         if (!losses.isEmpty() && !keyboard.confirms("This deletes for good:\n  " + String.join("\n  ", losses)
                 + "\n--keep-state would keep that for the next deployment of this name.\nRemove " + name + "?")) {
             throw new CliException(name + " was not removed");

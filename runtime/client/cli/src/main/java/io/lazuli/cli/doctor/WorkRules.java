@@ -13,6 +13,14 @@ final class WorkRules {
 
     private WorkRules() {}
 
+    /** A volume in trouble puts data at risk. A stranded snapshot is no failure. */
+    private static Finding.Severity severityOf(TroubleApi.Trouble trouble, Finding.Severity usual) {
+        if (TroubleApi.Kind.VOLUME.isOf(trouble)) {
+            return Finding.Severity.WARNING;
+        }
+        return TroubleApi.Kind.STRANDED.isOf(trouble) ? Finding.Severity.NOTE : usual;
+    }
+
     static void judge(TroubleApi.Troubles told, List<ServiceCheck<?>> checks, Finding.Severity severity, Diagnosis diagnosis) {
         told.unchecked().forEach(reason -> diagnosis.unchecked("", reason, Check.WORK));
         if (told.unchecked().isEmpty()) {
@@ -20,7 +28,8 @@ final class WorkRules {
         }
         told.troubles().stream().filter(trouble -> checks.stream().noneMatch(check -> check.explains(trouble)))
                 .forEach(trouble -> diagnosis.add(
-                        severity, Check.WORK, "", Words.problem(trouble), trouble.consequence(), trouble.remedy()));
+                        severityOf(trouble, severity), Check.WORK, "", Words.problem(trouble), trouble.consequence(),
+                        trouble.remedy()));
         if (told.more() > 0) {
             diagnosis.add(severity, Check.WORK, "", Words.count(told.more(), "more trouble") + " did not fit into this list",
                     "more work fails than is shown", "list those of one project with 'lazuli status --project NAME'");

@@ -168,7 +168,7 @@ public final class StatusCommand extends CloudCommand {
         for (TroubleApi.Trouble trouble : told.troubles().stream().limit(MAX_TROUBLES_SHOWN).toList()) {
             String cause = trouble.cause().isEmpty() ? "" : ": " + trouble.cause().replaceAll("\\R", " ");
             boolean warning = options().services().stream().anyMatch(service -> service.isStatusWarning(trouble));
-            String label = warning ? "Warning: " : "Trouble: ";
+            String label = warning ? "Warning: " : TroubleApi.Kind.STRANDED.isOf(trouble) ? "Note: " : "Trouble: ";
             console().print(Console.plain(label + trouble.problem() + cause + "\n  What to do: " + trouble.remedy()));
         }
         int more = told.more() + Math.max(0, told.troubles().size() - MAX_TROUBLES_SHOWN);

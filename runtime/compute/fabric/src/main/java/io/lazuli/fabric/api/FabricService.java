@@ -2,6 +2,7 @@ package io.lazuli.fabric.api;
 
 import io.lazuli.api.Call;
 import io.lazuli.api.Resource;
+import io.lazuli.fabric.volume.VolumeDisposal;
 import io.lazuli.host.ExitCall;
 import io.lazuli.host.Exposure;
 import io.lazuli.host.FilledDisk;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -87,6 +89,16 @@ public interface FabricService {
     CompletionStage<Void> checkPackage(String digest);
 
     UpdateService updates();
+
+    /** What the volumes of a name follow. */
+    default CompletionStage<VolumeDisposal.NameState> nameState(String name) {
+        return CompletableFuture.failedStage(new UnsupportedOperationException("this fabric has no volumes"));
+    }
+
+    /** The volumes of a name, and the disposal that a removal would apply. One that is under way yields only to a purge. */
+    default CompletionStage<VolumeDisposal.Forecast> volumesAtRemoval(String name, StoredState.Disposal wanted) {
+        return CompletableFuture.completedStage(new VolumeDisposal.Forecast(List.of(), wanted));
+    }
 
     JobService jobs();
 

@@ -22,6 +22,7 @@ import io.lazuli.fabric.api.NodeUses;
 import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.api.StoredState.Disposal;
 import io.lazuli.fabric.api.UpdateService;
+import io.lazuli.fabric.volume.VolumeDisposal;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.NetworkOptions;
 import io.lazuli.host.NodeUse;
@@ -70,7 +71,9 @@ public record DeploymentRoutes(
                 .restart(new InstanceKey(request.name(), request.role(), request.index())).thenApply(Empty::after));
         routes.serve(DeploymentApi.RESTART_ROLES, this::restartRoles);
         routes.serve(DeploymentApi.STATE,
-                (request, call) -> fabric.on(call).hasStoredState(request.name()).thenApply(DeploymentApi.State::new));
+                (request, call) -> fabric.on(call).hasStoredState(request.name()).thenCombine(
+                        fabric.on(call).volumesAtRemoval(request.name(), Disposal.KEEP),
+                        (stored, found) -> new DeploymentApi.State(stored, found.volumes().isEmpty() ? null : found.volumes())));
         routes.serve(DeploymentApi.LOG, this::log);
         routes.serve(DeploymentApi.INSTANCES, (request, call) -> fabric.on(call)
                 .instances(Optional.ofNullable(request.deployment()))
@@ -87,8 +90,18 @@ public record DeploymentRoutes(
             default -> throw ApiException.invalid("'state' must be keep, delete, delete-all or purge");
         };
         call.note("state " + request.state());
-        return fabric.on(call).remove(request.name(), disposal).thenApply(
-                fate -> new DeploymentApi.Removal(fate == StoredState.Fate.NONE ? null : ApiJson.word(fate).replace('_', '-')));
+        return fabric.on(call).volumesAtRemoval(request.name(), disposal).thenCompose(volumes ->
+                fabric.on(call).remove(request.name(), disposal).thenApply(fate -> new DeploymentApi.Removal(
+                        fate == StoredState.Fate.NONE ? null : ApiJson.word(fate).replace('_', '-'),
+                        volumes.volumes().isEmpty() ? null : removed(volumes))));
+    }
+
+    private static DeploymentApi.RemovedVolumes removed(VolumeDisposal.Forecast forecast) {
+        return new DeploymentApi.RemovedVolumes(forecast.volumes(), switch (forecast.disposal()) {
+            case KEEP -> "kept";
+            case DELETE, DELETE_ALL -> "expiring";
+            case PURGE -> "deleted";
+        });
     }
 
     private CompletionStage<Accepted> restartRoles(DeploymentApi.RestartRoles request, Call call) {

@@ -25,7 +25,9 @@ import io.lazuli.fabric.routes.UpdateRoutes;
 import io.lazuli.fabric.service.blobs.CloudBlobFeeds;
 import io.lazuli.fabric.service.blobs.FeedSettings;
 import io.lazuli.fabric.state.RoleState;
+import io.lazuli.fabric.volume.FrozenVolumes;
 import io.lazuli.fabric.volume.VolumeCatalog;
+import io.lazuli.fabric.volume.VolumeDisposal;
 import io.lazuli.host.CallableRole;
 import io.lazuli.host.CloudDomain;
 import io.lazuli.host.RoleKind;
@@ -104,7 +106,7 @@ public final class NodeFabric implements Service {
         node.provide(Backlogs.class, backlogs);
         Optional<DatabaseBindings> databases = node.all(DatabaseBindings.class).stream().findAny();
         PurgingState removals = new PurgingState(state, projects, new ComputeNodes(node.system()), node.formatLevel(),
-                () -> node.require(ManagedIdentities.class));
+                () -> node.require(ManagedIdentities.class), () -> node.all(VolumeDisposal.class), node.blocking());
         Optional<VolumeCatalog> volumes = node.all(VolumeCatalog.class).stream().findAny();
         CloudBlobFeeds blobFeeds = new CloudBlobFeeds(node);
         FabricService fabric = Fabric.start(node.system(), new Fabric.Needs(settings, packages, removals, projects,
@@ -133,7 +135,8 @@ public final class NodeFabric implements Service {
         node.provide(UploadDirectory.class, new UploadDirectory(packages.scratch()));
 
         node.backup(ItemKind.DEPLOYMENT, new DeploymentTransfer(node.rows(), leaders, fabric, packages,
-                (rows, name) -> node.all(Hooks.DeploymentData.class).stream().anyMatch(data -> data.existsIn(rows, name)),
+                (rows, name) -> node.all(Hooks.DeploymentData.class).stream().anyMatch(data -> data.existsIn(rows, name))
+                        || node.all(FrozenVolumes.class).stream().anyMatch(frozen -> frozen.existIn(rows, name)),
                 projects));
         node.onDrain(fabric::setDrained);
         node.health(storeServes -> Hooks.HealthCheck.probe("roles", fabric.deployments()));

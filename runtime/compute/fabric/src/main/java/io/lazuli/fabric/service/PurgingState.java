@@ -3,18 +3,21 @@ package io.lazuli.fabric.service;
 import io.lazuli.api.Resource;
 import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.project.StoredProjects;
+import io.lazuli.fabric.volume.VolumeDisposal;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.security.identity.ManagedIdentities;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
 /**
  * Adds to a purge what is not stored state: the logs on the nodes, and the grants and budgets that name the deployment. Adds
- * the end of its identity and of its shared ports to every removal.
+ * the end of its identity and of its shared ports, and the disposal of its volumes, to every removal.
  */
 record PurgingState(StoredState state, StoredProjects projects, ComputeNodes nodes, FormatLevel level,
-        Supplier<ManagedIdentities> identities) implements StoredState {
+        Supplier<ManagedIdentities> identities, Supplier<List<VolumeDisposal>> volumes, Executor blocking) implements StoredState {
 
     /** The issuer's service starts after the fabric. Until then the stage fails, and the controller tries again. */
     @Override
@@ -32,7 +35,8 @@ record PurgingState(StoredState state, StoredProjects projects, ComputeNodes nod
     @Override
     public CompletionStage<Void> dispose(String deployment, long revision, Disposal disposal) {
         CompletionStage<Void> disposed =
-                projects.endSharing(deployment).thenCompose(ended -> state.dispose(deployment, revision, disposal));
+                projects.endSharing(deployment).thenCompose(ended -> state.dispose(deployment, revision, disposal))
+                        .thenRunAsync(() -> volumes.get().forEach(all -> all.dispose(deployment, revision, disposal)), blocking);
         return disposal != Disposal.PURGE ? disposed : disposed
                 .thenCompose(deleted -> projects.forget(Resource.deployment(deployment)))
                 .thenCompose(forgotten -> nodes.purge(deployment, revision)).thenApply(purged -> null);

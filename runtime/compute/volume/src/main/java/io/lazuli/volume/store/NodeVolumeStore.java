@@ -1,5 +1,6 @@
 package io.lazuli.volume.store;
 
+import io.lazuli.fabric.volume.FrozenVolumes;
 import io.lazuli.fabric.volume.VolumeCatalog;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Service;
@@ -21,6 +22,8 @@ public final class NodeVolumeStore implements Service {
         ChangeHints hints = new ChangeHints();
         node.spawn(hints.receiver(), "volume-changes");
         node.provide(VolumeCatalog.class, new StoredVolumes(node.rows(), hints));
+        node.provide(FrozenVolumes.class,
+                (rows, deployment) -> StoredVolumes.in(rows).of(deployment).stream().anyMatch(volume -> !volume.isDeleted()));
         LostBlobSearch losses = node.require(LostBlobSearch.class);
         PackBlobs packs = new PackBlobs(node.require(Partitions.Services.class).blobs(),
                 (container, pack) -> losses.isGone(SystemBlobs.ACCOUNT, container, pack));

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.annotation.PropertyAccessor;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import io.lazuli.api.backup.ItemKind;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeCatalog;
 import io.lazuli.host.InstanceKey;
@@ -12,6 +13,7 @@ import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.pacing.Backoff;
 import io.lazuli.service.RowKind;
+import io.lazuli.service.backup.FrozenRows;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.store.CommitLoop;
@@ -37,7 +39,7 @@ import java.util.function.UnaryOperator;
 public final class StoredVolumes implements VolumeCatalog {
 
     /** Volumes outlive their deployment. The sweeper deletes their rows. */
-    public static final RowKind ROWS = RowKind.notBackedUp(PartitionKind.MAP, "volumes ", RowKind.Lifetime.CLOUD, "volumes");
+    public static final RowKind ROWS = RowKind.backedUp(PartitionKind.MAP, "volumes ", RowKind.Lifetime.CLOUD, ItemKind.VOLUME);
 
     private static final int GROUP = 0;
     private static final int MAX_ATTEMPTS = 20;
@@ -55,6 +57,11 @@ public final class StoredVolumes implements VolumeCatalog {
     public StoredVolumes(RowStore store, ChangeHints hints) {
         this.store = store;
         this.hints = hints;
+    }
+
+    /** The records in a backup's checkpoint, which can only be read. */
+    public static VolumeCatalog in(FrozenRows rows) {
+        return new StoredVolumes(rows.store(), new ChangeHints());
     }
 
     @Override

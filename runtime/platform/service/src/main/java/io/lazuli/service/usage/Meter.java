@@ -7,7 +7,7 @@ import java.util.Optional;
 public enum Meter {
     /** Resource: the role, or database for a copy of one. Variant: its memory in MiB, as digits. */
     INSTANCES("instances", "instance-seconds"),
-    /** Resource: blob, queue, table, workflow or database. Variant: hot, cool, cold or archive for blobs, otherwise empty. */
+    /** Resource: blob, queue, table, workflow, database or volume. Variant: hot, cool, cold or archive for blobs, else empty. */
     STORAGE("storage", "byte-seconds"),
     /**
      * Resource: blob, queue, table, workflow, gateway or ports. Variant: read, list, write, delete or other; empty for the last

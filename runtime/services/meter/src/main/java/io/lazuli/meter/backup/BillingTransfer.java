@@ -117,6 +117,9 @@ public final class BillingTransfer implements ItemTransfer {
         if (BillingDocuments.namesPorts(item) && !store.formatLevel().hasReached(FormatLevel.NETWORKS)) {
             throw new BackupException(Reason.BUSY, "not all nodes can read prices of ports; finish the upgrade first");
         }
+        if (BillingDocuments.namesVolumes(item) && !store.formatLevel().hasReached(FormatLevel.VOLUMES)) {
+            throw new BackupException(Reason.BUSY, "not all nodes can read prices of volumes; finish the upgrade first");
+        }
         if (BillingDocuments.namesDatabases(item)) {
             requireDatabases();
         }

@@ -31,6 +31,11 @@ public record PriceSheet(Currency currency, Map<String, Price> prices) {
         return prices.keySet().stream().anyMatch(item -> item.matches("(transactions|ingress|egress)/ports"));
     }
 
+    /** Whether it has an item that versions without volumes cannot read. */
+    public boolean namesVolumes() {
+        return prices.containsKey("storage/volume");
+    }
+
     /** The price of the most specific item. What no item covers costs nothing. */
     public Price priceOf(UsageKey key) {
         String meter = key.meter().id();

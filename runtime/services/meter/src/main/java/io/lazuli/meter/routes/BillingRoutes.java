@@ -110,6 +110,10 @@ public record BillingRoutes(BillingOperations operations, KnownOwners owners, In
             throw new MeterException(MeterException.Reason.CONFLICT,
                     "not all nodes can read prices of ports; upgrade them first");
         }
+        if (!hasReached.test(FormatLevel.VOLUMES) && PriceSheet.parse(sheet).namesVolumes()) {
+            throw new MeterException(MeterException.Reason.CONFLICT,
+                    "not all nodes can read prices of volumes; upgrade them first");
+        }
         billing().setPrices(from, sheet);
     }
 

@@ -65,6 +65,7 @@ final class Changes {
         compare(before.deployments(), after.deployments(), changes::deployment);
         compare(before.failures(), after.failures(), changes::instance);
         compare(before.projects(), after.projects(), changes::project);
+        compare(before.volumes(), after.volumes(), changes::volume);
         compare(before.databases(), after.databases(),
                 (name, was, is) -> changes.events.addAll(new DatabaseEvents(name, nowMillis).between(was, is)));
         return changes.bounded();
@@ -202,6 +203,14 @@ final class Changes {
 
     private static boolean fails(Picture picture, String role) {
         return picture.failures().keySet().stream().anyMatch(key -> key.startsWith(role + "/"));
+    }
+
+    private void volume(String key, Failure was, Failure is) {
+        if (was == null) {
+            add(WARNING, Kind.DEPLOYMENT, "volume-trouble", is.deployment(), "Deployment " + is.deployment() + ": " + is.error());
+        } else if (is == null && VolumeEvents.tellsEnd(key) && after.deployments().containsKey(was.deployment())) {
+            addEnd(nowMillis, Kind.DEPLOYMENT, "volume-recovered", was.deployment(), "No longer so: " + was.error());
+        }
     }
 
     private void project(String key, String was, String is) {

@@ -79,6 +79,7 @@ final class EventRecorder {
         writer = Optional.empty();
         boolean starting = clock.nanos() - startedNanos < START_NANOS;
         var databases = surveyor.databases();
+        var volumes = surveyor.volumes();
         List<Rebalancing.Move> moves = FormatLevels.of(system).hasReached(FormatLevel.SCALING) ? surveyor.moves() : List.of();
         Survey survey = surveyor.survey(
                 health.get().thenApply(seen -> new Survey.Members(seen.nodes(), seen.problems(), departures.nodes(), starting)));
@@ -86,6 +87,7 @@ final class EventRecorder {
         Picture before = current.head().picture();
         Picture after = survey.applyTo(before, lastWarningKeys, nowMillis).ownedBy(surveyor.ownership()::of, before)
                 .withLastMove(MoveEvents.mark(before.lastMove(), moves))
+                .withVolumes(before, volumes.join().filter(seen -> !starting))
                 .withDatabases(databases.join().map(seen -> DatabaseEvents.picture(before.databases(), seen, starting))
                         .orElse(before.databases()));
         List<EventLog.Event> events = Stream.concat(

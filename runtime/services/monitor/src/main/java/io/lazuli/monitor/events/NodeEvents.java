@@ -28,7 +28,7 @@ public final class NodeEvents implements Service {
         Projects projects = node.require(Projects.class);
         if (node.place().hasRole(MemberFacts.STORAGE)) {
             Surveyor surveyor = new Surveyor(node.require(FabricService.class), node.require(AccountService.class), projects,
-                    node.require(Hooks.DatabaseStates.class));
+                    node.require(Hooks.DatabaseStates.class), node.all(Hooks.TroubleSource.class));
             EventRecorder recorder = new EventRecorder(node.system(), events, node.require(ClusterView.class)::health,
                     surveyor, node::leadsStore, node.clock());
             node.spawn(recorder.memberListener(), "departures");

@@ -2,6 +2,7 @@ package io.lazuli.monitor.events;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.lazuli.api.Resource;
+import io.lazuli.api.monitor.TroubleApi;
 import io.lazuli.fabric.api.HistoryEntry.Cause;
 import io.lazuli.fabric.api.HistoryEntry.Outcome;
 import java.util.HashMap;
@@ -21,13 +22,15 @@ import java.util.function.Function;
  * @param accounts when each was created, in epoch milliseconds
  * @param projects of its deployments and accounts outside the default project, by the text forms of these
  * @param lastMove the newest move of an instance that has its event, as {@link MoveEvents#mark} names it
+ * @param volumes their troubles, by the keys of {@link VolumeEvents}
  */
 record Picture(
         Map<String, Node> nodes, Map<String, Warning> warnings, Map<String, Deployment> deployments,
                 Map<String, Failure> failures,
         Map<String, Long> accounts, @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, String> projects,
         @JsonInclude(JsonInclude.Include.NON_EMPTY) String lastMove,
-        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Database> databases) {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Database> databases,
+        @JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Failure> volumes) {
 
     static final Picture EMPTY = new Picture(Map.of(), Map.of(), Map.of(), Map.of(), Map.of());
 
@@ -35,19 +38,26 @@ record Picture(
         projects = Objects.requireNonNullElse(projects, Map.of());
         lastMove = Objects.requireNonNullElse(lastMove, "");
         databases = Objects.requireNonNullElse(databases, Map.of());
+        volumes = Objects.requireNonNullElse(volumes, Map.of());
     }
 
     Picture(Map<String, Node> nodes, Map<String, Warning> warnings, Map<String, Deployment> deployments,
             Map<String, Failure> failures, Map<String, Long> accounts) {
-        this(nodes, warnings, deployments, failures, accounts, Map.of(), "", Map.of());
+        this(nodes, warnings, deployments, failures, accounts, Map.of(), "", Map.of(), Map.of());
     }
 
     Picture withLastMove(String mark) {
-        return new Picture(nodes, warnings, deployments, failures, accounts, projects, mark, databases);
+        return new Picture(nodes, warnings, deployments, failures, accounts, projects, mark, databases, volumes);
     }
 
     Picture withDatabases(Map<String, Database> others) {
-        return new Picture(nodes, warnings, deployments, failures, accounts, projects, lastMove, others);
+        return new Picture(nodes, warnings, deployments, failures, accounts, projects, lastMove, others, volumes);
+    }
+
+    /** @param seen empty if the troubles are not known now */
+    Picture withVolumes(Picture before, Optional<List<TroubleApi.Trouble>> seen) {
+        return new Picture(nodes, warnings, deployments, failures, accounts, projects, lastMove, databases,
+                seen.map(all -> VolumeEvents.picture(before.volumes, all, deployments.keySet())).orElse(before.volumes));
     }
 
     /** Null for the default project. */
@@ -62,7 +72,8 @@ record Picture(
         return new Picture(nodes, warnings,
                 attribution.of(deployments, before.deployments, (name, any) -> Resource.deployment(name)),
                 attribution.of(failures, before.failures, (key, failure) -> Resource.deployment(failure.deployment())),
-                attribution.of(accounts, before.accounts, (name, any) -> Resource.account(name)), found, lastMove, databases);
+                attribution.of(accounts, before.accounts, (name, any) -> Resource.account(name)), found, lastMove, databases,
+                volumes);
     }
 
     private record Attribution(Function<Resource, Optional<String>> owners, Picture before, Map<String, String> found) {

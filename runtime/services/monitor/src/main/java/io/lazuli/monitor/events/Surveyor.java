@@ -1,6 +1,7 @@
 package io.lazuli.monitor.events;
 
 import io.lazuli.api.monitor.DatabaseFacts;
+import io.lazuli.api.monitor.TroubleApi;
 import io.lazuli.fabric.account.Account;
 import io.lazuli.fabric.account.AccountService;
 import io.lazuli.fabric.api.FabricService;
@@ -38,13 +39,16 @@ final class Surveyor {
     private final AccountService accounts;
     private final Projects projects;
     private final Hooks.DatabaseStates databases;
+    private final List<Hooks.TroubleSource> troubles;
     private String lastAsked = "";
 
-    Surveyor(FabricService fabric, AccountService accounts, Projects projects, Hooks.DatabaseStates databases) {
+    Surveyor(FabricService fabric, AccountService accounts, Projects projects, Hooks.DatabaseStates databases,
+            List<Hooks.TroubleSource> troubles) {
         this.fabric = fabric;
         this.accounts = accounts;
         this.projects = projects;
         this.databases = databases;
+        this.troubles = troubles;
     }
 
     Survey survey(CompletionStage<Survey.Members> members) {
@@ -59,6 +63,12 @@ final class Surveyor {
     /** It does not block. The result is empty if no answer comes. */
     CompletableFuture<Optional<List<DatabaseFacts.Database>>> databases() {
         return inTime(databases.read());
+    }
+
+    /** The same for the troubles of volumes. */
+    CompletableFuture<Optional<List<TroubleApi.Trouble>>> volumes() {
+        return troubles.stream().filter(source -> source.what().equals(Hooks.TroubleSource.VOLUMES)).findAny()
+                .map(source -> inTime(source.reader().get())).orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
     }
 
     /** Oldest first; none if no answer comes. */

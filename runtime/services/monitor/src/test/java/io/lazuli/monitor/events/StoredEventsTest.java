@@ -40,7 +40,8 @@ class StoredEventsTest {
                     "plain", new Picture.Deployment(3, false, Map.of(), Picture.Past.NONE)),
             Map.of("shop/web/0", new Picture.Failure("shop", "crash")), Map.of("photos", 4L),
             Map.of("account/photos", "red"), "shop/web/0@5",
-            Map.of("shop", new Picture.Database("1f", "red", new Picture.Primary("a", 3, 1), true, false, false, false)));
+            Map.of("shop", new Picture.Database("1f", "red", new Picture.Primary("a", 3, 1), true, false, false, false)),
+            Map.of());
 
     @TempDir
     private static Path directory;

@@ -11,6 +11,12 @@ const FATES = {
   purged: ' Its state and logs are deleted, and its name becomes free.',
 };
 
+const VOLUME_FATES = {
+  expiring: ' Its volumes are kept for a week. Deploy the name again in this project to get them back.',
+  kept: ' Its volumes are kept for the next deployment of this name in this project.',
+  deleted: ' Its volumes are deleted.',
+};
+
 /** Tells what a change has begun, and shows it at once. */
 export function begun(live, message) {
   toast(message, { tone: 'info' });
@@ -43,7 +49,9 @@ export function remove(live) {
   const explain = () => patch(consequence, state.control.value === 'keep'
     ? notice({}, 'Its settings and history cannot be brought back. The next deployment of this name finds the state again.')
     : notice({ tone: 'warn' }, 'Its settings, its history and this state cannot be brought back, except from a backup.',
-      state.control.value === 'purge' && ' Its logs and the grants on it go too, and every project can use its name.'));
+      state.control.value === 'purge'
+        ? ' Its logs and the grants on it go too, and every project can use its name. Any volumes are deleted at once.'
+        : ' Any volumes are deleted after a week.'));
   const state = field({
     label: 'What its actors, entities and workflows have stored', name: 'state', onchange: explain,
     options: [
@@ -63,7 +71,7 @@ export function remove(live) {
     async onsubmit(values) {
       if (values.typed.trim() !== live.name) throw new Error('The name does not match.');
       const answer = await api.delete(live.base, { query: { state: values.state } });
-      begun(live, `Removing ${live.name}.${FATES[answer?.state] ?? ''}`);
+      begun(live, `Removing ${live.name}.${FATES[answer?.state] ?? ''}${VOLUME_FATES[answer?.volumes?.fate] ?? ''}`);
     },
   });
 }

@@ -95,7 +95,7 @@ export const move = async (kind, name, from) => done(`Moved ${name}`, await form
 
 export const purge = name => confirmDestroy({
   title: `Purge ${name}?`, names: [name], submit: 'Purge',
-  text: 'The state and the logs that are left of it are deleted, and every project can use its name.',
+  text: 'The state, the volumes and the logs that are left of it are deleted, and every project can use its name.',
   action: () => api.delete(path`/deployments/${name}`, { query: { state: 'purge' } }),
 });
 

@@ -1,0 +1,94 @@
+package io.lazuli.volume.backup;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.lazuli.api.backup.Item;
+import io.lazuli.api.backup.ItemKind;
+import io.lazuli.api.backup.TransferJson;
+import io.lazuli.fabric.volume.SnapshotRoot;
+import io.lazuli.fabric.volume.Volume;
+import io.lazuli.fabric.volume.VolumeHistory;
+import io.lazuli.fabric.volume.VolumeHome;
+import io.lazuli.fabric.volume.VolumeOrder;
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.VolumeMount;
+import java.time.Instant;
+import java.util.Optional;
+
+/** A volume with its newest snapshot as an item of a backup. Pure. */
+final class VolumeItems {
+
+    /** Of the packs. */
+    private static final int FORMAT = 1;
+    private static final String EXPIRES_AT = "expiresAt";
+    private static final String REPLACED_PREFIX = "replaced-";
+    private static final int REPLACED_ID_CHARS = 8;
+
+    private VolumeItems() {}
+
+    static Item itemOf(Volume volume, String location) {
+        Volume.Owner owner = volume.owner();
+        ObjectNode json = TransferJson.object().put("format", FORMAT).put(Item.DEPLOYMENT, volume.instance().deployment())
+                .put(Item.PROJECT, owner.project()).put("path", volume.mount().path()).put("sizeBytes", volume.mount().sizeBytes())
+                .put("createdAt", time(volume.createdAtMillis())).put("deploymentCreatedAt", time(owner.deploymentCreatedAtMillis()))
+                .put("version", owner.version()).put("highestVersion", owner.highestVersion())
+                .put("sequence", volume.history().sequence());
+        if (volume.retention().expiresAtMillis() != 0) {
+            json.put(EXPIRES_AT, time(volume.retention().expiresAtMillis()));
+        }
+        volume.newest().ifPresent(last -> json.put(Item.SNAPSHOT_AT, time(last.atMillis())).put("root", last.root().reference())
+                .put("entries", last.root().entries()).put("lengthBytes", last.root().lengthBytes()));
+        return new Item(ItemKind.VOLUME, "", volume.fullName(), json, TransferJson.object(), location);
+    }
+
+    static InstanceKey instanceOf(Item item) {
+        return InstanceKey.parse(item.name().substring(0, item.name().lastIndexOf('/')));
+    }
+
+    static String projectOf(Item item) {
+        return item.properties().required(Item.PROJECT).asText();
+    }
+
+    static boolean hasKnownFormat(Item item) {
+        return item.properties().path("format").asInt() == FORMAT;
+    }
+
+    static boolean hasNameOf(Item item, Volume volume) {
+        return !volume.isDeleted() && volume.fullName().equals(item.name());
+    }
+
+    /** No node holds it. It goes on with the sequence that its packs are tagged with. */
+    static Volume restored(Item item, String id, Instant backupTime, long nowMillis) {
+        ObjectNode json = item.properties();
+        VolumeMount mount = new VolumeMount(item.name().substring(item.name().lastIndexOf('/') + 1), json.required("path").asText(),
+                json.required("sizeBytes").asLong());
+        Volume.Owner owner = new Volume.Owner(projectOf(item), millis(json, "deploymentCreatedAt"),
+                json.required("version").asInt(), json.required("highestVersion").asInt());
+        long expiresAtMillis = json.has(EXPIRES_AT) ? millis(json, EXPIRES_AT) - backupTime.toEpochMilli() + nowMillis : 0;
+        Volume empty = new Volume(id, instanceOf(item), mount, millis(json, "createdAt"), owner, VolumeHome.NONE,
+                VolumeHistory.NONE.withSequence(json.required("sequence").asLong()), Volume.Usage.NONE, Optional.empty(),
+                new Volume.Retention(expiresAtMillis, false));
+        if (!json.has(Item.SNAPSHOT_AT)) {
+            return empty;
+        }
+        SnapshotRoot root = new SnapshotRoot(
+                json.required("root").asText(), json.required("entries").asLong(), json.required("lengthBytes").asLong());
+        String note = "from a backup, as of " + time(millis(json, Item.SNAPSHOT_AT));
+        return empty.fulfil(new VolumeOrder("", nowMillis, Optional.of(root), note), nowMillis);
+    }
+
+    /** It keeps all its snapshots under another name. What its node has beyond them becomes a stranded snapshot. */
+    static Volume setAside(Volume volume) {
+        VolumeMount mount = volume.mount();
+        return volume.withHome(volume.home().released().staying()).withOrder(Optional.empty()).withUsage(Volume.Usage.NONE)
+                .withMount(new VolumeMount(
+                        REPLACED_PREFIX + volume.id().substring(0, REPLACED_ID_CHARS), mount.path(), mount.sizeBytes()));
+    }
+
+    private static String time(long millis) {
+        return Instant.ofEpochMilli(millis).toString();
+    }
+
+    private static long millis(ObjectNode json, String field) {
+        return Instant.parse(json.required(field).asText()).toEpochMilli();
+    }
+}

@@ -1,0 +1,98 @@
+package io.lazuli.volume.upkeep;
+
+import io.lazuli.fabric.volume.Snapshot;
+import io.lazuli.fabric.volume.SnapshotRoot;
+import io.lazuli.fabric.volume.Volume;
+import io.lazuli.fabric.volume.VolumeCatalog;
+import io.lazuli.kernel.Clock;
+import io.lazuli.volume.snapshot.PackStore;
+import io.lazuli.volume.snapshot.SnapshotDamagedException;
+import io.lazuli.volume.snapshot.SnapshotReader;
+import io.lazuli.volume.store.ReadOnlyPacks;
+import io.lazuli.volume.store.VolumePacks;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads the newest snapshot of each volume once a day, and notes or clears its damage. One thread at a time; it blocks. */
+final class SnapshotVerifier {
+
+    static final Duration INTERVAL = Duration.ofDays(1);
+    /** Before a leader's first reading of a volume, and after one that has failed. */
+    static final Duration SHORT_INTERVAL = Duration.ofHours(1);
+
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotVerifier.class);
+    private static final long MAX_BYTES_PER_SECOND = 16 << 20;
+
+    private final VolumeCatalog catalog;
+    private final VolumePacks packs;
+    private final Clock clock;
+    private final Map<String, Long> dueNanos = new HashMap<>();
+
+    SnapshotVerifier(VolumeCatalog catalog, VolumePacks packs, Clock clock) {
+        this.catalog = catalog;
+        this.packs = packs;
+        this.clock = clock;
+    }
+
+    /** Reads at most one volume. Damage that a new leader finds noted is checked at once, because a recovery only suspects it. */
+    void run() {
+        List<Volume> volumes = catalog.all().stream().filter(one -> !one.isDeleted() && one.newest().isPresent()).toList();
+        long nowNanos = clock.nanos();
+        dueNanos.keySet().retainAll(volumes.stream().map(Volume::id).collect(Collectors.toSet()));
+        volumes.forEach(one ->
+                dueNanos.putIfAbsent(one.id(), nowNanos + (one.history().damage().isEmpty() ? SHORT_INTERVAL.toNanos() : 0)));
+        volumes.stream().filter(one -> dueNanos.get(one.id()) - nowNanos <= 0)
+                .min(Comparator.comparingLong(one -> dueNanos.get(one.id()) - nowNanos)).ifPresent(this::verify);
+    }
+
+    private void verify(Volume volume) {
+        SnapshotRoot root = volume.newest().orElseThrow().root();
+        Duration pause = SHORT_INTERVAL;
+        try {
+            new SnapshotReader(new Throttled(packs.of(volume.id())), root).verify();
+            catalog.update(volume, now -> isNewest(now, root) && now.history().damage().equals(volume.history().damage())
+                    ? now.withHistory(now.history().withDamage("")) : now);
+            pause = INTERVAL;
+        } catch (SnapshotDamagedException e) {
+            LOG.warn("a snapshot of the volume {} cannot be read: {}", volume.fullName(), e.getMessage());
+            catalog.update(volume, now -> damaged(now, root, e.getMessage()));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            dueNanos.put(volume.id(), clock.nanos() + pause.toNanos());
+        }
+    }
+
+    /** A holder's later snapshots build on the damaged one. But one that was thinned out meanwhile may rightly lack packs. */
+    static Volume damaged(Volume volume, SnapshotRoot root, String cause) {
+        boolean counts = isNewest(volume, root)
+                || (volume.home().isHeld() && volume.history().snapshots().stream().anyMatch(one -> one.root().equals(root)));
+        return counts ? volume.withHistory(volume.history().withDamage(cause)) : volume;
+    }
+
+    private static boolean isNewest(Volume volume, SnapshotRoot root) {
+        return volume.newest().map(Snapshot::root).equals(Optional.of(root));
+    }
+
+    /** Pauses after each range. */
+    private record Throttled(PackStore packs) implements ReadOnlyPacks {
+
+        @Override
+        public byte[] read(String pack, long offset, int lengthBytes) throws IOException {
+            byte[] bytes = packs.read(pack, offset, lengthBytes);
+            LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(lengthBytes) / MAX_BYTES_PER_SECOND);
+            return bytes;
+        }
+    }
+}

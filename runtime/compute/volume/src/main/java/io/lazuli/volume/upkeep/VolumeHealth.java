@@ -1,0 +1,127 @@
+package io.lazuli.volume.upkeep;
+
+import io.lazuli.api.ApiJson;
+import io.lazuli.api.monitor.TroubleApi.Kind;
+import io.lazuli.api.monitor.TroubleApi.Trouble;
+import io.lazuli.fabric.volume.Snapshot;
+import io.lazuli.fabric.volume.Volume;
+import io.lazuli.fabric.volume.VolumeHome;
+import io.lazuli.kernel.config.Sizes;
+import io.lazuli.service.Samples;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * How a volume is, as troubles and as metrics. Events tell the troubles of a volume apart by their consequence. Pure.
+ *
+ * @param members the nodes that are in the cloud now
+ */
+record VolumeHealth(Volume volume, Set<String> members, long nowMillis) {
+
+    static final Duration MAX_UNSAVED = Duration.ofMinutes(10);
+    /** So long the note on a stranded snapshot is shown. */
+    static final Duration STRANDED_NOTE = Duration.ofDays(3);
+
+    private static final double NEARLY_FULL = 0.9;
+
+    /** The gravest first. */
+    List<Trouble> troubles() {
+        return Stream.of(waiting(), size(), damage(), overdue(), stranded()).flatMap(Optional::stream).toList();
+    }
+
+    void sample(Samples samples) {
+        String[] labels = {"deployment", volume.instance().deployment(), "volume", volume.fullName()};
+        samples.gauge("lazuli.volume.used.bytes", "The lengths of a volume's files", volume.usage().usedBytes(), labels);
+        samples.gauge("lazuli.volume.size.bytes", "The limit of a volume", volume.mount().sizeBytes(), labels);
+        samples.gauge("lazuli.volume.stored.bytes", "Of all snapshots of a volume", volume.history().storedBytes(), labels);
+        samples.gauge("lazuli.volume.unsaved.seconds", "How long changes have waited for a late snapshot",
+                unsavedMillis() / 1e3, labels);
+        samples.gauge("lazuli.volume.pause.seconds", "How long the last snapshot has paused the program",
+                volume.usage().pauseMillis() / 1e3, labels);
+        samples.flag("lazuli.volume.waiting", "Whether the node or the directory of a volume is missing", waits(), labels);
+        samples.flag("lazuli.volume.damaged", "Whether the newest snapshot cannot be read", damage().isPresent(), labels);
+    }
+
+    private boolean waits() {
+        return volume.home().isHeld() && (!members.contains(volume.home().node()) || !volume.home().lost().isEmpty());
+    }
+
+    private long unsavedMillis() {
+        long sinceMillis = volume.usage().unsavedSinceMillis();
+        return sinceMillis == 0 || !volume.home().isHeld() || waits() ? 0 : Math.max(0, nowMillis - sinceMillis);
+    }
+
+    private Optional<Trouble> waiting() {
+        VolumeHome home = volume.home();
+        boolean lost = !home.lost().isEmpty();
+        return !waits() ? Optional.empty() : trouble(Kind.VOLUME,
+                (lost ? "has no usable directory on " + home.node() : "waits for " + home.node() + ", which is away")
+                        + "; " + newestAge(),
+                home.lost(), "its instance starts on no other node until a person decides",
+                (lost ? "bring back the disk of " : "start ") + home.node() + ", which loses nothing; or give up "
+                        + (volume.newest().isPresent() ? "the writes since that snapshot" : "all its files")
+                        + " with " + command("failover", ""));
+    }
+
+    private Optional<Trouble> size() {
+        long usedBytes = volume.usage().usedBytes();
+        long sizeBytes = volume.mount().sizeBytes();
+        String use = Sizes.format(usedBytes) + " of " + Sizes.format(sizeBytes);
+        String raise = "raise its size with 'lazuli set " + volume.instance().deployment() + " --volume "
+                + volume.instance().role() + "." + volume.mount().name() + ",size=SIZE'";
+        if (usedBytes > sizeBytes) {
+            return trouble(Kind.VOLUME, "is over its size, with " + use, "", "its instance is stopped",
+                    raise + ", or return to a smaller state with " + command("restore", " --snapshot N"));
+        }
+        return usedBytes < NEARLY_FULL * sizeBytes ? Optional.empty() : trouble(Kind.VOLUME, "is nearly full, with " + use, "",
+                "its instance stops when it passes its size", "delete files, or " + raise);
+    }
+
+    private Optional<Trouble> damage() {
+        String restore = "return to an earlier one with " + command("restore", " --snapshot N") + ", or restore a backup";
+        return volume.history().damage().isEmpty() ? Optional.empty() : trouble(Kind.VOLUME, "has a damaged newest snapshot",
+                volume.history().damage(), "no other node and no backup can get its files",
+                volume.home().isHeld() && !waits() ? "store all files again with " + command("snapshot", "") : restore);
+    }
+
+    private Optional<Trouble> overdue() {
+        return unsavedMillis() <= MAX_UNSAVED.toMillis() ? Optional.empty() : trouble(Kind.VOLUME,
+                "has changes whose snapshot is overdue; " + newestAge(), volume.usage().problem(),
+                "the loss of its node would take these changes",
+                "take one with " + command("snapshot", "") + "; " + command("show", "") + " tells of failures and long pauses");
+    }
+
+    private Optional<Trouble> stranded() {
+        return volume.history().snapshots().reversed().stream()
+                .filter(one -> one.cause() == Snapshot.Cause.STRANDED && nowMillis - one.atMillis() < STRANDED_NOTE.toMillis())
+                .findFirst().flatMap(one -> trouble(Kind.STRANDED,
+                        "went on without a node, whose files are kept as snapshot " + one.number(), one.note(),
+                        "snapshot " + one.number() + " may have writes that the volume lacks",
+                        "fetch them with " + command("get", " --snapshot " + one.number())));
+    }
+
+    private String newestAge() {
+        return volume.newest().map(last -> "its newest snapshot is " + span(Math.max(0, nowMillis - last.atMillis())) + " old")
+                .orElse("it has no snapshot");
+    }
+
+    private static String span(long millis) {
+        Duration span = Duration.ofMillis(millis);
+        if (span.toHours() > 1) {
+            return span.toDays() > 1 ? span.toDays() + " days" : span.toHours() + " hours";
+        }
+        return span.toMinutes() > 1 ? span.toMinutes() + " minutes" : span.toSeconds() + " s";
+    }
+
+    private String command(String verb, String options) {
+        return "'lazuli volume " + verb + " " + volume.fullName() + options + "'";
+    }
+
+    private Optional<Trouble> trouble(Kind kind, String problem, String cause, String consequence, String remedy) {
+        return Optional.of(new Trouble(ApiJson.word(kind), volume.instance().deployment(), volume.instance().role(), null,
+                volume.fullName(), 1, null, "the volume " + volume.fullName() + " " + problem, cause, consequence, remedy));
+    }
+}
