@@ -16,7 +16,6 @@ import io.lazuli.fabric.volume.VolumeHome;
 import io.lazuli.fabric.volume.VolumeOrder;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.VolumeMount;
-import io.lazuli.kernel.FormatLevel;
 import io.lazuli.kernel.ManualClock;
 import io.lazuli.storage.store.MemoryRowStore;
 import io.lazuli.volume.store.ChangeHints;
@@ -43,8 +42,7 @@ class VolumeUpkeepTest {
     private static final String UNREADABLE = "?";
 
     private final ManualClock clock = new ManualClock(1_000);
-    private final MemoryRowStore rows = new MemoryRowStore();
-    private final VolumeCatalog catalog = new StoredVolumes(rows, new ChangeHints());
+    private final VolumeCatalog catalog = new StoredVolumes(new MemoryRowStore(), new ChangeHints());
     private final Volume volume = Volume.create(new UUID(1, 2), InstanceKey.parse("wiki/web/0"),
             new VolumeMount("data", "data", 100), new Volume.Owner("red", 1, 1, 1), 0);
     private final Set<String> packs = new HashSet<>();
@@ -55,7 +53,6 @@ class VolumeUpkeepTest {
     private final VolumeSweeper sweeper = new VolumeSweeper(disposal, new Inventory(), (store, root) -> walk(root), () -> members);
 
     VolumeUpkeepTest() {
-        rows.formatLevel().raiseTo(FormatLevel.VOLUMES);
         catalog.update("wiki", none -> List.of(volume.withHome(VolumeHome.NONE.claimedBy("node-1", "token"))
                 .withHistory(VolumeHistory.NONE.withSequence(2))));
         snapshot("1-a");
