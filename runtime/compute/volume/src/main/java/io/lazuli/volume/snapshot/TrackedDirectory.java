@@ -2,10 +2,17 @@ package io.lazuli.volume.snapshot;
 
 import io.lazuli.fabric.volume.SnapshotRoot;
 import io.lazuli.host.volume.VolumeWriter;
+import io.lazuli.volume.snapshot.linux.Descriptor;
+import io.lazuli.volume.snapshot.linux.Libc;
+import io.lazuli.volume.snapshot.linux.OpenFiles;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A volume's directory with the index of what its last snapshot holds. One thread at a time may use it. All methods block, and an
@@ -14,15 +21,49 @@ import java.util.Optional;
  */
 public final class TrackedDirectory implements AutoCloseable {
 
+    private static final Logger LOG = LoggerFactory.getLogger(TrackedDirectory.class);
+    /** The time between two walks that only measure. It keeps them near 1 % of a core. */
+    private static final long WALK_INTERVAL_NANOS_PER_ENTRY = 400_000;
+
     /** @param base the snapshot whose packs may be used again; empty to store everything. The index may be of another one */
     public record Source(TrackedDirectory directory, PackStore packs, Optional<SnapshotRoot> base) {}
 
     /** @param roots in the order of the sources. A root equals its base if nothing has changed */
     public record Captured(List<SnapshotRoot> roots, long pauseNanos) {}
 
+    private final Index index;
+    private long nextWalkAtNanos = System.nanoTime();
+    private Optional<String> passedLimit = Optional.empty();
+
+    private TrackedDirectory(Index index) {
+        this.index = index;
+    }
+
     /** @param state has the index and the spool. Both directories exist */
     public static TrackedDirectory open(Path data, Path state) throws IOException {
-        throw new UnsupportedOperationException();
+        return open(data, state, Tuning.DEFAULT);
+    }
+
+    static TrackedDirectory open(Path data, Path state, Tuning tuning) throws IOException {
+        Libc.load();
+        return new TrackedDirectory(new Index(data.toAbsolutePath(), state, tuning));
+    }
+
+    /** Returns when the disk has all that was written to the file system of this path. */
+    public static void sync(Path path) throws IOException {
+        Index.sync(Files.isReadable(path) ? path : path.toAbsolutePath().getParent());
+    }
+
+    /** Deletes a tree if it exists, whatever modes, names and depth a program has given it. It does not sync. */
+    public static void deleteTree(Path path) throws IOException {
+        Libc.load();
+        if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
+            Path parent = path.toAbsolutePath().getParent().toRealPath();
+            if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+                Eraser.empty(Descriptor.nameOf(parent.resolve(path.getFileName())));
+            }
+            Files.delete(path);
+        }
     }
 
     /**
@@ -31,31 +72,93 @@ public final class TrackedDirectory implements AutoCloseable {
      * @param onInstant runs when the directories are no longer read, which may be before all is stored
      */
     public static Captured capture(List<Source> sources, VolumeWriter writers, Runnable onInstant) throws IOException {
-        throw new UnsupportedOperationException();
+        sources.forEach(source -> source.directory.index.tree.hasChanged = true);
+        try (Capture capture = new Capture(sources.stream()
+                .map(source -> new DirectoryCapture(source.directory.index, source.packs, source.base)).toList(), writers)) {
+            List<SnapshotRoot> roots = capture.run(onInstant);
+            sources.forEach(source -> source.directory.markUnchanged());
+            return new Captured(roots, capture.pauseNanos());
+        } catch (Limits.ExceededException e) {
+            for (Source source : sources) {
+                source.directory.index.forgetTree();
+            }
+            throw e;
+        }
     }
 
     /** Whether it may differ from its last capture or restore. It pauses nobody, and costs nearly nothing while nobody writes. */
     public boolean mayHaveChanged(VolumeWriter writers) throws IOException {
-        throw new UnsupportedOperationException();
+        LiveTree tree = index.tree;
+        if (tree.hasChanged || index.binding.isEmpty()) {
+            return true;
+        }
+        OpenFiles open = OpenFiles.of(writers.pids());
+        try {
+            tree.suspect(open);
+            new Scan(tree, false).refresh();
+            tree.hasChanged = tree.hasChanged || (!tree.unreadFiles().isEmpty()
+                    && !FileReader.areUnchanged(tree, new PageCache(index.binding.get().manifest().packs(), index.local)));
+        } catch (IOException e) {
+            Tasks.checkInterrupt();
+            // A capture mends the index, or reports what is wrong.
+            LOG.debug("{} cannot be compared with its last snapshot", Names.escape(tree.path), e);
+            tree.hasChanged = true;
+        }
+        return tree.hasChanged;
     }
 
-    /** The sum of the files' lengths now. It is as cheap, and takes the kernel's waiting events. */
+    /**
+     * The sum of the files' lengths now. It is as cheap, and takes the kernel's waiting events. If those are not enough, the sum
+     * of a large tree lags by up to 40 s for each 100,000 entries.
+     */
     public long measureBytes() throws IOException {
-        throw new UnsupportedOperationException();
+        LiveTree tree = index.tree;
+        boolean isWalkDue = System.nanoTime() - nextWalkAtNanos >= 0;
+        if (passedLimit.isPresent() && !isWalkDue) {
+            throw new IOException(passedLimit.get());
+        }
+        passedLimit = Optional.empty();
+        tree.takeEvents();
+        if (tree.needsWalk && (isWalkDue || tree.entries() <= index.tuning.maxPauseWalkEntries())) {
+            tree.suspectAll();
+            postponeWalks(tree.entries());
+        }
+        try {
+            new Scan(tree, false).examineSuspects();
+        } catch (Limits.ExceededException e) {
+            passedLimit = Optional.of(e.getMessage());
+            postponeWalks(Math.max(tree.entries(), Limits.MAX_ENTRIES / 10));
+            index.forgetTree();
+            throw e;
+        }
+        return tree.lengthBytes();
     }
 
     /** Makes the next call walk the whole tree, and so find what raises no event. */
     public void distrustEvents() {
-        throw new UnsupportedOperationException();
+        index.distrustEvents();
+        postponeWalks(0);
     }
 
     /** Makes the directory equal to the snapshot, durably, and fetches only what differs. Nobody else may write meanwhile. */
     public void restore(PackStore packs, SnapshotRoot root) throws IOException {
-        throw new UnsupportedOperationException();
+        index.tree.hasChanged = true;
+        index.tree.needsWalk = true;
+        Restore.run(index, packs, root);
+        markUnchanged();
+    }
+
+    private void markUnchanged() {
+        index.tree.hasChanged = false;
+        passedLimit = Optional.empty();
+    }
+
+    private void postponeWalks(int entries) {
+        nextWalkAtNanos = System.nanoTime() + entries * WALK_INTERVAL_NANOS_PER_ENTRY;
     }
 
     @Override
     public void close() {
-        throw new UnsupportedOperationException();
+        index.close();
     }
 }

@@ -1,0 +1,47 @@
+package io.lazuli.volume.snapshot;
+
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/**
+ * The packs whose live chunks a new snapshot stores again, so that it needs few and well-filled ones. Each new byte pays for one
+ * that is stored again.
+ *
+ * @param creditBytes is left for the next snapshot, so that small changes can save up for a whole pack
+ */
+record Compaction(Set<Integer> packs, long creditBytes) {
+
+    static final Compaction NONE = new Compaction(Set.of(), 0);
+
+    private static final int ALLOWANCE_BYTES = 16 << 10;
+    private static final int TOLERATED_TINY_PACKS = 16;
+    private static final int MAX_TINY_PACKS = 64;
+    private static final int MAX_PACKS = 64;
+    /** A pack is tiny below this part of a full one. It is sparse, or nearly dead, when less than these parts are live. */
+    private static final int TINY_DIVISOR = 4;
+    private static final int SPARSE_DIVISOR = 2;
+    private static final int NEARLY_DEAD_DIVISOR = 16;
+
+    static Compaction plan(Manifest base, long newBytes, int packBytes) {
+        int tinyBytes = packBytes / TINY_DIVISOR;
+        long tinyPacks = base.packs().values().stream().filter(pack -> pack.lengthBytes() < tinyBytes).count();
+        List<Pack> candidates = base.packs().values().stream()
+                .filter(pack -> pack.liveBytes() < pack.lengthBytes() / SPARSE_DIVISOR
+                        || (tinyPacks > TOLERATED_TINY_PACKS && pack.lengthBytes() < tinyBytes))
+                .sorted(Comparator.comparingDouble(pack -> (double) pack.liveBytes() / (pack.lengthBytes() + tinyBytes)))
+                .limit(MAX_PACKS).toList();
+        long earnedBytes = newBytes + ALLOWANCE_BYTES;
+        long budgetBytes = Math.max(earnedBytes, Math.min(earnedBytes + base.creditBytes(), packBytes));
+        Set<Integer> chosen = new HashSet<>();
+        for (Pack pack : candidates) {
+            if (pack.liveBytes() <= budgetBytes || pack.liveBytes() < pack.lengthBytes() / NEARLY_DEAD_DIVISOR
+                    || (tinyPacks > MAX_TINY_PACKS && pack.lengthBytes() < tinyBytes)) {
+                chosen.add(pack.number());
+                budgetBytes -= pack.liveBytes();
+            }
+        }
+        return new Compaction(chosen, candidates.size() == chosen.size() ? 0 : Math.clamp(budgetBytes, 0, packBytes));
+    }
+}

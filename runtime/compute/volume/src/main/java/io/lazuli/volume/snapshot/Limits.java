@@ -1,0 +1,45 @@
+package io.lazuli.volume.snapshot;
+
+import java.io.IOException;
+
+/** What a volume may hold. */
+final class Limits {
+
+    static final int MAX_ENTRIES = 1_000_000;
+    /** The most names in a path. */
+    static final int MAX_DEPTH = 256;
+    static final int MAX_NAME_BYTES = 255;
+    static final int MAX_TARGET_BYTES = 4095;
+    /** Of one file, and of all together. */
+    static final long MAX_LENGTH_BYTES = 1L << 60;
+
+    /** A tree passes a limit. */
+    static final class ExceededException extends IOException {
+
+        private static final long serialVersionUID = 1;
+
+        ExceededException(String message) {
+            super(message);
+        }
+    }
+
+    private Limits() {}
+
+    static void checkEntries(long entries) throws ExceededException {
+        if (entries > MAX_ENTRIES) {
+            throw new ExceededException("a volume can have at most " + MAX_ENTRIES + " files, directories and links");
+        }
+    }
+
+    static void checkDepth(int depth) throws ExceededException {
+        if (depth > MAX_DEPTH) {
+            throw new ExceededException("a volume can have at most " + MAX_DEPTH + " levels of directories");
+        }
+    }
+
+    static void checkLength(long lengthBytes) throws ExceededException {
+        if (lengthBytes > MAX_LENGTH_BYTES) {
+            throw new ExceededException("a volume can have at most " + MAX_LENGTH_BYTES + " bytes");
+        }
+    }
+}

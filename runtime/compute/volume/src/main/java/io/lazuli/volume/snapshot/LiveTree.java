@@ -1,0 +1,174 @@
+package io.lazuli.volume.snapshot;
+
+import io.lazuli.volume.snapshot.linux.Descriptor;
+import io.lazuli.volume.snapshot.linux.FileSystemKind;
+import io.lazuli.volume.snapshot.linux.Modes;
+import io.lazuli.volume.snapshot.linux.OpenFiles;
+import io.lazuli.volume.snapshot.linux.Stat;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+
+/** What the node knows of a volume's directory. It is exact after a scan during which nobody has written. */
+final class LiveTree implements AutoCloseable {
+
+    final byte[] path;
+    final FileSystemKind kind;
+    final Directory top = new Directory(Modes.DIRECTORY);
+    final InodeTable inodes = new InodeTable();
+    final Watches watches;
+    /** Directories that a scan could not finish while others wrote. */
+    final Set<Directory> postponed = new HashSet<>();
+    /** Whether events were lost, so that only a walk makes it exact. */
+    boolean needsWalk = true;
+    /** Since the last capture or restore. */
+    boolean hasChanged = true;
+    /** Whether the node has changed a mode for a moment, and so raised events. */
+    boolean hasOwnEvents;
+    /** Only in a pause are all processes known. */
+    Set<Long> heldInPause = Set.of();
+
+    private final HeapShare heap = new HeapShare();
+    private final Deque<Inode> unlinked = new ArrayDeque<>();
+    private long measuredBytes = -1;
+
+    LiveTree(Path data) throws IOException {
+        path = Descriptor.nameOf(data);
+        try (Descriptor directory = Descriptor.PATHS.openPath(path)) {
+            kind = directory.fileSystemKind();
+        }
+        watches = new Watches(data, kind);
+    }
+
+    int entries() {
+        return heap.entries();
+    }
+
+    /** A file with several names counts once. */
+    long lengthBytes() {
+        if (measuredBytes < 0) {
+            measuredBytes = sumLengths(inodes.select(Inode::isFile));
+        }
+        return measuredBytes;
+    }
+
+    static long sumLengths(List<Inode> files) {
+        long sum = 0;
+        for (Inode file : files) {
+            sum += Math.min(file.lengthBytes, Limits.MAX_LENGTH_BYTES - sum);
+        }
+        return sum;
+    }
+
+    List<Inode> unreadFiles() {
+        return inodes.select(Inode::isUnread);
+    }
+
+    void takeEvents() {
+        needsWalk |= !watches.drain();
+    }
+
+    /** Makes the next scan examine everything. */
+    void suspectAll() {
+        top.needsListing = true;
+        inodes.select(Directory.class::isInstance).forEach(directory -> ((Directory) directory).needsListing = true);
+        needsWalk = false;
+    }
+
+    /** Suspects the files that processes hold, or held in the last pause. */
+    void suspect(OpenFiles open) {
+        heldInPause.forEach(number -> inodes.forEachFile(number, Inode::suspect));
+        open.held().forEach(number -> inodes.forEachFile(number, Inode::suspect));
+        needsWalk |= !open.isComplete();
+        if (kind != FileSystemKind.WRITE_PROTECTING) {
+            inodes.select(inode -> inode.isFile() && mayBeMapped(inode, open)).forEach(Inode::doubtContent);
+        }
+    }
+
+    boolean mayBeMapped(Inode file, OpenFiles open) {
+        return open.mayBeMapped(file.number) || (kind == FileSystemKind.MEMORY && open.held().contains(file.number));
+    }
+
+    /** Records what has a name now. Returns null for a directory that seems to lie in itself, as during two moves. */
+    Inode link(Directory parent, byte[] name, Stat stat, byte[] target) throws Limits.ExceededException {
+        Inode inode = inodes.find(stat, target);
+        Inode former = parent.children.get(name);
+        if (inode == null) {
+            inode = Inode.of(stat.mode(), stat.mtimeNanos(), target);
+            inode.device = stat.device();
+            inode.number = stat.inode();
+            // A file that replaces another is often much like it.
+            inode.content = inode.isFile() && former != null ? former.content : null;
+            inodes.add(inode);
+        }
+        if (inode != former) {
+            unlink(parent, name);
+            if (inode instanceof Directory && inode.name != null) {
+                if (parent.isWithin(inode)) {
+                    return null;
+                }
+                unlink(inode.name.parent, inode.name.bytes);
+            }
+            parent.add(name, inode, heap);
+            hasChanged = true;
+        }
+        update(inode, stat);
+        return inode;
+    }
+
+    void update(Inode inode, Stat stat) {
+        long lengthBytes = inode.isFile() ? stat.lengthBytes() : 0;
+        if (inode.lengthBytes != lengthBytes) {
+            measuredBytes = -1;
+        } else if (inode.ctimeNanos == stat.ctimeNanos() && inode.mtimeNanos == stat.mtimeNanos() && inode.mode == stat.mode()) {
+            return;
+        }
+        inode.mode = stat.mode();
+        inode.lengthBytes = lengthBytes;
+        inode.mtimeNanos = stat.mtimeNanos();
+        inode.ctimeNanos = stat.ctimeNanos();
+        inode.trust = Inode.Trust.NONE;
+        inode.isDone = false;
+        hasChanged = true;
+    }
+
+    /** The inode stays known until {@link #forgetUnlinked}, because it may turn up under another name. */
+    void unlink(Directory parent, byte[] name) {
+        Inode inode = parent.remove(name, heap);
+        if (inode != null) {
+            unlinked.add(inode);
+            hasChanged = true;
+        }
+    }
+
+    boolean hasUnlinked() {
+        return !unlinked.isEmpty();
+    }
+
+    /** Those that have another name become suspects: they may have been written under the lost one. */
+    void forgetUnlinked() {
+        for (Inode inode = unlinked.poll(); inode != null; inode = unlinked.poll()) {
+            if (inode.name != null) {
+                inode.suspect();
+                continue;
+            }
+            inodes.remove(inode);
+            measuredBytes = -1;
+            if (inode instanceof Directory directory) {
+                watches.remove(directory);
+                postponed.remove(directory);
+                List.copyOf(directory.children.keySet()).forEach(name -> unlink(directory, name));
+            }
+        }
+    }
+
+    @Override
+    public void close() {
+        watches.close();
+        heap.close();
+    }
+}

@@ -1,0 +1,201 @@
+package io.lazuli.volume.snapshot;
+
+import io.lazuli.fabric.volume.SnapshotRoot;
+import io.lazuli.volume.snapshot.linux.Descriptor;
+import io.lazuli.volume.snapshot.linux.FileClock;
+import io.lazuli.volume.snapshot.linux.Libc;
+import io.lazuli.volume.snapshot.linux.Modes;
+import io.lazuli.volume.snapshot.linux.Stat;
+import java.io.IOException;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Changes a directory into a snapshot: first the names, then the blocks by pack, and last the modes and times. */
+final class Restore {
+
+    /** @param kept the inode that was there and stays; null if it is new */
+    private record LinkGroup(Cursor.Place first, Inode kept) {}
+
+    private record Attributes(Cursor.Place place, int mode, long mtimeNanos) {}
+
+    private final Chunk.Source source;
+    private final BlockFetcher fetcher;
+    private final Cursor cursor;
+    private final HeapShare heap;
+    private final boolean isRoot = Libc.isRoot();
+    private final Map<Long, LinkGroup> linkGroups = new HashMap<>();
+    private final Set<Inode> taken = new HashSet<>();
+    /** Each directory comes after what it holds. */
+    private final List<Attributes> attributes = new ArrayList<>();
+
+    private Restore(Chunk.Source source, BlockFetcher fetcher, Cursor cursor, HeapShare heap) {
+        this.source = source;
+        this.fetcher = fetcher;
+        this.cursor = cursor;
+        this.heap = heap;
+    }
+
+    static void run(Index index, PackStore store, SnapshotRoot root) throws IOException {
+        Manifest manifest = Manifest.read(store, root);
+        index.binding = Optional.empty();
+        // Damage in a part that this snapshot does not need must not stop it. Each chunk is checked when it is read.
+        index.local.fetchTrees(store, manifest);
+        LiveTree tree = scanOrEmpty(index);
+        try (Cursor cursor = new Cursor(); HeapShare heap = new HeapShare()) {
+            new Restore(new PageCache(manifest.packs(), index.local), new BlockFetcher(store, manifest), cursor, heap)
+                    .apply(tree, manifest.top());
+        }
+        new Scan(tree, true).refresh();
+        Binding binding = Binding.bind(tree, root, manifest, index.local);
+        List<Inode> written = tree.unreadFiles();
+        long nowNanos = FileClock.awaitTick();
+        written.stream().filter(file -> file.isDone && FileClock.isSettled(file.ctimeNanos, nowNanos))
+                .forEach(file -> file.trust = Inode.Trust.READ);
+        tree.watches.discard();
+        tree.hasOwnEvents = false;
+        index.commit(binding, LiveTree.sumLengths(written) + (long) written.size() * BlockMaps.BLOCK_BYTES);
+    }
+
+    /** A restore is also the way out for a directory that has passed a limit. */
+    private static LiveTree scanOrEmpty(Index index) throws IOException {
+        try {
+            new Scan(index.tree, true).refresh();
+        } catch (Limits.ExceededException e) {
+            index.forgetTree();
+            Eraser.empty(index.tree.path);
+            new Scan(index.tree, true).refresh();
+        }
+        index.loadStamps();
+        return index.tree;
+    }
+
+    private void apply(LiveTree tree, StoredEntry top) throws IOException {
+        restoreDirectory(Descriptor.PATHS, new Cursor.Place(null, tree.path), top, tree.top, 0);
+        fetcher.flush();
+        for (Attributes each : attributes) {
+            Tasks.checkInterrupt();
+            Descriptor parent = cursor.parentOf(each.place);
+            if (Modes.type(each.mode) != Modes.LINK) {
+                parent.setMode(each.place.name(), each.mode);
+            }
+            parent.setMtime(each.place.name(), each.mtimeNanos);
+        }
+    }
+
+    /** @param present null if the directory was just made */
+    private void restoreDirectory(Descriptor parent, Cursor.Place place, StoredEntry stored, Directory present, int depth)
+            throws IOException {
+        if (present != null && Modes.denies(present.mode, Modes.OWNER_ALL)) {
+            parent.setMode(place.name(), present.mode | Modes.OWNER_ALL);
+        }
+        try (Descriptor directory = parent.openDirectory(place.name())) {
+            Deque<Map.Entry<byte[], Inode>> left = new ArrayDeque<>(present == null ? Set.of() : present.children.entrySet());
+            Listing listing = Listing.of(source, stored, depth);
+            for (StoredEntry entry = listing.next(); entry != null; entry = listing.next()) {
+                while (!left.isEmpty() && Names.ORDER.compare(left.peek().getKey(), entry.name()) < 0) {
+                    Eraser.erase(directory, left.poll().getKey());
+                }
+                boolean exists = !left.isEmpty() && Arrays.equals(left.peek().getKey(), entry.name());
+                Inode child = exists ? left.poll().getValue() : null;
+                restore(directory, new Cursor.Place(place, entry.name()), entry, child, depth + 1);
+            }
+            while (!left.isEmpty()) {
+                Eraser.erase(directory, left.poll().getKey());
+            }
+            Stat stat = directory.stat();
+            if (stat.mode() != stored.mode() || stat.mtimeNanos() != stored.mtimeNanos()) {
+                setAttributesLater(place, stored);
+            }
+        }
+    }
+
+    private void restore(Descriptor parent, Cursor.Place place, StoredEntry entry, Inode present, int depth) throws IOException {
+        LinkGroup group = linkGroups.get(entry.linkGroup());
+        boolean keeps = present != null && (group == null ? canKeep(parent, entry, present) : present == group.kept);
+        if (present == null) {
+            heap.add(entry.name(), Inode.of(entry.mode(), 0, entry.target()));
+        } else if (!keeps) {
+            Eraser.erase(parent, entry.name());
+        }
+        if (group != null) {
+            if (!keeps) {
+                parent.createHardLink(entry.name(), cursor.parentOf(group.first), group.first.name());
+            }
+            return;
+        }
+        if (entry.linkGroup() != 0) {
+            linkGroups.put(entry.linkGroup(), new LinkGroup(place, keeps ? present : null));
+        }
+        if (!keeps) {
+            create(parent, place, entry);
+        }
+        if (entry.type() == Modes.DIRECTORY) {
+            restoreDirectory(parent, place, entry, keeps ? (Directory) present : null, depth);
+        } else if (!keeps || !isRight(entry, present)) {
+            if (keeps && present.isFile() && !present.isKnownToHold(entry)) {
+                patch(parent, place, entry, present);
+            }
+            setAttributesLater(place, entry);
+        }
+    }
+
+    /** An inode with another name is never changed, because that name may lie outside the volume. */
+    private boolean canKeep(Descriptor parent, StoredEntry entry, Inode present) throws IOException {
+        if (present.type() != entry.type() || !Arrays.equals(present.target, entry.target())) {
+            return false;
+        }
+        return present instanceof Directory
+                || ((isRight(entry, present) || parent.stat(entry.name()).filter(stat -> stat.links() == 1).isPresent())
+                        && (!present.hasSeveralNames() || taken.add(present)));
+    }
+
+    private boolean isRight(StoredEntry entry, Inode present) {
+        return present.mode == modeOf(entry) && present.mtimeNanos == entry.mtimeNanos()
+                && (!present.isFile() || present.isKnownToHold(entry));
+    }
+
+    private void create(Descriptor parent, Cursor.Place place, StoredEntry entry) throws IOException {
+        switch (entry.type()) {
+            case Modes.DIRECTORY -> parent.createDirectory(entry.name());
+            case Modes.LINK -> parent.createLink(entry.name(), entry.target());
+            case Modes.PIPE -> parent.createPipe(entry.name());
+            default -> {
+                try (Descriptor file = parent.createFile(entry.name())) {
+                    file.setLength(entry.lengthBytes());
+                }
+                BlockMaps.visit(source, entry.content(), 0, entry.lengthBytes(), fetchInto(place));
+            }
+        }
+    }
+
+    private void patch(Descriptor parent, Cursor.Place place, StoredEntry entry, Inode present) throws IOException {
+        present.trust = Inode.Trust.NONE;
+        parent.setMode(entry.name(), Modes.OWNER_READ | Modes.OWNER_WRITE);
+        try (Descriptor file = parent.openToWrite(entry.name())) {
+            file.setLength(entry.lengthBytes());
+            new FilePatch(source, file, entry.lengthBytes(), fetchInto(place)).compareWith(entry.content());
+        }
+    }
+
+    private BlockMaps.Visitor fetchInto(Cursor.Place place) {
+        BlockFetcher.Receiver file =
+                (position, bytes, offset, length) -> cursor.file(place).write(position, bytes, offset, length);
+        return (position, block) -> fetcher.want(block, file, position);
+    }
+
+    private void setAttributesLater(Cursor.Place place, StoredEntry entry) {
+        attributes.add(new Attributes(place, modeOf(entry), entry.mtimeNanos()));
+    }
+
+    private int modeOf(StoredEntry entry) {
+        return isRoot && entry.type() == Modes.FILE ? entry.mode() & ~Modes.SET_IDS : entry.mode();
+    }
+}

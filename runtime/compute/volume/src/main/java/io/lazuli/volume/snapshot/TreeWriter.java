@@ -1,0 +1,121 @@
+package io.lazuli.volume.snapshot;
+
+import io.lazuli.volume.snapshot.linux.Modes;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+/** Writes the listings of a tree whose files have their block maps, moves chunks out of compacted packs, and counts. */
+final class TreeWriter {
+
+    /** @param listings the chunks of all directories, by their unplaced form */
+    record Written(StoredEntry top, long entries, long lengthBytes, Map<Integer, Long> liveBytes, Map<Chunk, Chunk> listings) {}
+
+    private final PackWriter packs;
+    private final Map<Chunk, Chunk> baseListings;
+    private final Set<Integer> compacted;
+    private final Chunk.Source compactedBlocks;
+    private final Map<Chunk, Chunk> listings = new HashMap<>();
+    private final Map<Integer, Long> liveBytes = new HashMap<>();
+    private final Map<Inode, Long> linkGroups = new HashMap<>();
+    private long entries;
+    private long lengthBytes;
+
+    /** @param packs null for a dry run */
+    TreeWriter(PackWriter packs, Map<Chunk, Chunk> baseListings, Set<Integer> compacted, Chunk.Source compactedBlocks) {
+        this.packs = packs;
+        this.baseListings = baseListings;
+        this.compacted = compacted;
+        this.compactedBlocks = compactedBlocks;
+    }
+
+    /** Whether the tree is what the base holds. */
+    static boolean matches(Directory top, Manifest base, Map<Chunk, Chunk> baseListings) throws IOException {
+        return top.mode == base.top().mode() && top.mtimeNanos == base.top().mtimeNanos() && Objects.equals(base.top().content(),
+                new TreeWriter(null, baseListings, Set.of(), null).write(top).top().content());
+    }
+
+    /** A source that notes the listings which are read through it, as those of a base. */
+    static Chunk.Source noting(Chunk.Source source, Map<Chunk, Chunk> baseListings) {
+        return chunk -> {
+            baseListings.put(chunk.unplaced(), chunk);
+            return source.read(chunk);
+        };
+    }
+
+    Written write(Directory top) throws IOException {
+        StoredEntry entry = write(Names.NONE, top, 0, 0);
+        return new Written(entry, entries, lengthBytes, liveBytes, listings);
+    }
+
+    private StoredEntry write(byte[] name, Inode inode, long parentHash, int depth) throws IOException {
+        Limits.checkDepth(depth);
+        if (inode instanceof Directory directory) {
+            Chunk listing = writeChildren(directory, Names.hash(parentHash, name), depth);
+            return new StoredEntry(name, inode.mode, inode.mtimeNanos, 0, 0, listing, Names.NONE);
+        }
+        long linkGroup = inode.hasSeveralNames() ? linkGroups.getOrDefault(inode, 0L) : 0;
+        if (linkGroup == 0) {
+            if (inode.hasSeveralNames()) {
+                // The hash of its first path is the same on every node, and no other file changes it.
+                linkGroup = Names.hash(parentHash, name) >>> 1 | 1;
+                linkGroups.put(inode, linkGroup);
+            }
+            lengthBytes += inode.lengthBytes;
+            Limits.checkLength(lengthBytes);
+            inode.content = keep(inode.content);
+        }
+        return new StoredEntry(name, inode.mode, inode.mtimeNanos, linkGroup, inode.lengthBytes, inode.content, inode.target);
+    }
+
+    private Chunk writeChildren(Directory directory, long pathHash, int depth) throws IOException {
+        Tasks.checkInterrupt();
+        ListingWriter listing = new ListingWriter(this::writeListing);
+        for (Map.Entry<byte[], Inode> child : directory.children.entrySet()) {
+            if (child.getKey().length > Limits.MAX_NAME_BYTES) {
+                throw new Limits.ExceededException("a name in a volume can have at most " + Limits.MAX_NAME_BYTES + " bytes");
+            }
+            if (Modes.isStorable(child.getValue().mode)) {
+                entries++;
+                listing.add(write(child.getKey(), child.getValue(), pathHash, depth + 1));
+            }
+        }
+        return listing.finish();
+    }
+
+    private Chunk writeListing(Chunk unplaced, byte[] bytes, int offset) throws IOException {
+        Chunk chunk = listings.get(unplaced);
+        if (chunk == null) {
+            chunk = baseListings.get(unplaced);
+            if (chunk == null || compacted.contains(chunk.pack())) {
+                chunk = packs == null ? unplaced : packs.trees().write(unplaced, bytes, offset);
+            }
+            listings.put(unplaced, count(chunk));
+        }
+        return chunk;
+    }
+
+    private Chunk keep(Chunk map) throws IOException {
+        if (map == null || packs == null) {
+            return map;
+        }
+        boolean moves = compacted.contains(map.pack());
+        if (map.level() == 0) {
+            return count(moves ? packs.blocks().write(map, compactedBlocks.read(map), 0) : map);
+        }
+        Chunk[] children = BlockMaps.children(packs, map, map.level());
+        for (int i = 0; i < children.length; i++) {
+            Chunk kept = keep(children[i]);
+            moves |= !Objects.equals(kept, children[i]);
+            children[i] = kept;
+        }
+        return count(moves ? BlockMaps.write(packs.trees(), children, map.level()) : map);
+    }
+
+    private Chunk count(Chunk chunk) {
+        liveBytes.merge(chunk.pack(), (long) chunk.lengthBytes(), Long::sum);
+        return chunk;
+    }
+}

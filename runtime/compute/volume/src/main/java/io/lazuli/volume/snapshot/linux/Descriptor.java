@@ -1,0 +1,231 @@
+package io.lazuli.volume.snapshot.linux;
+
+import com.sun.jna.Memory;
+import com.sun.jna.Native;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/** An open file or directory. No method follows a link in the last part of a name, or waits for a pipe. */
+public final class Descriptor implements AutoCloseable {
+
+    /** The directory in which {@link #nameOf} is a name. It is never closed. */
+    public static final Descriptor PATHS = new Descriptor(Libc.AT_FDCWD, new byte[0]);
+
+    private static final int BUFFER_BYTES = 128 << 10;
+    private static final int PATH_MAX = 4096;
+    private static final int SEEK_DATA = 3;
+    private static final int PUNCH_HOLE_KEEP_SIZE = 3;
+    private static final long UTIME_OMIT = (1 << 30) - 2;
+    private static final int STATFS_LONGS = 16;
+    private static final int DIRENT_LENGTH_OFFSET = 16;
+    private static final int DIRENT_NAME_OFFSET = 19;
+    private static final int ALWAYS = Libc.O_CLOEXEC | Libc.O_NONBLOCK | Libc.O_NOCTTY;
+    private static final ThreadLocal<Memory> BUFFER = ThreadLocal.withInitial(() -> new Memory(BUFFER_BYTES));
+
+    private final byte[] ownName;
+    private int number;
+
+    private Descriptor(int number, byte[] ownName) {
+        this.number = number;
+        this.ownName = ownName;
+    }
+
+    public static byte[] nameOf(Path path) {
+        return path.toString().getBytes(StandardCharsets.UTF_8);
+    }
+
+    public static boolean isDots(byte[] name) {
+        return (name.length == 1 || name.length == 2) && name[0] == '.' && name[name.length - 1] == '.';
+    }
+
+    public Descriptor openDirectory(byte[] name) throws IOException {
+        return open(name, Libc.O_DIRECTORY);
+    }
+
+    public Descriptor openToRead(byte[] name) throws IOException {
+        return open(name, 0);
+    }
+
+    public Descriptor openToWrite(byte[] name) throws IOException {
+        return open(name, Libc.O_RDWR);
+    }
+
+    /** Holds the inode. It needs no permission, and can neither read nor write. */
+    public Descriptor openPath(byte[] name) throws IOException {
+        return open(name, Libc.O_PATH);
+    }
+
+    public Descriptor createFile(byte[] name) throws IOException {
+        return open(name, Libc.O_RDWR | Libc.O_CREAT | Libc.O_EXCL);
+    }
+
+    private Descriptor open(byte[] name, int flags) throws IOException {
+        int opened = Libc.openat(number, Libc.terminated(name), flags | ALWAYS | Libc.O_NOFOLLOW,
+                Modes.OWNER_READ | Modes.OWNER_WRITE);
+        return new Descriptor((int) Libc.check(opened, "open", name), name);
+    }
+
+    public Stat stat() throws IOException {
+        return stat(new byte[0], Libc.AT_EMPTY_PATH).orElseThrow(() -> new SystemCallException(Libc.ENOENT, "examine", ownName));
+    }
+
+    public Optional<Stat> stat(byte[] name) throws IOException {
+        return stat(name, Libc.AT_SYMLINK_NOFOLLOW);
+    }
+
+    Optional<Stat> stat(byte[] name, int flags) throws IOException {
+        byte[] statx = new byte[Stat.STRUCT_BYTES];
+        long result = Libc.syscall(Libc.SYS_STATX, number, Libc.terminated(name), flags, Stat.BASIC_FIELDS, statx);
+        if (result < 0 && Native.getLastError() == Libc.ENOENT) {
+            return Optional.empty();
+        }
+        Libc.check(result, "examine", name);
+        return Optional.of(Stat.parse(statx));
+    }
+
+    /** The next few thousand names of a directory; none at its end. */
+    public List<byte[]> nextNames() throws IOException {
+        List<byte[]> names = new ArrayList<>();
+        Memory buffer = BUFFER.get();
+        int length;
+        do {
+            length = (int) Libc.check(Libc.syscall(Libc.SYS_GETDENTS64, number, buffer, BUFFER_BYTES), "list", ownName);
+            byte[] entries = buffer.getByteArray(0, length);
+            ByteBuffer fields = ByteBuffer.wrap(entries).order(ByteOrder.LITTLE_ENDIAN);
+            for (int at = 0; at < length; at += fields.getChar(at + DIRENT_LENGTH_OFFSET)) {
+                byte[] name = Libc.untilZero(entries, at + DIRENT_NAME_OFFSET, length);
+                if (!isDots(name)) {
+                    names.add(name);
+                }
+            }
+        } while (length > 0 && names.isEmpty());
+        return names;
+    }
+
+    public byte[] readLink(byte[] name) throws IOException {
+        byte[] target = new byte[PATH_MAX];
+        long length = Libc.readlinkat(number, Libc.terminated(name), target, target.length);
+        if (length < 0 && Native.getLastError() == Libc.EINVAL) {
+            throw new SystemCallException(Libc.ENOENT, "read the link", name);
+        }
+        return Arrays.copyOf(target, (int) Libc.check(length, "read the link", name));
+    }
+
+    /** Returns false if the file ends too early. */
+    public boolean readFully(long position, byte[] bytes, int lengthBytes) throws IOException {
+        Memory buffer = BUFFER.get();
+        for (int done = 0; done < lengthBytes; ) {
+            int wanted = Math.min(lengthBytes - done, BUFFER_BYTES);
+            int count = (int) Libc.check(Libc.pread(number, buffer, wanted, position + done), "read", ownName);
+            if (count == 0) {
+                return false;
+            }
+            buffer.read(0, bytes, done, count);
+            done += count;
+        }
+        return true;
+    }
+
+    public void write(long position, byte[] bytes, int offset, int lengthBytes) throws IOException {
+        Memory buffer = BUFFER.get();
+        for (int done = 0; done < lengthBytes; ) {
+            int count = Math.min(lengthBytes - done, BUFFER_BYTES);
+            buffer.write(0, bytes, offset + done, count);
+            done += (int) Libc.check(Libc.pwrite(number, buffer, count, position + done), "write", ownName);
+        }
+    }
+
+    /** Whether the file system knows the range to be a hole. */
+    public boolean isHole(long position, long lengthBytes) {
+        long data = Libc.lseek(number, position, SEEK_DATA);
+        return data < 0 ? Native.getLastError() == Libc.ENXIO : data - position >= lengthBytes;
+    }
+
+    /** Returns false if the file system cannot do it. */
+    public boolean punchHole(long position, long lengthBytes) throws IOException {
+        int result = Libc.fallocate(number, PUNCH_HOLE_KEEP_SIZE, position, lengthBytes);
+        if (result < 0 && Native.getLastError() == Libc.EOPNOTSUPP) {
+            return false;
+        }
+        Libc.check(result, "write", ownName);
+        return true;
+    }
+
+    public void setLength(long lengthBytes) throws IOException {
+        Libc.check(Libc.ftruncate(number, lengthBytes), "set the length of", ownName);
+    }
+
+    public void syncData() throws IOException {
+        Libc.check(Libc.fdatasync(number), "sync", ownName);
+    }
+
+    public void syncFileSystem() throws IOException {
+        Libc.check(Libc.syncfs(number), "sync the file system of", ownName);
+    }
+
+    public FileSystemKind fileSystemKind() throws IOException {
+        long[] statfs = new long[STATFS_LONGS];
+        Libc.check(Libc.fstatfs(number, statfs), "examine the file system of", ownName);
+        return FileSystemKind.of((int) statfs[0]);
+    }
+
+    public void createDirectory(byte[] name) throws IOException {
+        Libc.check(Libc.mkdirat(number, Libc.terminated(name), Modes.OWNER_ALL), "create", name);
+    }
+
+    public void createPipe(byte[] name) throws IOException {
+        Libc.check(Libc.mkfifoat(number, Libc.terminated(name), 0), "create", name);
+    }
+
+    public void createLink(byte[] name, byte[] target) throws IOException {
+        Libc.check(Libc.symlinkat(Libc.terminated(target), number, Libc.terminated(name)), "create", name);
+    }
+
+    public void createHardLink(byte[] name, Descriptor directory, byte[] existing) throws IOException {
+        Libc.check(Libc.linkat(directory.number, Libc.terminated(existing), number, Libc.terminated(name), 0), "create", name);
+    }
+
+    public void move(byte[] name, Descriptor directory, byte[] newName) throws IOException {
+        Libc.check(Libc.renameat(number, Libc.terminated(name), directory.number, Libc.terminated(newName)), "move", name);
+    }
+
+    public void delete(byte[] name, boolean isDirectory) throws IOException {
+        Libc.check(Libc.unlinkat(number, Libc.terminated(name), isDirectory ? Libc.AT_REMOVEDIR : 0), "delete", name);
+    }
+
+    public void setMode(int mode) throws IOException {
+        Libc.check(Libc.chmod(procPath(), mode & Modes.PERMISSIONS), "set the mode of", ownName);
+    }
+
+    public void setMode(byte[] name, int mode) throws IOException {
+        try (Descriptor inode = openPath(name)) {
+            inode.setMode(mode);
+        }
+    }
+
+    public void setMtime(byte[] name, long nanos) throws IOException {
+        long[] times = {0, UTIME_OMIT, Math.floorDiv(nanos, FileClock.SECOND_NANOS),
+            Math.floorMod(nanos, FileClock.SECOND_NANOS)};
+        Libc.check(Libc.utimensat(number, Libc.terminated(name), times, Libc.AT_SYMLINK_NOFOLLOW), "set the time of", name);
+    }
+
+    /** It leads to this very inode, even if that is a link. */
+    byte[] procPath() {
+        return ("/proc/self/fd/" + number + "\0").getBytes(StandardCharsets.US_ASCII);
+    }
+
+    @Override
+    public void close() {
+        if (number >= 0) {
+            Libc.close(number);
+            number = -1;
+        }
+    }
+}

@@ -1,0 +1,153 @@
+package io.lazuli.volume.snapshot;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.lazuli.fabric.volume.SnapshotRoot;
+import io.lazuli.testsupport.Area;
+import io.lazuli.testsupport.LongForm;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+
+@EnabledOnOs(OS.LINUX)
+@Tag(Area.VOLUMES)
+class RandomChangesTest extends VolumeFixture {
+
+    private static final int ROUNDS = LongForm.choose(40, 400);
+
+    @Test
+    void eachSnapshotRestoresItsDirectoryWithOnlyThePacksThatItLists() throws IOException {
+        for (int round = 0; round < ROUNDS; round++) {
+            List<String> before = Trees.describe(data);
+            changeWithKnownLinks();
+            assertTrue(tracked.mayHaveChanged(writers) || before.equals(Trees.describe(data)));
+            switch (random.nextInt(8)) {
+                case 0 -> reopen(SMALL);
+                case 1 -> capture(tracked);
+                case 2 -> Trees.changeAtRandom(copy, random, true);
+                default -> tracked.measureBytes();
+            }
+            if (base.isPresent()) {
+                collectGarbage();
+            }
+            assertRoundTrip();
+            reader().verify();
+            assertEquals(base.get().lengthBytes(), tracked.measureBytes());
+            assertFalse(tracked.mayHaveChanged(writers));
+            assertFalse(trackedCopy.mayHaveChanged(writers));
+            assertEquals(base.get(), capture(random.nextBoolean() ? tracked : trackedCopy));
+        }
+    }
+
+    @Test
+    void aChangedDirectoryReturnsToAnySnapshotAlsoWithoutEvents() throws IOException {
+        Map<SnapshotRoot, List<String>> states = new LinkedHashMap<>();
+        for (int round = 0; round < ROUNDS; round++) {
+            if (round == ROUNDS / 2) {
+                reopen(new Tuning(SMALL.packBytes(), SMALL.maxPauseReadBytes(), SMALL.maxSpoolBytes(), -1, false, false));
+            }
+            changeWithKnownLinks();
+            states.put(capture(), Trees.describe(data));
+            changeAtRandom(random.nextInt(10));
+            base = Optional.of(Trees.pick(List.copyOf(states.keySet()), random));
+            tracked.restore(packs, base.get());
+            Trees.assertSame(states.get(base.get()), data);
+        }
+    }
+
+    @Test
+    @SuppressWarnings("try")
+    void aSnapshotIsTheStateOfItsLastPauseWhileAWriterRuns() throws Exception {
+        changeAtRandom(150);
+        List<List<String>> paused = new ArrayList<>();
+        writers.beforePause = () -> paused.add(Trees.describe(data));
+        try (AutoCloseable unused = writers.repeat(() -> Trees.changeAtRandom(data, random, false))) {
+            for (int round = 0; round < ROUNDS; round++) {
+                tracked.mayHaveChanged(writers);
+                tracked.measureBytes();
+                trackedCopy.restore(packs, capture());
+                Trees.assertSame(paused.getLast(), copy);
+                collectGarbage();
+            }
+        }
+    }
+
+    @Test
+    @SuppressWarnings("try")
+    void swappedLinksAndPipesNeitherLeadOutsideNorBlock() throws Exception {
+        Path outside = Files.createDirectory(temp.resolve("outside"));
+        Path secret = Files.writeString(outside.resolve("file"), "outside the volume");
+        List<Path> kinds = List.of(writeFile("file", 300_000), writeFile("directory/file", 10).getParent(),
+                Trees.createPipe(data.resolve("pipe")), Files.createSymbolicLink(data.resolve("to-file"), secret),
+                Files.createSymbolicLink(data.resolve("to-directory"), outside));
+        try (AutoCloseable unused = writers.repeat(() -> {
+            Path free = data.resolve("spare");
+            for (Path next : kinds) {
+                Files.move(next, free, StandardCopyOption.ATOMIC_MOVE);
+                free = next;
+            }
+            Files.move(data.resolve("spare"), free, StandardCopyOption.ATOMIC_MOVE);
+        })) {
+            for (int round = 0; round < ROUNDS; round++) {
+                trackedCopy.restore(packs, capture());
+                assertEquals(List.of(6L, 300_010L), List.of(base.get().entries(), base.get().lengthBytes()));
+                assertTrue(packs.packs.values().stream()
+                        .noneMatch(pack -> new String(pack, StandardCharsets.ISO_8859_1).contains("outside the volume")));
+                collectGarbage();
+            }
+        }
+        assertEquals("outside the volume", Files.readString(secret));
+    }
+
+    @Test
+    void scatteredChangesCostAtMostThreeTimesTheirSizeAndLeaveWellFilledPacks() throws IOException {
+        int pages = 2000;
+        int snapshots = 200;
+        Path database = writeFile("database", pages * 4096);
+        long firstBytes = assertRoundTrip();
+        for (int snapshot = 0; snapshot < snapshots; snapshot++) {
+            for (int page = 0; page < pages / 100; page++) {
+                Trees.write(database, random.nextInt(pages) * 4096L, Trees.bytes(random, 4096));
+            }
+            capture();
+            collectGarbage();
+        }
+        assertTrue(packs.putBytes.get() - firstBytes < 3 * Files.size(database) / 100 * snapshots);
+        assertTrue(packs.packs.values().stream().mapToLong(pack -> pack.length).sum() < 2 * firstBytes);
+        assertRoundTrip();
+    }
+
+    @Test
+    void smallAdditionsLeaveFewPacks() throws IOException {
+        for (int snapshot = 0; snapshot < 100; snapshot++) {
+            writeFile("file" + snapshot, 1000);
+            capture();
+            assertTrue(reader().packs().size() < 25);
+        }
+        assertRoundTrip();
+    }
+
+    /** Events miss a write through a hard link that no scan has seen, so one comes after each new link. */
+    private void changeWithKnownLinks() throws IOException {
+        for (int batch = 0; batch < 3; batch++) {
+            changeAtRandom(1);
+            tracked.measureBytes();
+        }
+        for (int change = random.nextInt(25); change > 0; change--) {
+            Trees.changeAtRandom(data, random, false);
+        }
+    }
+}
