@@ -52,6 +52,7 @@ import io.lazuli.storage.workflow.service.NodeWorkflowRoutes;
 import io.lazuli.storage.workflow.service.NodeWorkflows;
 import io.lazuli.vault.keys.NodeKeyring;
 import io.lazuli.vault.secrets.NodeSecrets;
+import io.lazuli.volume.routes.NodeVolumeRoutes;
 import io.lazuli.volume.store.NodeVolumeStore;
 import io.lazuli.volume.upkeep.NodeVolumeUpkeep;
 import io.lazuli.workflow.NodeWorkflowLinks;
@@ -123,6 +124,7 @@ public final class Services {
                 new NodeDatabasePorts(),
                 new NodeWorkflowPort(),
                 new NodeWorkflowRoutes(),
+                new NodeVolumeRoutes(),
                 new NodeIssuer(),
                 new NodeAdmin(),
                 new NodeMembership());

@@ -31,7 +31,7 @@ public record Endpoint<Q extends Record, R>(
         UPLOAD,
         /** The request brings bytes without a limit, which the handler reads from {@link Call#stream}. */
         STREAM,
-        /** The request is small, and the reply is a {@link Download}. The handler limits its own time. */
+        /** A small request for a {@link Download} or a {@link StreamedDownload}. The handler limits its own time. */
         DOWNLOAD,
         /** The answer is a stream of server-sent events, of all {@link Feed}s. */
         EVENTS,

@@ -5,6 +5,8 @@ public enum Name {
     DEPLOYMENT("a deployment", Name.LABEL, Name.LABEL_RULE),
     PROJECT("a project", Name.LABEL, Name.LABEL_RULE),
     ROLE("a role", Name.LABEL, Name.LABEL_RULE),
+    VOLUME("a volume", Name.LABEL, Name.LABEL_RULE),
+    REQUEST("a request", "[A-Za-z0-9_-]{1,64}", "1 to 64 characters: letters, digits, _ and -"),
     ACCOUNT("an account", "[a-z0-9]{3,24}", "3 to 24 characters: a-z and 0-9"),
     DATABASE("a database", "[a-z][a-z0-9_-]{0,39}", "1 to 40 characters: a-z, 0-9, _ and -, with a letter at its start"),
     LOGIN("a login", "[a-z][a-z0-9_-]{0,19}", "1 to 20 characters: a-z, 0-9, _ and -, with a letter at its start"),

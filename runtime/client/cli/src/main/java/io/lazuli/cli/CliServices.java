@@ -40,6 +40,7 @@ import io.lazuli.cli.sync.SyncCommand;
 import io.lazuli.cli.team.TeamCli;
 import io.lazuli.cli.top.TopCommand;
 import io.lazuli.cli.upgrade.UpgradeCommand;
+import io.lazuli.cli.volume.VolumeCommand;
 import io.lazuli.cli.webdav.WebDavCli;
 import io.lazuli.cli.workflow.WorkflowCli;
 import java.util.List;
@@ -64,6 +65,7 @@ public final class CliServices {
             commands(List.of(SyncCommand.class)),
             new WorkflowCli(),
             new DatabaseCli(),
+            commands(List.of(VolumeCommand.class)),
             commands(List.of(TopCommand.class, EventsCommand.class)),
             commands(ShellCommands.ALL),
             commands(List.of(LoginCommand.class, LogoutCommand.class)),

@@ -5,6 +5,7 @@ import static io.lazuli.fabric.FabricActors.answering;
 import io.lazuli.api.Caller;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Resource;
+import io.lazuli.fabric.api.DeclaredVolumes;
 import io.lazuli.fabric.api.FabricAsking;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
@@ -28,6 +29,7 @@ import io.lazuli.fabric.controller.ControllerReply;
 import io.lazuli.fabric.deployment.DeploymentInfos;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
+import io.lazuli.fabric.deployment.VolumeDeclarations;
 import io.lazuli.fabric.job.ClusterJobService;
 import io.lazuli.fabric.project.ProjectRegistry;
 import io.lazuli.fabric.volume.Volume;
@@ -101,6 +103,12 @@ final class ClusterFabricService implements FabricService {
     @Override
     public FabricService as(Requester requester) {
         return new ClusterFabricService(system, needs, actors.as(requester));
+    }
+
+    @Override
+    public CompletionStage<DeclaredVolumes> declaredVolumes(String name) {
+        return answering(name, () -> actors.askDeployment(asking.deadlineNanos(), name, new DeploymentRequest.Get())
+                .thenApply(VolumeDeclarations::of));
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.lazuli.api.ApiException;
 import io.lazuli.api.ApiJson;
 import io.lazuli.api.Download;
 import io.lazuli.api.RouteTable;
+import io.lazuli.api.StreamedDownload;
 import io.lazuli.api.fleet.UpgradeApi;
 import io.lazuli.kernel.FormatLevel;
 import io.vertx.core.Future;
@@ -63,6 +64,10 @@ record Answers(RouteTable routes, Recorder recorder) {
     private Future<Void> send(RoutingContext context, Answer<?> answer, String code) {
         if (answer.reply() instanceof Download file) {
             return recorder.record(context, answer.status(), code).onComplete(recorded -> new FileAnswer(context, file).send());
+        }
+        if (answer.reply() instanceof StreamedDownload download) {
+            return recorder.record(context, answer.status(), code)
+                    .onComplete(recorded -> new StreamedAnswer(context, download).send(failure -> fail(context, failure)));
         }
         boolean json = !(answer.reply() instanceof byte[]);
         byte[] body = json ? ApiJson.write(answer.reply()) : (byte[]) answer.reply();

@@ -135,6 +135,7 @@ final class ScriptedCloud implements AutoCloseable {
         ScriptedMasterKey.routes(script).addTo(routes);
         ScriptedSettings.routes(script).addTo(routes);
         ScriptedNetworks.routes(script).addTo(routes);
+        ScriptedVolumes.routes(script).addTo(routes);
         ScriptedProjects.routes(script).addTo(routes);
         new LinkRoutes(accounts, () -> null, clock).addTo(routes);
         new PartitionRoutes(storage.partitions(), storage.chunks(), placement::next).addTo(routes);

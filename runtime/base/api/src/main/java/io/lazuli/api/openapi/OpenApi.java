@@ -15,6 +15,7 @@ import io.lazuli.api.InQuery;
 import io.lazuli.api.Name;
 import io.lazuli.api.Permission;
 import io.lazuli.api.RequestReader;
+import io.lazuli.api.StreamedDownload;
 import io.lazuli.api.Target;
 import java.lang.reflect.RecordComponent;
 import java.util.Comparator;
@@ -163,7 +164,8 @@ public final class OpenApi {
     /** The service whose package has its records. */
     private static String area(Endpoint<?, ?> endpoint) {
         return Stream.of(endpoint.reply(), endpoint.request())
-                .filter(type -> type.isRecord() && type != Empty.class && type != Download.class)
+                .filter(type -> type.isRecord() && type != Empty.class && type != Download.class
+                        && type != StreamedDownload.class)
                 .findFirst().map(Schemas::area).orElse(SERVER_AREA);
     }
 }

@@ -9,6 +9,7 @@ import io.lazuli.api.Empty;
 import io.lazuli.api.Endpoint;
 import io.lazuli.api.ErrorReply;
 import io.lazuli.api.Resource;
+import io.lazuli.api.StreamedDownload;
 import io.lazuli.api.access.AccessApi;
 import io.lazuli.api.backup.TransferApi;
 import io.lazuli.api.fleet.UpgradeApi;
@@ -24,6 +25,7 @@ import io.lazuli.net.client.Trust;
 import io.lazuli.storage.client.Credential;
 import java.io.FileNotFoundException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.net.ConnectException;
 import java.net.HttpURLConnection;
@@ -77,6 +79,8 @@ public final class AdminClient {
     private static final Duration SLOW_TIMEOUT = Duration.ofSeconds(35);
     /** For the largest package on a slow line. {@link FileBody} ends an upload that stands still. */
     private static final Duration UPLOAD_TIMEOUT = Duration.ofHours(2);
+    /** For a stream of any length. {@link FileBody} ends one that stands still. */
+    private static final Duration STREAM_TIMEOUT = Duration.ofDays(1);
     /** A node holds a connection while its role wakes. */
     private static final Duration TUNNEL_TIMEOUT = Duration.ofMinutes(2);
     private static final Pattern NAMES_PROJECT = Pattern.compile("[?&](project|deployment)=");
@@ -307,6 +311,30 @@ public final class AdminClient {
                     return BodySubscribers.mapping(BodySubscribers.ofFile(file), written -> "");
                 });
         return cutOff.get();
+    }
+
+    /**
+     * As {@link #ask}, with a stream as the body.
+     *
+     * @param body is opened for each node that is tried. A {@link CliException} of it ends the request
+     */
+    public <Q extends Record, R> Reply<R> upload(
+            Endpoint<Q, R> endpoint, Q request, Supplier<InputStream> body, LongConsumer progress) {
+        FileBody watched = new FileBody(BodyPublishers.ofInputStream(body), progress);
+        return Reply.read(send(endpoint.method(), endpoint.uri(request), watched, "application/octet-stream", STREAM_TIMEOUT),
+                endpoint.reply());
+    }
+
+    /** As {@link #call}. A read fails if the download breaks off or stands still; no other node is tried then. */
+    public <Q extends Record> InputStream open(Endpoint<Q, StreamedDownload> endpoint, Q request) {
+        AtomicReference<InputStream> content = new AtomicReference<>();
+        send(endpoint.method(), endpoint.uri(request), BodyPublishers.noBody(), "", SLOW_TIMEOUT,
+                head -> head.statusCode() != HttpURLConnection.HTTP_OK ? BodyHandlers.ofString().apply(head)
+                        : BodySubscribers.mapping(BodySubscribers.ofInputStream(), in -> {
+                            content.set(in);
+                            return "";
+                        }));
+        return WatchedDownload.of(content.get());
     }
 
     /** Opens one connection to a private port. It fails as {@link #call} does. */

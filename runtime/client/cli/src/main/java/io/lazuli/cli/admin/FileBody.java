@@ -1,5 +1,6 @@
 package io.lazuli.cli.admin;
 
+import io.lazuli.cli.terminal.CliException;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.net.http.HttpRequest.BodyPublisher;
@@ -12,7 +13,7 @@ import java.util.concurrent.Flow;
 import java.util.concurrent.Future;
 import java.util.function.LongConsumer;
 
-/** A file as the body of a request, read as fast as the connection takes it. It may take long, but not stand still for long. */
+/** A file or stream as a request's body, read as fast as the connection takes it. It may take long, but not stand still long. */
 final class FileBody implements BodyPublisher {
 
     private static final Duration MIN_SILENCE = Duration.ofSeconds(120);
@@ -25,7 +26,11 @@ final class FileBody implements BodyPublisher {
 
     /** @param progress is told the bytes sent so far, from 0 again for each attempt */
     FileBody(Path path, LongConsumer progress) throws FileNotFoundException {
-        this.file = BodyPublishers.ofFile(path);
+        this(BodyPublishers.ofFile(path), progress);
+    }
+
+    FileBody(BodyPublisher file, LongConsumer progress) {
+        this.file = file;
         this.progress = progress;
     }
 
@@ -35,6 +40,11 @@ final class FileBody implements BodyPublisher {
         try {
             return watch.await(answer, silence, "the upload made no progress");
         } catch (ExecutionException e) {
+            for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+                if (cause instanceof CliException ofSource) {
+                    throw ofSource;
+                }
+            }
             throw e.getCause() instanceof IOException failure ? failure : new IOException(e.getCause());
         }
     }

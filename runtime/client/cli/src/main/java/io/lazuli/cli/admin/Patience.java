@@ -23,7 +23,7 @@ public final class Patience {
                 return request.get();
             } catch (AdminException | CliException e) {
                 boolean refused = e instanceof AdminException answer && answer.status() != HttpURLConnection.HTTP_UNAVAILABLE;
-                if (refused || System.nanoTime() - firstNanos > MAX_OUTAGE_NANOS) {
+                if (refused || Thread.currentThread().isInterrupted() || System.nanoTime() - firstNanos > MAX_OUTAGE_NANOS) {
                     throw e;
                 }
                 LockSupport.parkNanos(PAUSE_NANOS);

@@ -64,6 +64,9 @@ public interface FabricService {
     /** Who has the name, as its one writer knows it. */
     CompletionStage<Tenure> tenure(String name);
 
+    /** It needs no controller, and answers also for a name without a deployment. */
+    CompletionStage<DeclaredVolumes> declaredVolumes(String name);
+
     /** As {@link LivingDeployments#find}. It needs no controller. */
     CompletionStage<Optional<LivingDeployments.Deployment>> living(String name);
 

@@ -12,6 +12,7 @@ import io.lazuli.api.database.ReportApi;
 import io.lazuli.api.database.SessionApi;
 import io.lazuli.api.entity.EntityApi;
 import io.lazuli.api.storage.QueueApi;
+import io.lazuli.api.volume.VolumeApi;
 import io.lazuli.api.workflow.WorkflowApi;
 import io.lazuli.service.audit.AuditEntry;
 import io.vertx.core.Future;
@@ -29,9 +30,9 @@ public final class Recorder {
     private static final Set<Class<?>> OF_DATA = Set.of(QueueApi.PUT.request(), QueueApi.RECEIVE.request(),
             EntityApi.ASK.request(), WorkflowApi.START.request(), WorkflowApi.SIGNAL.request(), TransferApi.CALL.request());
     /** These reads of data are recorded in the same way. */
-    private static final Set<Endpoint<?, ?>> OF_DATABASES = Set.of(
+    private static final Set<Endpoint<?, ?>> READS_OF_DATA = Set.of(
             QueryApi.TABLES, QueryApi.COLUMNS, QueryApi.ROWS, QueryApi.STATEMENTS, QueryApi.RUN, QueryApi.DOWNLOAD,
-            ReportApi.RUN, ReportApi.DOWNLOAD, SessionApi.LIST, OptionApi.LOG);
+            ReportApi.RUN, ReportApi.DOWNLOAD, SessionApi.LIST, OptionApi.LOG, VolumeApi.BROWSE, VolumeApi.DOWNLOAD);
     /** A query that a client has escaped into the path by mistake. */
     private static final Pattern ESCAPED_QUERY = Pattern.compile("(?i)(%3F|[&;]sig(=|%3D)).*");
 
@@ -45,7 +46,7 @@ public final class Recorder {
 
     /** How an admitted request is recorded, unless its handler says otherwise. */
     public static Optional<AuditEntry.Kind> kindOf(Endpoint<?, ?> endpoint) {
-        if (OF_DATABASES.contains(endpoint) || (endpoint.changes() && OF_DATA.contains(endpoint.request()))) {
+        if (READS_OF_DATA.contains(endpoint) || (endpoint.changes() && OF_DATA.contains(endpoint.request()))) {
             return Optional.of(AuditEntry.Kind.DATA);
         }
         if (endpoint.discloses() && !endpoint.equals(AccessApi.CREATE_TOKEN)) {

@@ -1,0 +1,25 @@
+package io.lazuli.volume.routes;
+
+import io.lazuli.fabric.api.FabricService;
+import io.lazuli.fabric.volume.VolumeCatalog;
+import io.lazuli.service.Descriptor;
+import io.lazuli.service.Hooks;
+import io.lazuli.service.Service;
+import io.lazuli.service.ServiceContext;
+import io.lazuli.volume.store.VolumePacks;
+
+/** The management API of volumes. It needs only their records and packs, so every node can serve it. */
+public final class NodeVolumeRoutes implements Service {
+
+    @Override
+    public Descriptor describe() {
+        return Descriptor.named("volume-routes");
+    }
+
+    @Override
+    public void start(ServiceContext node) {
+        node.routes(routes -> new VolumeRoutes(new CloudVolumeService(node.require(VolumeCatalog.class),
+                new SnapshotFiles(node.require(VolumePacks.class)), node.require(FabricService.class),
+                node.require(Hooks.CloudNodes.class), node.clock())).addTo(routes));
+    }
+}
