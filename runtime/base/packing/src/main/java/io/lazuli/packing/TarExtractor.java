@@ -47,12 +47,15 @@ public final class TarExtractor {
      * @throws FileAlreadyExistsException if something is in the way
      */
     public void extractInto(Path directory) throws IOException {
+        boolean isNew = !Files.exists(directory);
         Path root = Files.createDirectories(directory).toRealPath();
         SequencedMap<Path, TarArchiveEntry> madeDirectories = new LinkedHashMap<>();
         for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
             Path target = resolve(root, entry.getName());
             if (!entry.isDirectory()) {
                 extract(entry, target, root);
+            } else if (isNew && target.equals(root)) {
+                madeDirectories.putFirst(root, entry);
             } else if (!Files.isDirectory(target, LinkOption.NOFOLLOW_LINKS)) {
                 if (overwrite) {
                     Files.deleteIfExists(target);
@@ -75,7 +78,7 @@ public final class TarExtractor {
     }
 
     private static Path resolve(Path root, String name) throws IOException {
-        Path relative = RawNames.toPath(name).normalize();
+        Path relative = RawNames.fromTar(name).normalize();
         if (relative.isAbsolute() || relative.startsWith("..")) {
             throw new IOException("the name '" + relative + "' leads out of the directory");
         }
@@ -111,7 +114,7 @@ public final class TarExtractor {
 
     private void create(TarArchiveEntry entry, Path path, Path root) throws IOException {
         if (entry.isSymbolicLink()) {
-            Files.createSymbolicLink(path, RawNames.toPath(entry.getLinkName()));
+            Files.createSymbolicLink(path, RawNames.fromTar(entry.getLinkName()));
             Files.getFileAttributeView(path, BasicFileAttributeView.class, LinkOption.NOFOLLOW_LINKS)
                     .setTimes(entry.getLastModifiedTime(), null, null);
         } else if (entry.isLink()) {

@@ -2,6 +2,7 @@ package io.lazuli.testing.api;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -15,6 +16,8 @@ import io.lazuli.api.Endpoint.Transport;
 import io.lazuli.api.Permission;
 import io.lazuli.api.identity.DeviceApi;
 import io.lazuli.api.server.ServerApi;
+import io.lazuli.api.volume.VolumeApi;
+import io.lazuli.cli.admin.AdminClient;
 import io.lazuli.net.listen.Listeners;
 import io.lazuli.testing.services.ContractNode;
 import io.swagger.v3.oas.models.SpecVersion;
@@ -32,6 +35,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -172,6 +176,14 @@ class DeclarationsTest {
                 "GET /console/{file}", "GET /ready", "HEAD /ready", "POST /api/v1/join", "POST /api/v1/join/check",
                 "POST /api/v1/session", "POST /api/v1/session/issuer",
                 "POST /api/v1/session/link", "POST /api/v1/session/ticket", "PUT /api/v1/session/issuer"), List.copyOf(open));
+    }
+
+    @Test
+    void aDownloadThatFailsInItsMiddleFailsAtTheClient() throws IOException {
+        var client = new AdminClient(List.of("http://127.0.0.1:" + cloud.api.port()), Optional.of(ScriptedCloud.TOKEN), "test");
+        try (var in = client.open(VolumeApi.DOWNLOAD, new VolumeApi.Fetch("shop", "web", 0, "data", 7L, "broken", true))) {
+            assertThrows(IOException.class, in::readAllBytes);
+        }
     }
 
     @Test

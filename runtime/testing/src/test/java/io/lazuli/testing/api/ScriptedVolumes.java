@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 
-/** One volume with one snapshot. The download of the path {@code damaged} fails before anything is sent. */
+/** One volume with one snapshot. The download of {@code damaged} fails at its start, that of {@code broken} later. */
 final class ScriptedVolumes {
 
     private static final VolumeApi.Snapshot SNAPSHOT = new VolumeApi.Snapshot(7, 400, 30_000, "manual", 2, 5, 3, "r1", "a note");
@@ -33,6 +33,13 @@ final class ScriptedVolumes {
     }
 
     private static StreamedDownload download(String path) {
+        if (path.equals("broken")) {
+            return new StreamedDownload(path, "application/x-tar", OptionalLong.empty(), out -> {
+                out.write(new byte[1 << 20]);
+                out.write(0);
+                throw new ApiException(409, "SnapshotDamaged", "the snapshot is damaged");
+            });
+        }
         return new StreamedDownload(path, "application/octet-stream", OptionalLong.of(5), out -> {
             out.write("hello".getBytes(StandardCharsets.UTF_8));
             if (path.equals("damaged")) {

@@ -31,7 +31,7 @@ public final class VolumeApi {
     public static final Endpoint<OfVolume, Detail> SHOW = Endpoint.get(
             VOLUME, Permission.READ, OfVolume.class, Detail.class, "Shows a volume with its snapshots").on(Target.DEPLOYMENT);
     public static final Endpoint<DeleteVolume, Summary> DELETE = Endpoint.delete(
-            VOLUME, Permission.OPERATE, DeleteVolume.class, Summary.class,
+            VOLUME, Permission.OWN, DeleteVolume.class, Summary.class,
             "Deletes a volume with all its snapshots").on(Target.DEPLOYMENT);
     public static final Endpoint<PlaceOrder, Detail> ORDER = Endpoint.put(
             VOLUME + "/orders/{requestId}", Permission.OPERATE, PlaceOrder.class, Detail.class,
@@ -43,7 +43,7 @@ public final class VolumeApi {
             VOLUME + "/failover", Permission.OPERATE, FailOver.class, Volumes.class,
             "Lets the instance's volumes on a lost node go on from their newest snapshots").on(Target.DEPLOYMENT);
     public static final Endpoint<OfSnapshot, Detail> DELETE_SNAPSHOT = Endpoint.delete(
-            SNAPSHOT, Permission.OPERATE, OfSnapshot.class, Detail.class, "Deletes a snapshot").on(Target.DEPLOYMENT);
+            SNAPSHOT, Permission.OWN, OfSnapshot.class, Detail.class, "Deletes a snapshot").on(Target.DEPLOYMENT);
     public static final Endpoint<Browse, Listing> BROWSE = Endpoint.get(
             SNAPSHOT + "/files", Permission.OPERATE, Browse.class, Listing.class,
             "Lists a directory of a snapshot").revealing(Reveals.DATA).on(Target.DEPLOYMENT);

@@ -24,6 +24,7 @@ final class SnapshotFiles {
     /** Each transfer holds some packs in memory. */
     private static final int MAX_DOWNLOADS = 8;
     private static final int MAX_UPLOADS = 4;
+    private static final int MAX_PADDING_BYTES = 1 << 20;
 
     private final VolumePacks packs;
     private final Semaphore downloads = new Semaphore(MAX_DOWNLOADS);
@@ -70,7 +71,14 @@ final class SnapshotFiles {
 
     SnapshotRoot store(Volume volume, VolumeApi.Upload upload, String tag, InputStream tar, long maxBytes) {
         Optional<SnapshotRoot> base = upload.replace() ? Optional.empty() : volume.newest().map(Snapshot::root);
-        return within(uploads, () -> TarImport.store(packs.of(volume.id(), tag), base, normalize(upload.path()), tar, maxBytes));
+        return within(uploads, () -> {
+            SnapshotRoot root = TarImport.store(packs.of(volume.id(), tag), base, normalize(upload.path()), tar, maxBytes);
+            // A client may still break off, as when the checksum of gzip is wrong.
+            if (tar.readNBytes(MAX_PADDING_BYTES).length == MAX_PADDING_BYTES) {
+                throw ApiException.invalid("the upload goes on after the end of its tar");
+            }
+            return root;
+        });
     }
 
     private SnapshotReader reader(Volume volume, long number) {

@@ -23,6 +23,7 @@ const usesSecrets = () => mayWithSome('operator', 'project');
 export const areas = [
   { name: 'overview', paths: /^\/$/, found: 'Nodes', icon: 'node' },
   { name: 'deployments', paths: /^\/deployments(\/|$)/, found: 'Deployments', icon: 'deployment' },
+  { name: 'volumes', paths: /^\/volumes(\/|$)/, found: 'Volumes', icon: 'folder' },
   { name: 'workflows', paths: /^\/workflows(\/|$)/, found: 'Workflows', icon: 'workflow' },
   {
     name: 'containers', paths: /^\/storage\/[^/]+\/containers(\/|$)/, found: 'Containers', icon: 'container', allowed: usesData,
@@ -63,6 +64,7 @@ const PAGES = [
     allowed: seesSome('account'),
   },
   { title: 'Databases', path: '/databases', icon: 'database', words: 'sql postgresql', allowed: seesSome('database') },
+  { title: 'Volumes', path: '/volumes', icon: 'folder', words: 'snapshots directories', allowed: seesSome('deployment') },
   { title: 'Reports', path: '/reports', icon: 'report', words: 'sql queries charts dashboards', allowed: mayRunReports },
   { title: 'Secrets', path: '/secrets', icon: 'lock', words: 'passwords', allowed: usesSecrets },
   { title: 'Partitions', path: '/partitions', icon: 'partitions', group: 'Watch', words: 'load balance', allowed: seesCloud },

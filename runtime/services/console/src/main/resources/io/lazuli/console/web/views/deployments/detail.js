@@ -9,6 +9,7 @@ import { navigate } from '../../links.js';
 import { poll } from '../../live.js';
 import { acceptDrops, button, errorState, h, notice, pageHeader, patch, tabs, timeAgo, toast } from '../../ui/index.js';
 import { projectLink } from '../projects/parts.js';
+import { volumesCard } from '../volumes/list.js';
 import { remove, restartAll, start, stop } from './actions.js';
 import { pastCard } from './charts.js';
 import { choosePackage, deployFiles } from './deploy.js';
@@ -78,7 +79,7 @@ export async function showDeployment(view) {
   view.root.append(stale, stopped, updatePanel(live), failing, sections);
   if (live.may('operator')) acceptDrops(view.root, files => deployFiles(files, name));
   const content = await current.show(view, live).catch(error => errorState(error, view.reload));
-  view.root.append(...[content].flat(), ...current === TABS[0] ? [pastCard(view, live)] : []);
+  view.root.append(...[content].flat(), ...current === TABS[0] ? [volumesCard(view, name), pastCard(view, live)] : []);
 }
 
 async function follow(name, signal, stale) {

@@ -1,0 +1,48 @@
+/** The volumes of all deployments, or of one. */
+import { api } from '../../api.js';
+import { poll } from '../../live.js';
+import {
+  badge, button, card, emptyState, formatBytes, h, pageHeader, patch, timeAgo, troubleBox, userText,
+} from '../../ui/index.js';
+import { pagedTable } from '../../ui/paged-table.js';
+import { fullName, stateBadge, volumeHref } from './parts.js';
+
+const POLL_MILLIS = 5000;
+
+const volumeTable = view => pagedTable(view, {
+  label: 'Volumes', key: fullName, param: 'volumes',
+  empty: emptyState({
+    title: 'No volumes yet', action: button('Read how to add one', { href: '#/manual/volumes' }),
+    text: 'A volume is a directory of a program that stays through restarts, updates and moves.',
+  }),
+  columns: [
+    { title: 'Volume', cell: volume => h('a', { href: volumeHref(volume) }, userText(fullName(volume))) },
+    { title: 'State', cell: volume => h('span', stateBadge(volume), volume.problem && [' ', badge('Problem', 'warn')]) },
+    { title: 'Node', cell: ({ node }) => node ?? '–' },
+    { title: 'Used', align: 'right', cell: volume => `${formatBytes(volume.usedBytes)} of ${formatBytes(volume.sizeBytes)}` },
+    { title: 'Stored', align: 'right', cell: ({ storedBytes }) => formatBytes(storedBytes) },
+    { title: 'Newest snapshot', cell: ({ newest }) => newest ? timeAgo(newest.atMillis) : 'None' },
+  ],
+});
+
+export async function showVolumes(view) {
+  const [list, trouble] = [volumeTable(view), troubleBox()];
+  await poll(async () => {
+    list.update((await api.get('/volumes', { signal: view.signal })).volumes);
+    patch(trouble);
+  }, { signal: view.signal, everyMillis: POLL_MILLIS, onError: trouble.show });
+  view.root.append(pageHeader({ title: 'Volumes' }), trouble, card({ flush: true }, list));
+}
+
+/** For the page of a deployment, which tells by itself if the cloud does not answer. It is hidden without volumes. */
+export function volumesCard(view, deployment) {
+  const [list, trouble] = [volumeTable(view), troubleBox()];
+  const element = Object.assign(card({ title: 'Volumes', flush: true }, trouble, list), { hidden: true });
+  poll(async () => {
+    const { volumes } = await api.get('/volumes', { query: { deployment, project: null }, signal: view.signal });
+    list.update(volumes);
+    element.hidden = volumes.length === 0;
+    patch(trouble);
+  }, { signal: view.signal, everyMillis: POLL_MILLIS, onError: trouble.show }).catch(trouble.show);
+  return element;
+}
