@@ -4,6 +4,7 @@ import static io.lazuli.cli.admin.Patience.patiently;
 
 import io.lazuli.api.fabric.UpdateApi;
 import io.lazuli.api.fabric.UpdateApi.Change;
+import io.lazuli.cli.command.Destroys;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -22,6 +23,7 @@ public final class RollbackCommand extends UpdateCommand {
     @Option(names = "--weaken-sign-in", description = "Take that version's sign-in also where it lets more people in.")
     private Boolean weakenSignIn;
 
+    @Destroys
     @Option(names = "--with-data",
             description = "Also return its volumes to the state in which that version left them. A snapshot is taken first.")
     private Boolean withData;
