@@ -136,8 +136,8 @@ final class ProjectCommand extends CloudCommand {
                     sandbox || noSandbox ? Boolean.valueOf(sandbox) : null, quotas.maxInstances(), quotas.maxMemoryMib(),
                     network || noNetwork ? Boolean.valueOf(network) : null, quotas.maxVolumesMib());
             if (change.equals(new ProjectApi.Change(name, null, null, null, null, null))) {
-                throw new ParameterException(command.commandLine(), "nothing to change: "
-                        + "give --sandbox, --no-sandbox, --network, --no-network, --max-instances, --max-memory or --max-volumes");
+                throw new ParameterException(command.commandLine(), "nothing to change: give "
+                        + "--sandbox, --no-sandbox, --network, --no-network, --max-instances, --max-memory or --max-volumes");
             }
             Reply<ProjectApi.Changed> changed = adminOfCloud().patient().ask(ProjectApi.CHANGE, change);
             quotas.requireApplied(changed.value().project());

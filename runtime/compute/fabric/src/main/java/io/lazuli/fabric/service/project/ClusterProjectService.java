@@ -25,7 +25,8 @@ record ClusterProjectService(CloudProjects projects, ProjectChanges changes, Mov
     public CompletionStage<List<ProjectApi.Project>> list() {
         View view = new View(caller, Optional.empty(), Map.of());
         return projects.inventory().thenCombine(projects.volumes().all(), (inventory, volumes) -> inventory.table().listed()
-                .stream().flatMap(entry -> inventory.describe(entry, projects.accountOf(entry), view, volumes).stream()).toList());
+                .stream().flatMap(entry -> inventory.describe(entry, projects.accountOf(entry), view, volumes).stream())
+                .toList());
     }
 
     @Override
