@@ -53,6 +53,7 @@ import io.lazuli.storage.workflow.service.NodeWorkflows;
 import io.lazuli.vault.keys.NodeKeyring;
 import io.lazuli.vault.secrets.NodeSecrets;
 import io.lazuli.volume.routes.NodeVolumeRoutes;
+import io.lazuli.volume.keeper.NodeVolumes;
 import io.lazuli.volume.store.NodeVolumeStore;
 import io.lazuli.volume.upkeep.NodeVolumeUpkeep;
 import io.lazuli.workflow.NodeWorkflowLinks;
@@ -110,6 +111,7 @@ public final class Services {
                 new NodeEvents(),
                 new NodeCharts(),
                 new NodeNetworks(),
+                new NodeVolumes(),
                 new NodeRoles(),
                 new NodeBackups(),
                 new NodeUpgrades(process),

@@ -8,6 +8,7 @@ import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import io.lazuli.api.backup.ItemKind;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeCatalog;
+import io.lazuli.fabric.volume.VolumeHome;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.FormatLevel;
@@ -124,7 +125,9 @@ public final class StoredVolumes implements VolumeCatalog {
                 if (!volume.equals(old)) {
                     ops.add(rowOf(volume));
                 }
-                if (old == null || !volume.withHistory(old.history()).withUsage(old.usage()).equals(old)) {
+                // The target of a move follows the snapshots.
+                if (old == null || (volume.home().move() != VolumeHome.Move.NONE && !volume.newest().equals(old.newest()))
+                        || !volume.withHistory(old.history()).withUsage(old.usage()).equals(old)) {
                     changed.add(volume.instance());
                 }
             }

@@ -1,0 +1,22 @@
+package io.lazuli.volume.keeper;
+
+import io.lazuli.fabric.volume.VolumeCatalog;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.kernel.Clock;
+import io.lazuli.volume.store.VolumePacks;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.UUID;
+import java.util.concurrent.Semaphore;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+
+/**
+ * What the keepers of a node share.
+ *
+ * @param directory has a directory for each volume, named by its id
+ * @param isLiving whether the deployment of that instance or run still exists; it blocks
+ * @param periodicSnapshots limits how many run at once
+ */
+record KeeperContext(String node, Path directory, VolumeCatalog catalog, VolumePacks packs, Predicate<InstanceSpec> isLiving,
+        Clock clock, Supplier<UUID> ids, Duration snapshotInterval, Semaphore periodicSnapshots) {}

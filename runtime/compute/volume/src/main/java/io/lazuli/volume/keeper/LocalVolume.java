@@ -1,0 +1,153 @@
+package io.lazuli.volume.keeper;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.lazuli.fabric.volume.Volume;
+import io.lazuli.host.VolumeMount;
+import io.lazuli.host.WorkDirectories;
+import io.lazuli.host.volume.InstanceVolumes;
+import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.volume.snapshot.TrackedDirectory;
+import java.io.CharConversionException;
+import java.io.IOException;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** A node's directory of one volume. Methods block. Only {@link #prepareForWrites} is for other threads than the keeper's. */
+final class LocalVolume {
+
+    /** A directory gets this suffix first, so that a crash leaves no half of it under its name. */
+    private static final String DELETED_SUFFIX = ".deleted";
+
+    private static final Logger LOG = LoggerFactory.getLogger(LocalVolume.class);
+    private static final ObjectMapper JSON = new ObjectMapper();
+
+    private final Path top;
+    private final Object seeding = new Object();
+    /** Null while it is closed. */
+    private TrackedDirectory tracked;
+
+    LocalVolume(Path top) {
+        this.top = top;
+    }
+
+    /** The volumes in a node's directory of volumes. That may be a file system of its own, with other entries. */
+    static List<Path> allIn(Path directory) throws IOException {
+        return !Files.isDirectory(directory) ? List.of() : DurableFiles.list(directory).stream()
+                .filter(top -> Files.exists(new LocalVolume(top).data()) && !top.toString().endsWith(DELETED_SUFFIX)).toList();
+    }
+
+    Path data() {
+        return top.resolve("data");
+    }
+
+    boolean exists() {
+        return Files.exists(top);
+    }
+
+    /** It is read each time, because a disk can go away under a running node. */
+    synchronized Optional<Marker> marker() throws IOException {
+        try {
+            return Optional.ofNullable(JSON.readValue(Files.readAllBytes(markerFile()), Marker.class))
+                    .filter(found -> found.token() != null && found.state() != null && found.reference() != null);
+        } catch (NoSuchFileException | JsonProcessingException | CharConversionException e) {
+            LOG.debug("{} has no marker that can be read", top, e);
+            return Optional.empty();
+        }
+    }
+
+    Marker.State state() throws IOException {
+        return requireMarker().state();
+    }
+
+    synchronized DirectoryStatus statusFor(Volume volume, String node) throws IOException {
+        return DirectoryStatus.of(volume, node, marker(), content());
+    }
+
+    private DirectoryStatus.Content content() throws IOException {
+        try (DirectoryStream<Path> entries = Files.newDirectoryStream(data())) {
+            return entries.iterator().hasNext() ? DirectoryStatus.Content.FILES : DirectoryStatus.Content.EMPTY;
+        } catch (NoSuchFileException | NotDirectoryException e) {
+            return DirectoryStatus.Content.MISSING;
+        } catch (AccessDeniedException closedByItsProgram) {
+            return DirectoryStatus.Content.FILES;
+        }
+    }
+
+    /** Makes the directory if it is absent. */
+    synchronized void mark(Marker marker) throws IOException {
+        DurableFiles.createPrivateDirectory(top.getParent());
+        DurableFiles.createDirectories(top);
+        DurableFiles.replace(markerFile(), JSON.writeValueAsString(marker));
+        DurableFiles.createDirectories(data());
+    }
+
+    synchronized void changeMarker(UnaryOperator<Marker> change) throws IOException {
+        Marker before = requireMarker();
+        Marker after = change.apply(before);
+        if (!after.equals(before)) {
+            DurableFiles.replace(markerFile(), JSON.writeValueAsString(after));
+        }
+    }
+
+    /** Gives a new volume its first files, and notes durably that writes may follow. */
+    void prepareForWrites(Volume volume, VolumeMount mount, InstanceVolumes.User user) throws IOException {
+        synchronized (seeding) {
+            DirectoryStatus status = statusFor(volume, volume.home().node());
+            if (status.kind() != DirectoryStatus.Kind.OWN) {
+                throw new IOException("volume " + volume.fullName() + " is lost: " + status.reason());
+            }
+            if (state() == Marker.State.UNSEEDED) {
+                WorkDirectories.remove(data());
+                user.seed(mount, Files.createDirectory(data()));
+                TrackedDirectory.sync(top);
+            }
+            changeMarker(Marker::dirty);
+        }
+    }
+
+    TrackedDirectory tracked() throws IOException {
+        if (tracked == null) {
+            tracked = TrackedDirectory.open(data(), Files.createDirectories(top.resolve("state")));
+        }
+        return tracked;
+    }
+
+    /** Frees the memory and the watches of its index. */
+    void close() {
+        if (tracked != null) {
+            tracked.close();
+            tracked = null;
+        }
+    }
+
+    void delete() throws IOException {
+        close();
+        Path waste = top.resolveSibling(top.getFileName() + DELETED_SUFFIX);
+        WorkDirectories.remove(waste);
+        if (exists()) {
+            Files.move(top, waste, StandardCopyOption.ATOMIC_MOVE);
+            DurableFiles.sync(top.getParent());
+            WorkDirectories.remove(waste);
+            DurableFiles.sync(top.getParent());
+        }
+    }
+
+    private Marker requireMarker() throws IOException {
+        return marker().orElseThrow(() -> new IOException("the marker of its directory is missing or damaged"));
+    }
+
+    private Path markerFile() {
+        return top.resolve("marker.json");
+    }
+}

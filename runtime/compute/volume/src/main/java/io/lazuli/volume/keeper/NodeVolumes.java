@@ -1,0 +1,94 @@
+package io.lazuli.volume.keeper;
+
+import com.typesafe.config.Config;
+import io.lazuli.fabric.volume.VolumeCatalog;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.volume.InstanceVolumes;
+import io.lazuli.kernel.Blocking;
+import io.lazuli.kernel.FormatLevel;
+import io.lazuli.kernel.MemberFacts;
+import io.lazuli.kernel.SettingsReader;
+import io.lazuli.service.Descriptor;
+import io.lazuli.service.Service;
+import io.lazuli.service.ServiceContext;
+import io.lazuli.service.identity.LivingDeployments;
+import io.lazuli.service.periodic.Periodic;
+import io.lazuli.volume.store.VolumePacks;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+
+/** The volumes of a compute node. It has no thread and no directory until an instance needs one. */
+public final class NodeVolumes implements Service {
+
+    /** So often the volumes are measured. */
+    private static final Duration TICK = Duration.ofSeconds(5);
+    private static final long SURVEY_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final int MAX_PERIODIC_SNAPSHOTS = 4;
+    private static final String WARNING = "unknown volumes";
+
+    private long nextSurveyNanos;
+
+    @Override
+    public Descriptor describe() {
+        return Descriptor.named("volumes").onlyOn(MemberFacts.COMPUTE);
+    }
+
+    @Override
+    public void check(Config config) {
+        snapshotInterval(config);
+    }
+
+    private static Duration snapshotInterval(Config config) {
+        return Duration.ofMillis(
+                new SettingsReader(config).millisIn("lazuli.volumes.snapshot-interval", 100, TimeUnit.DAYS.toMillis(1)));
+    }
+
+    @Override
+    public void start(ServiceContext node) {
+        Duration interval = snapshotInterval(node.config());
+        VolumeCatalog catalog = node.require(VolumeCatalog.class);
+        VolumeKeepers keepers = node.own(new VolumeKeepers(new KeeperContext(node.place().id().value(),
+                node.place().directory().toAbsolutePath().resolve("volumes"), catalog, node.require(VolumePacks.class),
+                spec -> isLiving(node, spec), node.clock(), UUID::randomUUID, interval,
+                new Semaphore(MAX_PERIODIC_SNAPSHOTS, true))));
+        node.own(catalog.subscribe(keepers::wake)::run);
+        node.provide(InstanceVolumes.class, keepers);
+        nextSurveyNanos = node.clock().nanos();
+        node.repeat(new Periodic.OnEveryNode("volume-passes", Collections.min(List.of(TICK, interval)), keepers::tick));
+        node.repeat(new Periodic.OnEveryNode("volume-survey", TICK, () -> survey(node, keepers)));
+    }
+
+    /** Below the format level the catalog looks empty, so nothing may be created in it. */
+    private static boolean isLiving(ServiceContext node, InstanceSpec spec) {
+        return node.formatLevel().hasReached(FormatLevel.VOLUMES)
+                && Blocking.await(node.require(LivingDeployments.class).find(spec.key().deployment())).equals(
+                        Optional.of(new LivingDeployments.Deployment(spec.tenancy().project(), spec.deploymentCreatedAtMillis())));
+    }
+
+    private void survey(ServiceContext node, VolumeKeepers keepers) {
+        if (!node.formatLevel().hasReached(FormatLevel.VOLUMES) || node.clock().nanos() - nextSurveyNanos < 0) {
+            return;
+        }
+        try {
+            List<Path> unknown = keepers.survey();
+            nextSurveyNanos = node.clock().nanos() + SURVEY_INTERVAL_NANOS;
+            if (unknown.isEmpty()) {
+                node.warnings().clear(WARNING);
+            } else {
+                node.warnings().raise(WARNING, "the cloud does not know the volume in " + unknown.getFirst()
+                        + (unknown.size() > 1 ? " and " + (unknown.size() - 1) + " more" : "")
+                        + "; its marker.json has its name. Bring its data back with 'lazuli volume put', or delete it");
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+}

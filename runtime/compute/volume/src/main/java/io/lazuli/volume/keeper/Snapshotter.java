@@ -1,0 +1,230 @@
+package io.lazuli.volume.keeper;
+
+import io.lazuli.fabric.volume.Snapshot;
+import io.lazuli.fabric.volume.Snapshot.Cause;
+import io.lazuli.fabric.volume.SnapshotRoot;
+import io.lazuli.fabric.volume.Volume;
+import io.lazuli.volume.snapshot.SnapshotDamagedException;
+import io.lazuli.volume.snapshot.TrackedDirectory;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+
+/** Takes the snapshots of the volumes that a node holds for one instance. A part of its keeper. */
+final class Snapshotter {
+
+    /** Walks find the writes that raise no event. */
+    private static final long WALK_INTERVAL_NANOS = TimeUnit.HOURS.toNanos(1);
+    private static final long MAX_TURN_WAIT_SECONDS = 3;
+
+    private final KeeperContext context;
+    private final VolumeRecords records;
+    private final VolumeUsers users;
+    private final SnapshotSchedule schedule;
+    /** Of an attempt that has failed. Its commit may still arrive. */
+    private List<Volume> unsettled = List.of();
+    private long savedStops;
+    private long walkedNanos;
+    private volatile long unsavedSinceMillis;
+
+    Snapshotter(KeeperContext context, VolumeRecords records, VolumeUsers users) {
+        this.context = context;
+        this.records = records;
+        this.users = users;
+        this.walkedNanos = context.clock().nanos();
+        this.schedule = new SnapshotSchedule(context.snapshotInterval(), walkedNanos);
+    }
+
+    /** Since when a snapshot has been due; 0 if none is. Any thread. */
+    long unsavedSinceMillis() {
+        return unsavedSinceMillis;
+    }
+
+    /** After a stop, for a volume that has no sound snapshot, and periodically while files change. */
+    void takeIfDue() throws IOException, InterruptedException {
+        long nowNanos = context.clock().nanos();
+        List<Volume> open = new ArrayList<>();
+        for (Volume volume : records.own()) {
+            if (records.local(volume).state() == Marker.State.DIRTY || !volume.history().damage().isEmpty()) {
+                open.add(volume);
+            }
+        }
+        if (open.isEmpty()) {
+            unsavedSinceMillis = 0;
+        } else if (users.stops() != savedStops || open.stream().noneMatch(users::isUsed)) {
+            take(List.of(), UnaryOperator.identity());
+        } else if (unsavedSinceMillis != 0 || open.stream().anyMatch(volume -> baseOf(volume).isEmpty())
+                || (schedule.isCheckDue(nowNanos) && haveChanged(open, nowNanos))) {
+            noteUnsaved();
+            if (schedule.allowsPause(nowNanos)) {
+                takeInTurn();
+            }
+        }
+    }
+
+    private boolean haveChanged(List<Volume> open, long nowNanos) throws IOException {
+        boolean walk = nowNanos - walkedNanos >= WALK_INTERVAL_NANOS;
+        boolean changed = false;
+        for (Volume volume : open) {
+            TrackedDirectory tracked = records.local(volume).tracked();
+            if (walk) {
+                tracked.distrustEvents();
+                walkedNanos = nowNanos;
+            }
+            changed = changed || tracked.mayHaveChanged(users);
+        }
+        schedule.checked(nowNanos);
+        return changed;
+    }
+
+    private void takeInTurn() throws IOException, InterruptedException {
+        if (context.periodicSnapshots().tryAcquire(MAX_TURN_WAIT_SECONDS, TimeUnit.SECONDS)) {
+            try {
+                take(List.of(), UnaryOperator.identity());
+            } finally {
+                context.periodicSnapshots().release();
+            }
+        }
+    }
+
+    private void noteUnsaved() {
+        if (unsavedSinceMillis == 0) {
+            unsavedSinceMillis = context.clock().epochMillis();
+        }
+    }
+
+    /**
+     * Brings the newest snapshots of the subjects, and of all that may have changed, to one instant.
+     *
+     * @param then changes the record of each subject in the same commit
+     */
+    void take(List<Volume> subjects, UnaryOperator<Volume> then) throws IOException {
+        settle();
+        Set<String> ids = subjects.stream().map(Volume::id).collect(Collectors.toSet());
+        long starts = users.starts();
+        long stops = users.stops();
+        Map<String, Volume> before = new LinkedHashMap<>();
+        Map<String, TrackedDirectory.Source> sources = new LinkedHashMap<>();
+        for (Volume volume : records.own()) {
+            Marker.State state = records.local(volume).state();
+            if (ids.contains(volume.id()) || state == Marker.State.DIRTY || !volume.history().damage().isEmpty()) {
+                before.put(volume.id(), volume);
+                if (state != Marker.State.UNSEEDED) {
+                    sources.put(volume.id(), sourceOf(volume, stops != savedStops));
+                }
+            }
+        }
+        List<Volume> unused = before.values().stream().filter(volume -> !users.isUsed(volume)).toList();
+        noteUnsaved();
+        unsettled = List.copyOf(before.values());
+        Capture taken = capture(sources, stops != savedStops || unused.size() == before.size() ? Cause.STOP : Cause.PERIODIC);
+        commit(before, volume -> {
+            Volume saved = taken.addedTo(volume, before.get(volume.id()));
+            return ids.contains(volume.id()) ? then.apply(saved) : saved;
+        });
+        unsettled = List.of();
+        unsavedSinceMillis = 0;
+        savedStops = stops;
+        for (Volume volume : unused) {
+            SnapshotRoot root = taken.roots().get(volume.id());
+            records.local(volume).changeMarker(marker -> root != null && users.starts() == starts ? marker.clean(root) : marker);
+        }
+        records.inspectAgain();
+    }
+
+    private TrackedDirectory.Source sourceOf(Volume volume, boolean afterStop) throws IOException {
+        TrackedDirectory tracked = records.local(volume).tracked();
+        if (afterStop) {
+            tracked.distrustEvents();
+        }
+        return new TrackedDirectory.Source(
+                tracked, context.packs().of(volume.id(), Long.toString(volume.history().sequence() + 1)), baseOf(volume));
+    }
+
+    private static Optional<SnapshotRoot> baseOf(Volume volume) {
+        return volume.newest().map(Snapshot::root).filter(any -> volume.history().damage().isEmpty());
+    }
+
+    /** @param atMillis when the capture began. All writes before are in it */
+    private record Capture(Map<String, SnapshotRoot> roots, long atMillis, Cause cause, long pauseMillis) {
+
+        Volume addedTo(Volume volume, Volume before) {
+            SnapshotRoot root = roots.get(volume.id());
+            if (root == null) {
+                return volume;
+            }
+            Volume saved = volume.withUsage(new Volume.Usage(
+                    root.lengthBytes(), 0, cause == Cause.STOP ? volume.usage().pauseMillis() : pauseMillis, ""));
+            if (baseOf(before).isEmpty()) {
+                saved = saved.withHistory(saved.history().withDamage(""));
+            }
+            return baseOf(before).equals(Optional.of(root)) ? saved
+                    : saved.append(Snapshot.of(atMillis, cause, root, "", "").between(volume.owner().version(), 0));
+        }
+    }
+
+    private Capture capture(Map<String, TrackedDirectory.Source> sources, Cause cause) throws IOException {
+        long atMillis = context.clock().epochMillis();
+        long beganNanos = context.clock().nanos();
+        long pausedBefore = users.pausedNanos();
+        try {
+            Iterator<SnapshotRoot> found = sources.isEmpty() ? Collections.emptyIterator()
+                    : TrackedDirectory.capture(List.copyOf(sources.values()), users, () -> { }).roots().iterator();
+            Map<String, SnapshotRoot> roots = new HashMap<>();
+            sources.keySet().forEach(id -> roots.put(id, found.next()));
+            return new Capture(roots, atMillis, cause, TimeUnit.NANOSECONDS.toMillis(users.pausedNanos() - pausedBefore));
+        } catch (SnapshotDamagedException e) {
+            unsettled.forEach(volume -> records.noteDamage(volume, e));
+            throw e;
+        } finally {
+            schedule.attempted(beganNanos, users.pausedNanos() - pausedBefore);
+        }
+    }
+
+    private void commit(Map<String, Volume> before, UnaryOperator<Volume> change) throws IOException {
+        for (Volume volume : before.values()) {
+            advanceMarker(volume);
+        }
+        records.updateAll(all -> {
+            if (all.stream().filter(now -> isUnchanged(before.get(now.id()), now)).count() != before.size()) {
+                throw new IllegalStateException("this node no longer holds the volume");
+            }
+            return all.stream().map(now -> before.containsKey(now.id()) ? change.apply(advanced(now)) : now).toList();
+        });
+    }
+
+    /** Fences the commit of an attempt that has failed, and makes garbage of its packs. */
+    void settle() throws IOException {
+        for (Volume volume : unsettled) {
+            if (records.status(volume).kind() == DirectoryStatus.Kind.OWN) {
+                advanceMarker(volume);
+                records.update(volume, now -> isUnchanged(volume, now) ? advanced(now) : now);
+            }
+        }
+        unsettled = List.of();
+    }
+
+    /** The marker goes first, so that no crash makes the directory look older than its record. */
+    private void advanceMarker(Volume volume) throws IOException {
+        records.local(volume).changeMarker(marker -> marker.at(Math.max(marker.sequence(), volume.history().sequence() + 1)));
+    }
+
+    private static boolean isUnchanged(Volume before, Volume now) {
+        return before != null && !now.isDeleted() && now.home().token().equals(before.home().token())
+                && now.history().sequence() == before.history().sequence();
+    }
+
+    private static Volume advanced(Volume volume) {
+        return volume.withHistory(volume.history().withSequence(volume.history().sequence() + 1));
+    }
+}

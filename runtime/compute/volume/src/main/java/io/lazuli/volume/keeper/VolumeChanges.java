@@ -1,0 +1,95 @@
+package io.lazuli.volume.keeper;
+
+import io.lazuli.fabric.volume.Snapshot;
+import io.lazuli.fabric.volume.Snapshot.Cause;
+import io.lazuli.fabric.volume.Volume;
+import io.lazuli.fabric.volume.VolumeHome.Move;
+import io.lazuli.fabric.volume.VolumeOrder;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.VolumeMount;
+import io.lazuli.host.VolumeVersion;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** The changes that a keeper makes to records for the programs that need them. They are pure functions. */
+final class VolumeChanges {
+
+    private VolumeChanges() {}
+
+    static Optional<VolumeMount> mountOf(InstanceSpec spec, Volume volume) {
+        return spec.options().volumes().mounts().stream().filter(mount -> mount.name().equals(volume.mount().name())).findAny()
+                .filter(any -> !volume.isDeleted() && VolumeView.mayBelongTo(volume, spec));
+    }
+
+    /** The volumes of an instance once each mount has a record that names the spec's deployment. */
+    static List<Volume> declared(List<Volume> present, InstanceSpec spec, Supplier<UUID> ids, long nowMillis) {
+        int version = spec.volumeVersion().number();
+        Volume.Owner owner = new Volume.Owner(spec.tenancy().project(), spec.deploymentCreatedAtMillis(), version, version);
+        return Stream.concat(
+                present.stream().map(volume -> mountOf(spec, volume).map(mount -> adopted(volume, spec, mount)).orElse(volume)),
+                spec.options().volumes().mounts().stream()
+                        .filter(mount -> present.stream()
+                                .noneMatch(volume -> !volume.isDeleted() && volume.mount().name().equals(mount.name())))
+                        .map(mount -> Volume.create(ids.get(), spec.volumeOwner(), mount, owner, nowMillis))).toList();
+    }
+
+    private static Volume adopted(Volume volume, InstanceSpec spec, VolumeMount mount) {
+        Volume.Owner before = volume.owner();
+        long createdAtMillis = spec.deploymentCreatedAtMillis();
+        // A run may be of an earlier version than the instance.
+        Volume kept = volume.withRetention(Volume.Retention.KEPT).withMount(spec.kind() == RoleKind.JOB ? volume.mount() : mount);
+        if (before.deploymentCreatedAtMillis() == createdAtMillis && volume.retention().expiresAtMillis() == 0) {
+            return kept.withOwner(
+                    new Volume.Owner(spec.tenancy().project(), createdAtMillis, before.version(), before.highestVersion()));
+        }
+        // The versions of an earlier deployment mean nothing to this one.
+        return kept.withOwner(new Volume.Owner(spec.tenancy().project(), createdAtMillis, 0, 0)).withHistory(
+                kept.history().withSnapshots(kept.history().snapshots().stream().map(one -> one.between(0, 0)).toList()));
+    }
+
+    /** What {@code rollback --with-data} still has to bring back. If that is undone, so is its restore. */
+    static Optional<Snapshot> wantedData(Volume volume, VolumeVersion next) {
+        if (next.number() < volume.owner().version()) {
+            return volume.leftBy(next.number()).filter(before -> volume.history().snapshots().stream().anyMatch(
+                    one -> one.number() > before.number() && one.requestId().equals(rollbackId(volume.owner().version()))));
+        }
+        return next.dataOfVersion() == 0 || next.number() <= volume.owner().highestVersion() ? Optional.empty()
+                : volume.leftBy(next.dataOfVersion());
+    }
+
+    private static String rollbackId(int version) {
+        return "rollback-" + version;
+    }
+
+    /** Labels the newest snapshot, which must have all of the volume, and lets the next version start. */
+    static Volume updated(Volume volume, VolumeVersion next, long nowMillis) {
+        Volume labelled = volume.newest().map(last -> volume.append(Snapshot.of(nowMillis, Cause.UPDATE, last.root(), "", "")
+                .between(volume.owner().version(), next.number()))).orElse(volume);
+        Optional<VolumeOrder> restore = wantedData(volume, next).map(data -> new VolumeOrder(
+                rollbackId(next.number()), nowMillis, Optional.of(data.root()), "snapshot " + data.number() + ", by a rollback"));
+        return usedBy(restore.map(order -> labelled.fulfil(order, nowMillis)).orElse(labelled), next);
+    }
+
+    static Volume usedBy(Volume volume, VolumeVersion next) {
+        Volume.Owner before = volume.owner();
+        return volume.withOwner(new Volume.Owner(before.project(), before.deploymentCreatedAtMillis(), next.number(),
+                Math.max(before.highestVersion(), next.number())));
+    }
+
+    /** Carries out the order, unless another has taken its place. */
+    static Volume ordered(Volume volume, List<Volume> seen, long nowMillis) {
+        return volume.order().filter(order -> seen.stream().anyMatch(
+                        one -> one.id().equals(volume.id()) && one.order().equals(volume.order())))
+                .map(order -> volume.fulfil(order, nowMillis)).orElse(volume);
+    }
+
+    /** Releases it, unless the move was called off, or the other node could not go on from here. */
+    static Volume moved(Volume volume) {
+        return volume.home().move() == Move.RELEASING && volume.order().isEmpty() && volume.history().damage().isEmpty()
+                ? volume.withHome(volume.home().released()) : volume;
+    }
+}

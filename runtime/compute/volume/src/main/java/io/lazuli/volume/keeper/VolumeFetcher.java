@@ -1,0 +1,125 @@
+package io.lazuli.volume.keeper;
+
+import io.lazuli.fabric.volume.Snapshot;
+import io.lazuli.fabric.volume.Snapshot.Cause;
+import io.lazuli.fabric.volume.SnapshotRoot;
+import io.lazuli.fabric.volume.Volume;
+import io.lazuli.fabric.volume.VolumeHome.Move;
+import io.lazuli.volume.snapshot.SnapshotDamagedException;
+import io.lazuli.volume.snapshot.TrackedDirectory;
+import io.lazuli.volume.store.VolumePacks;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Works on the directories of volumes that its node does not hold: claims, copies ahead, and clears away. Part of a keeper. */
+final class VolumeFetcher {
+
+    private static final Logger LOG = LoggerFactory.getLogger(VolumeFetcher.class);
+
+    private final KeeperContext context;
+    private final VolumeRecords records;
+    private final VolumeUsers users;
+    private final String node;
+    private final Map<String, SnapshotRoot> copiedAhead = new HashMap<>();
+
+    VolumeFetcher(KeeperContext context, VolumeRecords records, VolumeUsers users) {
+        this.context = context;
+        this.records = records;
+        this.users = users;
+        this.node = context.node();
+    }
+
+    /** The directory is complete before the record names its token. */
+    void claim(Volume wanted) throws IOException {
+        // This write also fences an earlier claim whose outcome is unknown.
+        Volume volume = records.update(wanted, now -> now.home().isHeld() ? now : now.withHome(now.home().withDirectoryOn(node))
+                .withHistory(now.history().withSequence(now.history().sequence() + 1)));
+        if (volume.home().isHeld() || !isSpare(volume)) {
+            return;
+        }
+        copiedAhead.remove(volume.id());
+        Optional<SnapshotRoot> root = fetch(volume);
+        long sequence = records.update(volume, UnaryOperator.identity()).history().sequence();
+        Marker marker = new Marker(volume.fullName(), context.ids().get().toString(), sequence, Marker.State.UNSEEDED, "");
+        records.local(volume).mark(root.map(marker::clean).orElse(marker));
+        records.update(volume, now -> now.home().isHeld() || now.history().sequence() != sequence
+                || !VolumeRecords.rootOf(now).equals(root) ? now : now.withHome(now.home().claimedBy(node, marker.token()))
+                        .withUsage(new Volume.Usage(root.map(SnapshotRoot::lengthBytes).orElse(0L), 0, 0, "")));
+    }
+
+    /** Follows the snapshots of a volume that moves here, and lets its holder release it. */
+    void copyAhead(Volume moving) throws IOException {
+        Volume volume = records.update(moving, now -> now.withHome(now.home().withDirectoryOn(node)));
+        if (!isSpare(volume) || !volume.home().isHeld() || !volume.history().damage().isEmpty()) {
+            return;
+        }
+        if (!VolumeRecords.rootOf(volume).equals(Optional.ofNullable(copiedAhead.get(volume.id())))) {
+            fetch(volume).ifPresent(root -> copiedAhead.put(volume.id(), root));
+        }
+        records.updateFenced(volume, now -> now.home().move() == Move.COPYING_AHEAD && now.home().moveTarget().equals(node)
+                ? now.withHome(now.home().withMove(Move.RELEASING)) : now);
+    }
+
+    private boolean isSpare(Volume volume) {
+        return !volume.isDeleted() && records.status(volume).kind() == DirectoryStatus.Kind.SPARE;
+    }
+
+    private Optional<SnapshotRoot> fetch(Volume volume) throws IOException {
+        LocalVolume local = records.local(volume);
+        Optional<SnapshotRoot> root = VolumeRecords.rootOf(volume);
+        if (root.isEmpty() || local.marker().isEmpty() || !Files.isDirectory(local.data())) {
+            local.delete();
+        }
+        local.mark(Marker.spare(volume));
+        try {
+            if (root.isPresent()) {
+                local.tracked().restore(context.packs().of(volume.id()), root.get());
+            }
+            return root;
+        } catch (SnapshotDamagedException e) {
+            records.noteDamage(volume, e);
+            throw e;
+        }
+    }
+
+    /** Stores a stranded directory whole, because the snapshots that it came from may be gone. */
+    void salvage(Volume volume) throws IOException {
+        LocalVolume local = records.local(volume);
+        String requestId = "stranded-" + local.marker().map(marker -> marker.token() + "-" + marker.sequence())
+                .orElseGet(() -> context.ids().get().toString());
+        if (volume.history().snapshots().stream().noneMatch(one -> one.requestId().equals(requestId))) {
+            String tag = VolumePacks.newUploadTag();
+            records.update(volume, now -> now.withHistory(now.history().withUpload(tag, context.clock().epochMillis())));
+            try {
+                local.close();
+                var source = new TrackedDirectory.Source(local.tracked(), context.packs().of(volume.id(), tag), Optional.empty());
+                SnapshotRoot root = TrackedDirectory.capture(List.of(source), users, () -> { }).roots().getFirst();
+                Snapshot kept = Snapshot.of(context.clock().epochMillis(), Cause.STRANDED, root, requestId, "left on " + node);
+                records.update(volume, now -> {
+                    if (!now.history().uploads().containsKey(tag)) {
+                        throw new IllegalStateException("the upload has taken too long");
+                    }
+                    return now.withHistory(now.history().withoutUpload(tag)).append(kept);
+                });
+            } finally {
+                records.update(volume, now -> now.withHistory(now.history().withoutUpload(tag)));
+            }
+            LOG.info("What this node had of volume {} is now a stranded snapshot", volume.fullName());
+        }
+        local.mark(Marker.spare(volume));
+        records.inspectAgain();
+    }
+
+    void discard(Volume volume) throws IOException {
+        copiedAhead.remove(volume.id());
+        records.local(volume).delete();
+        records.update(volume, now -> now.withHome(now.home().withoutDirectoryOn(node)));
+    }
+}

@@ -1,0 +1,353 @@
+package io.lazuli.volume.keeper;
+
+import io.lazuli.fabric.volume.Volume;
+import io.lazuli.fabric.volume.VolumeHome.Move;
+import io.lazuli.fabric.volume.VolumeOrder;
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.volume.snapshot.SnapshotDamagedException;
+import io.lazuli.volume.snapshot.SnapshotReader;
+import java.io.IOException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The reconciler of one instance's volumes on a node. Each pass compares their records, their directories and the programs that
+ * need them, and does what is missing. So a crash at any point leaves only work for the next pass. One thread at a time; it blocks.
+ */
+final class VolumeKeeper {
+
+    private static final Logger LOG = LoggerFactory.getLogger(VolumeKeeper.class);
+    private static final String UPDATE = "the snapshot before an update";
+    /** Then the next version starts without that snapshot. Otherwise a volume that cannot be stored could never be mended. */
+    private static final int MAX_UPDATE_FAILURES = 5;
+    /** For so long after a move the node takes its assignment for outdated, and does not claim the volume back. */
+    private static final long HAND_OVER_NANOS = TimeUnit.SECONDS.toNanos(30);
+    /** The use is reported when it has changed by one part in so many of the size, and with each snapshot. */
+    private static final int USE_PARTS = 10;
+
+    /** Work for which no program may use the volumes, and after which no node holds them. */
+    private record Release(String reason, List<Volume> volumes, UnaryOperator<Volume> change) {}
+
+    private final KeeperContext context;
+    private final VolumeUsers users;
+    private final Runnable onObstacleChange;
+    private final VolumeRecords records;
+    private final Snapshotter snapshotter;
+    private final VolumeFetcher fetcher;
+    private final Retries retries;
+    /** By the tokens of the directories. */
+    private final Map<String, Long> measuredBytes = new HashMap<>();
+    /** Why programs are kept from a volume, by its id. */
+    private final Map<String, String> releasing = new HashMap<>();
+    private OptionalLong movedNanos = OptionalLong.empty();
+
+    VolumeKeeper(KeeperContext context, InstanceKey instance, VolumeUsers users, Runnable onObstacleChange) {
+        this.context = context;
+        this.users = users;
+        this.onObstacleChange = onObstacleChange;
+        this.records = new VolumeRecords(context, instance);
+        this.snapshotter = new Snapshotter(context, records, users);
+        this.fetcher = new VolumeFetcher(context, records, users);
+        this.retries = new Retries(instance, context.clock());
+    }
+
+    /**
+     * @param read whether the records may have changed
+     * @param hurried whether tasks that back off shall run now
+     */
+    void pass(boolean read, boolean hurried) throws InterruptedException {
+        if (hurried) {
+            retries.hurry();
+        }
+        boolean known = (!read && retries.isEmpty()) || attempt("reading the records", records::read);
+        if (known) {
+            attempt("creating the record", this::declare);
+            attempt("storing what was left here", this::salvage);
+            attempt("fetching the snapshot", this::claim);
+            attempt("the last snapshot before a move or restore", this::release);
+            attempt(UPDATE, this::update);
+            attempt("the snapshot that was asked for", this::takeOrdered);
+        }
+        attempt("measuring", this::measure);
+        if (known) {
+            attempt("a snapshot", snapshotter::takeIfDue);
+            attempt("copying ahead", this::copyAhead);
+            attempt("deleting a directory", this::discard);
+            attempt("reporting", this::report);
+        }
+    }
+
+    private boolean attempt(String name, Retries.Task task) throws InterruptedException {
+        boolean done = retries.attempt(name, task);
+        publish();
+        return done;
+    }
+
+    private void publish() {
+        List<VolumeView> views = records.all().stream().map(volume -> new VolumeView(volume, records.local(volume),
+                records.status(volume), usedBytes(volume), releasing.getOrDefault(volume.id(), ""))).toList();
+        if (users.publish(views, retries.problem())) {
+            onObstacleChange.run();
+        }
+    }
+
+    private long usedBytes(Volume volume) {
+        return measuredBytes.getOrDefault(volume.home().token(), volume.usage().usedBytes());
+    }
+
+    /** A node that was cut off may have the assignment of a deployment that is gone. */
+    private void declare() throws IOException {
+        for (InstanceSpec spec : users.demands()) {
+            UnaryOperator<List<Volume>> change =
+                    all -> VolumeChanges.declared(all, spec, context.ids(), context.clock().epochMillis());
+            List<Volume> after = change.apply(records.all());
+            if (!after.equals(records.all()) && context.isLiving().test(spec)) {
+                for (Volume added : after.subList(records.all().size(), after.size())) {
+                    records.requireNoOrphanOf(added);
+                }
+                records.updateAll(change);
+            }
+        }
+    }
+
+    private boolean isWanted(Volume volume) {
+        return users.demands().stream().anyMatch(spec -> isFor(spec, volume));
+    }
+
+    private static boolean isFor(InstanceSpec spec, Volume volume) {
+        return VolumeChanges.mountOf(spec, volume).isPresent()
+                && volume.owner().deploymentCreatedAtMillis() == spec.deploymentCreatedAtMillis();
+    }
+
+    private void salvage() throws IOException {
+        for (Volume volume : records.having(DirectoryStatus.Kind.STRANDED)) {
+            if (!users.isUsed(volume)) {
+                fetcher.salvage(volume);
+            }
+        }
+    }
+
+    private void claim() throws IOException {
+        if (users.isIdle() || movedNanos.stream().anyMatch(nanos -> context.clock().nanos() - nanos >= HAND_OVER_NANOS)) {
+            movedNanos = OptionalLong.empty();
+        }
+        for (Volume volume : records.having(DirectoryStatus.Kind.SPARE)) {
+            boolean awaitedElsewhere = movedNanos.isPresent() && !volume.home().moveTarget().isEmpty() && !movesHere(volume);
+            if (!volume.home().isHeld() && isWanted(volume) && !users.isUsed(volume) && !awaitedElsewhere) {
+                fetcher.claim(volume);
+            }
+        }
+    }
+
+    /** A snapshot beforehand shortens the stop, and spares it if snapshots fail. */
+    private void release() throws IOException {
+        Optional<Release> due = restore().or(this::rollback).or(this::move);
+        Set<String> ids = due.stream().flatMap(one -> one.volumes().stream()).map(Volume::id).collect(Collectors.toSet());
+        if (!releasing.keySet().equals(ids)) {
+            reopen();
+            if (due.isPresent()) {
+                prepare(due.get());
+            }
+        }
+        if (due.isPresent() && due.get().volumes().stream().noneMatch(users::isUsed)) {
+            try {
+                movedNanos = OptionalLong.of(context.clock().nanos());
+                snapshotter.take(due.get().volumes(), due.get().change());
+            } finally {
+                reopen();
+            }
+        }
+    }
+
+    /** No program may start while a release with an unknown outcome can still arrive. */
+    private void reopen() throws IOException {
+        snapshotter.settle();
+        releasing.clear();
+    }
+
+    private void prepare(Release release) throws IOException {
+        if (release.volumes().stream().anyMatch(users::isUsed)) {
+            snapshotter.take(List.of(), UnaryOperator.identity());
+        }
+        for (Volume volume : release.volumes()) {
+            // No other node has read it, and this directory may be the last copy.
+            if (volume.home().move() == Move.RELEASING && volume.home().moveTarget().isEmpty()) {
+                verify(volume);
+            }
+        }
+        release.volumes().forEach(volume -> releasing.put(volume.id(), release.reason()));
+        publish();
+    }
+
+    private void verify(Volume volume) throws IOException {
+        try {
+            if (volume.newest().isPresent() && volume.history().damage().isEmpty()) {
+                new SnapshotReader(context.packs().of(volume.id()), volume.newest().get().root()).verify();
+            }
+        } catch (SnapshotDamagedException e) {
+            records.noteDamage(volume, e);
+        }
+    }
+
+    private Optional<Release> restore() {
+        List<Volume> ordered = own(volume -> volume.order().flatMap(VolumeOrder::content).isPresent());
+        return releaseOf("is being restored", ordered, now -> VolumeChanges.ordered(now, ordered, context.clock().epochMillis()));
+    }
+
+    private Optional<Release> rollback() {
+        return nextVersion().flatMap(spec -> releaseOf("returns to its earlier data",
+                own(volume -> isFor(spec, volume) && VolumeChanges.wantedData(volume, spec.volumeVersion()).isPresent()),
+                now -> VolumeChanges.updated(now, spec.volumeVersion(), context.clock().epochMillis())));
+    }
+
+    private Optional<Release> move() {
+        List<Volume> moving = own(volume -> volume.home().move() != Move.NONE);
+        boolean ready = moving.stream().allMatch(volume -> volume.home().move() == Move.RELEASING) && !users.hasRuns();
+        return releaseOf("moves to another node", ready ? moving : List.of(), VolumeChanges::moved);
+    }
+
+    private static Optional<Release> releaseOf(String reason, List<Volume> volumes, UnaryOperator<Volume> change) {
+        return volumes.isEmpty() ? Optional.empty() : Optional.of(new Release(reason, volumes, change));
+    }
+
+    /** The program whose version the volumes shall have, once the one before it has ended. */
+    private Optional<InstanceSpec> nextVersion() {
+        return users.demands().stream().filter(spec -> spec.volumeVersion().number() != 0).findFirst()
+                .filter(spec -> !users.hasPredecessorOf(spec));
+    }
+
+    private void update() throws IOException {
+        InstanceSpec spec = nextVersion().orElse(null);
+        List<Volume> behind = own(volume -> spec != null && isFor(spec, volume) && VolumeView.awaitsVersion(volume, spec)
+                && VolumeChanges.wantedData(volume, spec.volumeVersion()).isEmpty());
+        if (behind.isEmpty()) {
+            return;
+        }
+        if (retries.failuresOf(UPDATE) < MAX_UPDATE_FAILURES) {
+            snapshotter.take(behind, now -> VolumeChanges.updated(now, spec.volumeVersion(), context.clock().epochMillis()));
+        } else {
+            LOG.warn("Version {} of {} starts without a snapshot before it", spec.volumeVersion().number(), spec.volumeOwner());
+            behind.forEach(volume -> records.updateFenced(volume, now -> VolumeChanges.usedBy(now, spec.volumeVersion())));
+        }
+    }
+
+    private void takeOrdered() throws IOException {
+        List<Volume> ordered = own(volume -> volume.order().filter(order -> order.content().isEmpty()).isPresent());
+        if (!ordered.isEmpty()) {
+            long beganMillis = context.clock().epochMillis();
+            snapshotter.take(ordered, now -> VolumeChanges.ordered(now, ordered, beganMillis));
+        }
+    }
+
+    private void measure() throws IOException {
+        measuredBytes.clear();
+        for (Volume volume : records.all()) {
+            LocalVolume local = records.local(volume);
+            DirectoryStatus.Kind kind = records.status(volume).kind();
+            if (kind == DirectoryStatus.Kind.OWN && local.state() == Marker.State.DIRTY) {
+                measuredBytes.put(volume.home().token(), local.tracked().measureBytes());
+            } else if (kind == DirectoryStatus.Kind.LOST || !(isWanted(volume) || movesHere(volume))) {
+                local.close();
+            }
+        }
+    }
+
+    private boolean movesHere(Volume volume) {
+        return volume.home().moveTarget().equals(context.node());
+    }
+
+    private void copyAhead() throws IOException {
+        for (Volume volume : records.having(DirectoryStatus.Kind.SPARE)) {
+            if (movesHere(volume) && !users.isUsed(volume)) {
+                fetcher.copyAhead(volume);
+            }
+        }
+    }
+
+    /** A former holder keeps its directory until another node has all of the volume. */
+    private void discard() throws IOException {
+        for (Volume volume : records.all()) {
+            boolean replaced =
+                    records.status(volume).kind() == DirectoryStatus.Kind.SPARE && volume.home().isHeld() && !movesHere(volume);
+            if ((volume.isDeleted() || replaced) && hasDirectory(volume) && !users.isUsed(volume)) {
+                fetcher.discard(volume);
+            }
+        }
+    }
+
+    private boolean hasDirectory(Volume volume) {
+        return volume.home().directories().contains(context.node()) || records.local(volume).exists();
+    }
+
+    private void report() {
+        String problem = retries.problem().isEmpty() ? "" : "on " + context.node() + ", " + retries.problem();
+        for (Volume volume : records.all()) {
+            if (!volume.isDeleted() && !reported(volume, problem).equals(volume)) {
+                records.updateFenced(volume, now -> reported(now, problem));
+            }
+        }
+    }
+
+    /** A node replaces and clears only its own problem, so that two do not take turns. */
+    private Volume reported(Volume volume, String problem) {
+        Volume.Usage usage = volume.usage();
+        boolean holds = volume.home().node().equals(context.node());
+        boolean concerned = holds || movesHere(volume) || (!volume.home().isHeld() && isWanted(volume));
+        boolean replaceable = usage.problem().isEmpty() || usage.problem().startsWith("on " + context.node() + ",");
+        String shown = !replaceable ? usage.problem() : concerned ? problem : "";
+        if (!holds) {
+            return volume.withUsage(new Volume.Usage(usage.usedBytes(), usage.unsavedSinceMillis(), usage.pauseMillis(), shown));
+        }
+        boolean grown = partsOf(usedBytes(volume), volume) != partsOf(usage.usedBytes(), volume);
+        return volume.withHome(volume.home().withLost(records.status(volume).reason())).withUsage(new Volume.Usage(
+                grown ? usedBytes(volume) : usage.usedBytes(), snapshotter.unsavedSinceMillis(), usage.pauseMillis(), shown));
+    }
+
+    private static long partsOf(long bytes, Volume volume) {
+        return (long) Math.ceil((double) bytes * USE_PARTS / volume.mount().sizeBytes());
+    }
+
+    private List<Volume> own(Predicate<Volume> test) {
+        return records.own().stream().filter(test).toList();
+    }
+
+    /** While a pass takes long, another thread stops the programs of a volume that has failed over, and reports the delay. */
+    void watchDuringPass() {
+        for (VolumeView view : users.views()) {
+            if (view.isOwn()) {
+                String token = view.volume().home().token();
+                Optional<Volume> found = context.catalog().update(view.volume(), now -> !now.home().token().equals(token) ? now
+                        : now.withUsage(new Volume.Usage(now.usage().usedBytes(), snapshotter.unsavedSinceMillis(),
+                                now.usage().pauseMillis(), now.usage().problem())));
+                if (found.filter(now -> now.home().token().equals(token)).isEmpty() && users.fence(token)) {
+                    onObstacleChange.run();
+                }
+            }
+        }
+    }
+
+    boolean hasFailures() {
+        return !retries.isEmpty();
+    }
+
+    /** Whether the node has nothing to do with these volumes. */
+    boolean isUnconcerned() {
+        return retries.isEmpty()
+                && records.all().stream().noneMatch(volume -> hasDirectory(volume) || (movesHere(volume) && !volume.isDeleted()));
+    }
+
+    void close() {
+        records.close();
+    }
+}

@@ -1,0 +1,311 @@
+package io.lazuli.volume.keeper;
+
+import io.lazuli.fabric.volume.Volume;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.VolumeMount;
+import io.lazuli.host.volume.InstanceVolumes;
+import io.lazuli.host.volume.InstanceVolumes.Obstacle;
+import io.lazuli.host.volume.VolumeWriter;
+import io.lazuli.kernel.Clock;
+import java.io.IOException;
+import java.io.InterruptedIOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The programs that use the volumes of one instance, or wait for them. It admits them by the views that the keeper has published,
+ * so a program restarts without the store. Any thread; the lock is never held during I/O.
+ */
+final class VolumeUsers implements VolumeWriter {
+
+    private static final long CANCEL_POLL_MILLIS = 100;
+    /** A run that has found a volume above its size may add this part of the size while it cleans up. */
+    private static final int CLEAN_UP_PARTS = 10;
+
+    private final class Attached implements InstanceVolumes.Attachment {
+        final InstanceSpec spec;
+        final InstanceVolumes.User user;
+        /** As they were at its start, by their names. */
+        final Map<String, VolumeView> found = new HashMap<>();
+
+        Attached(InstanceSpec spec, InstanceVolumes.User user) {
+            this.spec = spec;
+            this.user = user;
+            spec.options().volumes().mounts().forEach(mount -> found.put(mount.name(), viewOf(mount).orElseThrow()));
+        }
+
+        boolean uses(Volume volume) {
+            return found.values().stream().anyMatch(view -> view.volume().id().equals(volume.id()));
+        }
+
+        @Override
+        public Path directoryOf(VolumeMount mount) {
+            return found.get(mount.name()).local().data();
+        }
+
+        @Override
+        public void close() {
+            detach(this);
+        }
+    }
+
+    private final Clock clock;
+    private final Runnable wakeKeeper;
+    private final List<Attached> attached = new ArrayList<>();
+    private final List<InstanceSpec> waiting = new ArrayList<>();
+    private final Set<String> fenced = new HashSet<>();
+    private Optional<InstanceSpec> assigned = Optional.empty();
+    private List<VolumeView> views = List.of();
+    /** Why the keeper does not get on; empty if it does. */
+    private String problem = "";
+    private boolean paused;
+    private long pausedNanos;
+    private long starts;
+    private long stops;
+
+    VolumeUsers(Clock clock, Runnable wakeKeeper) {
+        this.clock = clock;
+        this.wakeKeeper = wakeKeeper;
+    }
+
+    /** Returns whether that is news. */
+    synchronized boolean assign(Optional<InstanceSpec> spec) {
+        boolean news = !spec.equals(assigned);
+        assigned = spec;
+        notifyAll();
+        return news;
+    }
+
+    /** Who needs volumes: first the instance, then the runs that wait. */
+    synchronized List<InstanceSpec> demands() {
+        return Stream.concat(assigned.stream(), waiting.stream()).toList();
+    }
+
+    synchronized List<VolumeView> views() {
+        return views;
+    }
+
+    /** No program is admitted against the new views once this has returned. Returns whether the instance's obstacle differs. */
+    boolean publish(List<VolumeView> next, String nextProblem) {
+        return change(() -> {
+            views = next;
+            problem = nextProblem;
+        });
+    }
+
+    /** As {@link #publish}, for a token that is void whatever later views say. */
+    boolean fence(String token) {
+        return change(() -> fenced.add(token));
+    }
+
+    private boolean change(Runnable change) {
+        Map<InstanceVolumes.User, String> evicted = new HashMap<>();
+        boolean news;
+        synchronized (this) {
+            Optional<Obstacle> before = assigned.flatMap(this::obstacle);
+            change.run();
+            fenced.retainAll(views.stream().map(VolumeView::token).collect(Collectors.toSet()));
+            views = views.stream().map(view -> fenced.contains(view.token()) ? view.fenced() : view).toList();
+            news = !before.equals(assigned.flatMap(this::obstacle));
+            attached.stream().filter(one -> one.spec.kind() == RoleKind.JOB)
+                    .forEach(run -> eviction(run).ifPresent(reason -> evicted.put(run.user, reason)));
+            notifyAll();
+        }
+        evicted.forEach(InstanceVolumes.User::evict);
+        return news;
+    }
+
+    private Optional<String> eviction(Attached user) {
+        for (VolumeView first : user.found.values()) {
+            VolumeView now = views.stream().filter(view -> view.volume().id().equals(first.volume().id())).findAny().orElse(null);
+            if (now == null || now.isClosed()) {
+                return Optional.of("volume " + first.volume().mount().name() + " " + (now == null ? "is gone" : now.whyClosed()));
+            }
+            long size = now.volume().mount().sizeBytes();
+            long limit = first.usedBytes() > size ? first.usedBytes() + size / CLEAN_UP_PARTS : size;
+            if (user.spec.kind() == RoleKind.JOB && now.usedBytes() > limit) {
+                return Optional.of(now.overSize(now.volume().mount()));
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** The gravest one. */
+    synchronized Optional<Obstacle> obstacle(InstanceSpec spec) {
+        List<Obstacle> all = new ArrayList<>();
+        for (VolumeMount mount : spec.options().volumes().mounts()) {
+            viewOf(mount).ifPresentOrElse(view -> view.obstacle(spec, mount).ifPresent(all::add),
+                    () -> all.add(new Obstacle(Obstacle.Kind.WAIT, "volume " + mount.name() + " is being prepared"
+                            + (problem.isEmpty() ? "" : ": " + problem))));
+        }
+        attached.stream().filter(one -> isSameCopy(one.spec, spec)).flatMap(one -> eviction(one).stream())
+                .forEach(reason -> all.add(new Obstacle(Obstacle.Kind.STOP, reason)));
+        if (spec.volumeVersion().awaitsJobs()) {
+            all.add(new Obstacle(Obstacle.Kind.WAIT, "the jobs of 'before-update' use its volumes first"));
+        }
+        return all.stream().max(Comparator.comparing(Obstacle::kind));
+    }
+
+    private Optional<VolumeView> viewOf(VolumeMount mount) {
+        return views.stream().filter(view -> !view.volume().isDeleted() && view.volume().mount().name().equals(mount.name()))
+                .findAny();
+    }
+
+    /** Must precede {@link #attach}. It keeps the keeper from retiring. */
+    synchronized void enqueue(InstanceSpec spec) {
+        if (spec.kind() == RoleKind.JOB) {
+            waiting.add(spec);
+        }
+    }
+
+    InstanceVolumes.Attachment attach(InstanceSpec spec, InstanceVolumes.User user) throws IOException, InterruptedException {
+        Attached admitted = admit(spec, user);
+        try {
+            for (VolumeMount mount : spec.options().volumes().mounts()) {
+                VolumeView view = admitted.found.get(mount.name());
+                view.local().prepareForWrites(view.volume(), mount, user);
+            }
+        } catch (IOException | RuntimeException e) {
+            admitted.close();
+            throw e;
+        }
+        wakeKeeper.run();
+        return admitted;
+    }
+
+    private synchronized Attached admit(InstanceSpec spec, InstanceVolumes.User user) throws IOException, InterruptedException {
+        try {
+            while (!user.isCancelled()) {
+                // A copy that restarts has the spec of its first start.
+                Optional<InstanceSpec> wanted =
+                        spec.kind() == RoleKind.JOB ? Optional.of(spec) : assigned.filter(now -> isSameCopy(now, spec));
+                Optional<Obstacle> obstacle = wanted.flatMap(this::obstacle);
+                if (spec.kind() == RoleKind.JOB && obstacle.filter(one -> one.kind() == Obstacle.Kind.FAIL).isPresent()) {
+                    throw new IOException(obstacle.get().reason());
+                }
+                boolean taken = isExclusive(spec) && attached.stream().anyMatch(one -> isExclusive(one.spec));
+                if (wanted.isPresent() && obstacle.isEmpty() && !taken && !paused) {
+                    attached.add(new Attached(spec, user));
+                    starts++;
+                    return attached.getLast();
+                }
+                wait(CANCEL_POLL_MILLIS);
+            }
+            throw new InterruptedIOException("it was stopped while it waited for its volumes");
+        } finally {
+            waiting.remove(spec);
+        }
+    }
+
+    private void detach(Attached user) {
+        synchronized (this) {
+            if (attached.remove(user) && (attached.isEmpty() || isExclusive(user.spec))) {
+                stops++;
+            }
+            notifyAll();
+        }
+        wakeKeeper.run();
+    }
+
+    /** The instance and the jobs of {@code before-update} take turns. Other runs work beside them. */
+    private static boolean isExclusive(InstanceSpec spec) {
+        return spec.kind() != RoleKind.JOB || spec.volumeVersion().number() != 0;
+    }
+
+    private static boolean isSameCopy(InstanceSpec one, InstanceSpec other) {
+        return one.kind() == other.kind() && one.copy().equals(other.copy());
+    }
+
+    /** Whether a program that must end before this one starts still runs. */
+    synchronized boolean hasPredecessorOf(InstanceSpec spec) {
+        return attached.stream().anyMatch(one -> isExclusive(one.spec) && !isSameCopy(one.spec, spec));
+    }
+
+    synchronized boolean isUsed(Volume volume) {
+        return attached.stream().anyMatch(one -> one.uses(volume));
+    }
+
+    synchronized boolean hasRuns() {
+        return !waiting.isEmpty() || attached.stream().anyMatch(one -> one.spec.kind() == RoleKind.JOB);
+    }
+
+    synchronized boolean isIdle() {
+        return attached.isEmpty() && demands().isEmpty();
+    }
+
+    /** Counts the programs that were admitted. */
+    synchronized long starts() {
+        return starts;
+    }
+
+    /** Counts the ends after which a snapshot is due. */
+    synchronized long stops() {
+        return stops;
+    }
+
+    /** Of all pauses that have held up a program, also those of snapshots that failed. */
+    synchronized long pausedNanos() {
+        return pausedNanos;
+    }
+
+    @Override
+    public Set<Long> pids() throws IOException {
+        Set<Long> all = new HashSet<>();
+        for (VolumeWriter writer : writers()) {
+            all.addAll(writer.pids());
+        }
+        return all;
+    }
+
+    @Override
+    public Pause pause() throws IOException {
+        synchronized (this) {
+            paused = true;
+        }
+        JointPause joint = new JointPause();
+        try {
+            for (VolumeWriter writer : joint.writers) {
+                joint.parts.add(writer.pause());
+            }
+            return joint;
+        } catch (IOException | RuntimeException e) {
+            joint.close();
+            throw e;
+        }
+    }
+
+    private synchronized List<InstanceVolumes.User> writers() {
+        return attached.stream().map(one -> one.user).toList();
+    }
+
+    private final class JointPause implements Pause {
+        final long sinceNanos = clock.nanos();
+        final List<InstanceVolumes.User> writers = writers();
+        final List<Pause> parts = new ArrayList<>();
+
+        @Override
+        public boolean hasHeld() {
+            return parts.stream().allMatch(Pause::hasHeld);
+        }
+
+        @Override
+        public void close() {
+            parts.forEach(Pause::close);
+            synchronized (VolumeUsers.this) {
+                pausedNanos += paused && !writers.isEmpty() ? clock.nanos() - sinceNanos : 0;
+                paused = false;
+                VolumeUsers.this.notifyAll();
+            }
+        }
+    }
+}

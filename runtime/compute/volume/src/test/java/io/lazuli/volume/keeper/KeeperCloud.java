@@ -1,0 +1,253 @@
+package io.lazuli.volume.keeper;
+
+import io.lazuli.fabric.volume.Snapshot;
+import io.lazuli.fabric.volume.Snapshot.Cause;
+import io.lazuli.fabric.volume.Volume;
+import io.lazuli.fabric.volume.VolumeCatalog;
+import io.lazuli.fabric.volume.VolumeHome;
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.Isolation;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.RoleOptions;
+import io.lazuli.host.VolumeMount;
+import io.lazuli.host.VolumeOptions;
+import io.lazuli.host.VolumeVersion;
+import io.lazuli.host.volume.InstanceVolumes;
+import io.lazuli.host.volume.InstanceVolumes.Obstacle;
+import io.lazuli.kernel.Clock;
+import io.lazuli.storage.store.MemoryRowStore;
+import io.lazuli.volume.snapshot.MemoryPacks;
+import io.lazuli.volume.snapshot.PackStore;
+import io.lazuli.volume.snapshot.SnapshotReader;
+import io.lazuli.volume.store.ChangeHints;
+import io.lazuli.volume.store.StoredVolumes;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
+
+/** Nodes with real directories and one store in memory. The test runs the passes of their keepers, and moves the clock. */
+final class KeeperCloud implements Clock, AutoCloseable {
+
+    static final InstanceKey KEY = new InstanceKey("wiki", "web", 0);
+    static final VolumeMount DATA = new VolumeMount("data", "data", 1_000);
+
+    final MemoryRowStore store = new MemoryRowStore();
+    final VolumeCatalog catalog = new StoredVolumes(store, new ChangeHints());
+    boolean storageWorks = true;
+    private final PackStore packs = new MemoryPacks();
+    private final Path directory;
+    private final List<Node> nodes = new ArrayList<>();
+    private final AtomicLong millis = new AtomicLong(1_000_000);
+
+    KeeperCloud(Path directory) {
+        this.directory = directory;
+    }
+
+    static InstanceSpec version(int number) {
+        return version(number, DATA);
+    }
+
+    static InstanceSpec version(int number, VolumeMount... mounts) {
+        return new InstanceSpec(KEY, number, "digest", RoleKind.WEB, "", Isolation.PROCESS, Map.of(), 1, 1,
+                RoleOptions.NONE.withVolumes(new VolumeOptions(List.of(mounts), false, "", 0)))
+                .withVolumeVersion(new VolumeVersion(number, 0, false)).ofDeployment(1, false);
+    }
+
+    Node node(String name) {
+        nodes.add(new Node(name));
+        return nodes.getLast();
+    }
+
+    Volume volume() {
+        return catalog.of(KEY).getFirst();
+    }
+
+    void changeHome(UnaryOperator<VolumeHome> change) {
+        catalog.update(KEY, all -> all.stream().map(volume -> volume.withHome(change.apply(volume.home()))).toList());
+    }
+
+    List<Snapshot> snapshots(Cause cause) {
+        return volume().history().snapshots().stream().filter(one -> one.cause() == cause).toList();
+    }
+
+    String textOf(Snapshot snapshot) throws IOException {
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        new SnapshotReader(packs, snapshot.root()).copyFile("page", out);
+        return out.toString(StandardCharsets.UTF_8);
+    }
+
+    void advance(Duration time) {
+        millis.addAndGet(time.toMillis());
+    }
+
+    @Override
+    public long epochMillis() {
+        return millis.get();
+    }
+
+    @Override
+    public long nanos() {
+        return TimeUnit.MILLISECONDS.toNanos(millis.get());
+    }
+
+    @Override
+    public void close() {
+        nodes.forEach(node -> node.keeper.close());
+    }
+
+    private PackStore packs(String volumeId, String tag) {
+        if (!storageWorks) {
+            throw new IllegalStateException("the storage is full");
+        }
+        return packs;
+    }
+
+    /** It has one file, and never waits for its volume. */
+    final class Program implements InstanceVolumes.User {
+        InstanceVolumes.Attachment attachment;
+        Duration pauseTime = Duration.ZERO;
+        int pauses;
+        String evicted = "";
+        private int questions;
+
+        String read() throws IOException {
+            return Files.readString(attachment.directoryOf(DATA).resolve("page"));
+        }
+
+        void write(String text) throws IOException {
+            Files.writeString(attachment.directoryOf(DATA).resolve("page"), text);
+        }
+
+        @Override
+        public void seed(VolumeMount mount, Path empty) throws IOException {
+            Files.writeString(empty.resolve("page"), "seed");
+        }
+
+        @Override
+        public boolean isCancelled() {
+            return questions++ > 0;
+        }
+
+        @Override
+        public void evict(String reason) {
+            evicted = reason;
+        }
+
+        @Override
+        public Set<Long> pids() {
+            return Set.of();
+        }
+
+        @Override
+        public Pause pause() {
+            pauses++;
+            return new Pause() {
+                @Override
+                public boolean hasHeld() {
+                    return true;
+                }
+
+                @Override
+                public void close() {
+                    advance(pauseTime);
+                    pauseTime = Duration.ZERO;
+                }
+            };
+        }
+    }
+
+    /** Its keeper, and an agent that obeys the obstacles. */
+    final class Node {
+        final String name;
+        /** Null while the instance does not run. */
+        Program program;
+        private Optional<InstanceSpec> assigned = Optional.empty();
+        private VolumeUsers users;
+        private VolumeKeeper keeper;
+
+        Node(String name) {
+            this.name = name;
+            crash();
+        }
+
+        void crash() {
+            Optional.ofNullable(keeper).ifPresent(VolumeKeeper::close);
+            program = null;
+            users = new VolumeUsers(KeeperCloud.this, () -> { });
+            users.assign(assigned);
+            keeper = new VolumeKeeper(new KeeperContext(name, directory.resolve(name), catalog, KeeperCloud.this::packs,
+                    spec -> true, KeeperCloud.this, UUID::randomUUID, Duration.ofMinutes(1), new Semaphore(1)), KEY, users,
+                    () -> { });
+        }
+
+        Path top() {
+            return directory.resolve(name).resolve(volume().id());
+        }
+
+        /** @param spec null for none */
+        void assign(InstanceSpec spec) {
+            Optional<InstanceSpec> next = Optional.ofNullable(spec);
+            if (!next.map(InstanceSpec::copy).equals(assigned.map(InstanceSpec::copy))) {
+                stop();
+            }
+            assigned = next;
+            users.assign(next);
+        }
+
+        void run(InstanceSpec spec) throws IOException, InterruptedException {
+            assign(spec);
+            settle();
+        }
+
+        void settle() throws IOException, InterruptedException {
+            for (int round = 0; round < 4; round++) {
+                step();
+            }
+        }
+
+        void step() throws IOException, InterruptedException {
+            keeper.pass(true, true);
+            if (obstacle().filter(found -> found.kind() != Obstacle.Kind.WAIT).isPresent()) {
+                stop();
+            } else if (assigned.isPresent() && obstacle().isEmpty() && program == null) {
+                program = attach(assigned.get());
+            }
+        }
+
+        Program attach(InstanceSpec spec) throws IOException, InterruptedException {
+            Program started = new Program();
+            users.enqueue(spec);
+            started.attachment = users.attach(spec, started);
+            return started;
+        }
+
+        Optional<Obstacle> obstacle() {
+            return assigned.flatMap(users::obstacle);
+        }
+
+        void watch() {
+            keeper.watchDuringPass();
+        }
+
+        private void stop() {
+            if (program != null) {
+                program.attachment.close();
+                program = null;
+            }
+        }
+    }
+}
