@@ -53,7 +53,8 @@ final class RunWriter implements VolumeWriter {
         this.mark = mark;
         this.processes = new RunProcesses(mark::equals);
         this.maxPause = maxPause;
-        this.paused = new Stopwatch(Clock.system(), maxPause.toNanos());
+        // The watcher may resume a little late.
+        this.paused = new Stopwatch(Clock.system(), 2 * maxPause.toNanos());
     }
 
     /**

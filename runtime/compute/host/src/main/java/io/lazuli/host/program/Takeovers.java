@@ -65,6 +65,7 @@ final class Takeovers {
             move(home.get(), kept.resolve(HOME));
         }
         DurableFiles.sync(kept);
+        log.write("INFO", "the files of this run wait for its new volumes in host/takeovers/" + kept.getFileName());
     }
 
     /** Returns false if no files wait for this volume. */

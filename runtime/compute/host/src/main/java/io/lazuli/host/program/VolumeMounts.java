@@ -8,6 +8,7 @@ import io.lazuli.host.sandbox.Sandbox;
 import io.lazuli.host.volume.InstanceVolumes;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -43,6 +44,9 @@ final class VolumeMounts {
                             throw refusal(mount, problem);
                         });
             }
+            if ((sandbox.isPresent() || files.overlay().isPresent()) && !fitsCommandLine(point)) {
+                throw refusal(mount, "this name needs a node with a UTF-8 locale, such as LANG=C.UTF-8");
+            }
             points.forEach((other, taken) -> {
                 if (point.startsWith(taken) || taken.startsWith(point)) {
                     throw refusal(mount, "it overlaps volume '" + other.name() + "'");
@@ -54,6 +58,15 @@ final class VolumeMounts {
 
     static Path outsidePackage(VolumeMount mount) {
         return PackageFiles.resolve(Sandbox.HOME, mount.path().replaceFirst("^~/", "")).normalize();
+    }
+
+    /** The JDK encodes a command line for the node's locale, and would silently name another directory. */
+    private static boolean fitsCommandLine(Path path) {
+        try {
+            return Path.of(path.toString()).equals(path);
+        } catch (InvalidPathException unmappable) {
+            return false;
+        }
     }
 
     private Path inPackage(VolumeMount mount) throws IOException {

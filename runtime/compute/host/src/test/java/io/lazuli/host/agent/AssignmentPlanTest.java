@@ -8,6 +8,7 @@ import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
+import io.lazuli.host.VolumeOptions;
 import io.lazuli.host.agent.AssignmentPlan.Held;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,15 @@ class AssignmentPlanTest {
             assertEquals(List.of(), AssignmentPlan.of(List.of(spec(kind, 1, 0)), old, 1).toStart(),
                     "wanted again while it stops");
         }
+    }
+
+    @Test
+    void noCopiesOverlapIfEitherStopsFirst() {
+        InstanceSpec plain = spec(RoleKind.WEB, 1, 0);
+        InstanceSpec first = new InstanceSpec(A, 2, "0".repeat(64), RoleKind.WEB, "t.T", Isolation.NODE, Map.of(), 1_000, 64,
+                RoleOptions.NONE.withVolumes(new VolumeOptions(List.of(), true, "", 0)), 2);
+        assertEquals(List.of(), AssignmentPlan.of(List.of(first), List.of(new Held(plain, true)), 1).toStart());
+        assertEquals(List.of(), AssignmentPlan.of(List.of(plain), List.of(new Held(first, true)), 1).toStart());
     }
 
     private static InstanceSpec spec(RoleKind kind, long generation, long roleGeneration) {

@@ -1,5 +1,6 @@
 package io.lazuli.host.agent;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,6 +10,7 @@ import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
 import io.lazuli.host.InstanceStatus;
 import io.lazuli.host.Isolation;
+import io.lazuli.host.JobProtocol;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.Tenancy;
@@ -37,6 +39,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -45,7 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Programs with volumes below a node agent. A large package runs in an overlay. */
 @Tag(Area.VOLUMES)
 @EnabledOnOs(OS.LINUX)
-@Needs(Prerequisite.USER_NAMESPACES)
+@Needs(Prerequisite.BUBBLEWRAP)
 class ProgramVolumesTest extends AgentFixture {
 
     private static final String KEY = "wiki/main/0";
@@ -211,6 +214,51 @@ class ProgramVolumesTest extends AgentFixture {
         answers.receiveMessage(PATIENCE);
     }
 
+    @Test
+    void aJobThatComesBeforeTheStopStillTakesTheFilesOverAndCanBeEvicted() {
+        run("trap 'touch data/last; exit' TERM; echo done 0; while :; do sleep 0.05; done");
+        InstanceSpec next = script(":", "data").withVolumeVersion(new VolumeVersion(2, 0, true));
+        InstanceSpec job = new InstanceSpec(InstanceKey.parse("wiki/migrate/1"), 1, digest(), RoleKind.JOB, "", Isolation.PROCESS,
+                Map.of(), NEVER_MILLIS, 32, next.options().withVolumes(next.options().volumes().ownedBy("main", 0)));
+        JobProtocol.Order order =
+                new JobProtocol.Order(1, sync().runnerId(), job.withVolumeVersion(next.volumeVersion()), List.of(), false);
+        sync(order);
+        await(() -> assertEquals(2, directory.resolve("host/instances").toFile().list().length));
+
+        volumes.obstruct(Obstacle.Kind.WAIT);
+        assign(1, next);
+        await(() -> assertEquals(1, volumes.attached.get()));
+        assertTrue(Files.exists(volumes.data("v-0").resolve("last")));
+
+        volumes.lastUser.evict("too large");
+        await(() -> assertEquals("too large", sync(order).runs().getFirst().result().error()));
+    }
+
+    @Test
+    @Needs(Prerequisite.PERL)
+    void aPauseFailsNoHealthCheck() throws Exception {
+        kind = RoleKind.WEB;
+        InstanceSpec paused = spec(List.of("perl", "-MIO::Socket::INET", "-e", """
+                $server = IO::Socket::INET->new(LocalAddr => "$ENV{HOST}:$ENV{PORT}", Listen => 99, ReuseAddr => 1) or die;
+                while ($server->accept) { kill STOP, $$ if $ENV{HANGS} && ++$checks == 3 }
+                """), "data");
+        assign(1, paused);
+        InstanceStatus ready = awaitReady();
+        try (VolumeWriter.Pause pause = volumes.lastUser.pause()) {
+            assign(1, paused, new InstanceSpec(InstanceKey.parse("wiki/hung/0"), 1, digest(), kind, "", Isolation.PROCESS,
+                    Map.of("HANGS", "1"), 1, 32, paused.options().withVolumes(VolumeOptions.NONE)));
+            await("wiki/hung/0", status -> status.state() == InstanceState.UNHEALTHY);
+            assertEquals(ready, await(KEY, any -> true));
+            assertTrue(pause.hasHeld());
+        }
+    }
+
+    private JobProtocol.RunReport sync(JobProtocol.Order... orders) {
+        TestProbe<JobProtocol.RunReport> answers = kit.createTestProbe();
+        agent.tell(new JobProtocol.Sync("wiki", 1, List.of(orders), answers.ref()));
+        return answers.receiveMessage(PATIENCE);
+    }
+
     private InstanceStatus awaitReady() {
         return await(KEY, status -> status.state() == InstanceState.READY);
     }
@@ -220,8 +268,12 @@ class ProgramVolumesTest extends AgentFixture {
     }
 
     private void awaitEmpty(String path) {
+        await(() -> assertEquals(List.of(), List.of(directory.resolve(path).toFile().list())));
+    }
+
+    private void await(Executable assertion) {
         reports.awaitAssert(PATIENCE, () -> {
-            assertEquals(List.of(), List.of(directory.resolve(path).toFile().list()));
+            assertDoesNotThrow(assertion);
             return null;
         });
     }

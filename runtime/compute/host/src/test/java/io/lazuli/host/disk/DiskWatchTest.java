@@ -1,5 +1,6 @@
 package io.lazuli.host.disk;
 
+import io.lazuli.host.InstanceKey;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.NodeWarnings;
 import java.io.IOException;
@@ -45,5 +46,18 @@ class DiskWatchTest {
         kit.spawn(DiskWatch.create(needs, new NodeId("node-1"), host, Map::of, Duration.ofMillis(10), stopped.ref()::tell));
 
         stopped.expectMessage(new FileOwner("shop", "greedy"));
+    }
+
+    @Test
+    void volumesCountForTheirRole() {
+        Queue<Long> earlyFreeBytes = new ArrayDeque<>(List.of(12 * MIB));
+        DiskNeeds needs = new DiskNeeds(() -> Objects.requireNonNullElse(earlyFreeBytes.poll(), 3 * MIB), 4 * MIB,
+                new NodeWarnings(), filled -> CompletableFuture.completedStage(true));
+        TestProbe<FileOwner> stopped = kit.createTestProbe();
+
+        kit.spawn(DiskWatch.create(needs, new NodeId("node-1"), host, () -> Map.of(InstanceKey.parse("wiki/web/0"), 9 * MIB),
+                Duration.ofMillis(10), stopped.ref()::tell));
+
+        stopped.expectMessage(new FileOwner("wiki", "web"));
     }
 }
