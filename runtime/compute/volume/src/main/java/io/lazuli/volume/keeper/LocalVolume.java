@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.host.VolumeMount;
-import io.lazuli.host.WorkDirectories;
 import io.lazuli.host.volume.InstanceVolumes;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.volume.snapshot.TrackedDirectory;
@@ -108,7 +107,7 @@ final class LocalVolume {
                 throw new IOException("volume " + volume.fullName() + " is lost: " + status.reason());
             }
             if (state() == Marker.State.UNSEEDED) {
-                WorkDirectories.remove(data());
+                TrackedDirectory.deleteTree(data());
                 user.seed(mount, Files.createDirectory(data()));
                 TrackedDirectory.sync(top);
             }
@@ -134,11 +133,11 @@ final class LocalVolume {
     void delete() throws IOException {
         close();
         Path waste = top.resolveSibling(top.getFileName() + DELETED_SUFFIX);
-        WorkDirectories.remove(waste);
+        TrackedDirectory.deleteTree(waste);
         if (exists()) {
             Files.move(top, waste, StandardCopyOption.ATOMIC_MOVE);
             DurableFiles.sync(top.getParent());
-            WorkDirectories.remove(waste);
+            TrackedDirectory.deleteTree(waste);
             DurableFiles.sync(top.getParent());
         }
     }

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
 
 /** The volumes of a compute node. It has no thread and no directory until an instance needs one. */
 public final class NodeVolumes implements Service {
@@ -56,7 +57,7 @@ public final class NodeVolumes implements Service {
         Duration interval = snapshotInterval(node.config());
         VolumeCatalog catalog = node.require(VolumeCatalog.class);
         VolumeKeepers keepers = node.own(new VolumeKeepers(new KeeperContext(node.place().id().value(),
-                node.place().directory().toAbsolutePath().resolve("volumes"), catalog, node.require(VolumePacks.class),
+                node.place().directory().toAbsolutePath().resolve("volumes"), catalog, countedPacks(node),
                 spec -> isLiving(node, spec), node.clock(), UUID::randomUUID, interval,
                 new Semaphore(MAX_PERIODIC_SNAPSHOTS, true))));
         node.own(catalog.subscribe(keepers::wake)::run);
@@ -64,6 +65,14 @@ public final class NodeVolumes implements Service {
         nextSurveyNanos = node.clock().nanos();
         node.repeat(new Periodic.OnEveryNode("volume-passes", Collections.min(List.of(TICK, interval)), keepers::tick));
         node.repeat(new Periodic.OnEveryNode("volume-survey", TICK, () -> survey(node, keepers)));
+    }
+
+    private static VolumePacks countedPacks(ServiceContext node) {
+        VolumePacks packs = node.require(VolumePacks.class);
+        LongAdder bytes = new LongAdder();
+        node.metrics("volume-uploads", samples -> samples.counter(
+                "lazuli.volume.uploaded.bytes", "What this node's snapshots have stored, before replication", bytes.doubleValue()));
+        return (id, tag) -> new CountedPacks(packs.of(id, tag), bytes);
     }
 
     /** Below the format level the catalog looks empty, so nothing may be created in it. */

@@ -19,9 +19,9 @@ import java.util.stream.Stream;
  * A machine of namespaces without a way out, where a user who is not root runs the distribution. The script {@code machine} has
  * its addresses. With {@code -Dlazuli.keep} it outlives its test, and the next run uses it again.
  */
-final class SealedMachine implements AutoCloseable {
+public final class SealedMachine implements AutoCloseable {
 
-    static final String GATEWAY = "http://127.0.0.1:10088/";
+    public static final String GATEWAY = "http://127.0.0.1:10088/";
 
     private static final Path SOURCES = Path.of("src/test/resources/networks");
     private static final boolean KEEP = System.getProperty("lazuli.keep") != null;
@@ -33,9 +33,9 @@ final class SealedMachine implements AutoCloseable {
     private final Optional<Process> init;
     private boolean failed;
 
-    record Result(int status, String out, String error) {}
+    public record Result(int status, String out, String error) {}
 
-    SealedMachine(String name, String nodeOptions) throws IOException {
+    public SealedMachine(String name, String nodeOptions) throws IOException {
         // A sandbox has a /tmp of its own, and must see the distribution.
         Path parent = Path.of("/var/tmp");
         home = KEEP ? Files.createDirectories(parent.resolve(name)) : Files.createTempDirectory(parent, name);
@@ -68,25 +68,34 @@ final class SealedMachine implements AutoCloseable {
     }
 
     /** Returns the output of a command that must succeed. Its words have no blanks. */
-    String lazuli(String words) {
+    public String lazuli(String words) {
         return run(("lazuli " + words).split(" "));
     }
 
-    Result tryLazuli(String words) {
+    public Result tryLazuli(String words) {
         return execute(as(NODE_USER, ("lazuli " + words).split(" ")));
     }
 
-    String run(String... command) {
+    public String run(String... command) {
         return must(as(NODE_USER, command));
     }
 
+    public String runAsRoot(String... command) {
+        return must(as("0", command));
+    }
+
+    /** The nodes' user owns it, and commands run in it. */
+    public Path home() {
+        return home;
+    }
+
     /** The process ends with the machine at the latest. */
-    Process start(String words) throws IOException {
+    public Process start(String words) throws IOException {
         return new ProcessBuilder(as(NODE_USER, words.split(" "))).redirectErrorStream(true).start();
     }
 
     /** The folder of a deployment, for further files. */
-    Path folder(String name) throws IOException {
+    public Path folder(String name) throws IOException {
         return Files.createDirectories(home.resolve("apps").resolve(name));
     }
 
@@ -108,12 +117,12 @@ final class SealedMachine implements AutoCloseable {
         return must(as(OTHER_USER, Stream.concat(Stream.of("python3", "probe.py"), Stream.of(call)).toArray(String[]::new)));
     }
 
-    String pidOf(String node) throws IOException {
+    public String pidOf(String node) throws IOException {
         return Files.readString(home.resolve("cloud").resolve(node).resolve("node.pid")).split(" ", 2)[0];
     }
 
     /** Makes {@link #close} leave the logs. */
-    void noteFailure() {
+    public void noteFailure() {
         failed = true;
     }
 
