@@ -23,7 +23,9 @@ public final class ChangeHints {
         return Behaviors.setup(context -> {
             ActorRef<String> self = context.getSelf().narrow();
             context.getSystem().receptionist().tell(Receptionist.register(KEY, self));
-            context.getSystem().receptionist().tell(Receptionist.subscribe(KEY, context.getSelf().narrow()));
+            // The receptionist fails if it has to watch one reference both as a service and as a subscriber.
+            ActorRef<Receptionist.Listing> listings = context.messageAdapter(Receptionist.Listing.class, listing -> listing);
+            context.getSystem().receptionist().tell(Receptionist.subscribe(KEY, listings));
             return Behaviors.receive(Object.class).onMessage(String.class, instance -> {
                 deliver(InstanceKey.parse(instance));
                 return Behaviors.same();
