@@ -23,6 +23,7 @@ import io.lazuli.database.watch.NodeDatabaseWatch;
 import io.lazuli.entity.NodeEntities;
 import io.lazuli.fabric.service.NodeFabric;
 import io.lazuli.fabric.service.NodeRoles;
+import io.lazuli.fabric.service.NodeUnsavedFiles;
 import io.lazuli.fabric.service.project.NodeProjects;
 import io.lazuli.fleet.authority.NodeAuthority;
 import io.lazuli.fleet.settings.NodeSharedSettings;
@@ -112,6 +113,7 @@ public final class Services {
                 new NodeCharts(),
                 new NodeNetworks(),
                 new NodeVolumes(),
+                new NodeUnsavedFiles(),
                 new NodeRoles(),
                 new NodeBackups(),
                 new NodeUpgrades(process),

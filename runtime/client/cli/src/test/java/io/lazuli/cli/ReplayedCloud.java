@@ -66,6 +66,12 @@ final class ReplayedCloud implements AutoCloseable {
         while (played.containsKey(place) || (place < recorded.size() && !isSame(recorded.get(place).request(), request))) {
             place++;
         }
+        if (place >= recorded.size() && http.getRequestURI().getPath().endsWith("/losses")) {
+            // The recorded clouds lack this route, which changes nothing.
+            http.sendResponseHeaders(404, -1);
+            http.close();
+            return;
+        }
         List<String> answer = place < recorded.size() ? recorded.get(place).answer() : NOT_RECORDED;
         played.put(place, new Exchange(request, answer));
         Transcript.after("<:", answer).stream().map(header -> header.split(": ", 2))

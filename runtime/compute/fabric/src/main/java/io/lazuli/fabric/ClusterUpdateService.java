@@ -3,6 +3,7 @@ package io.lazuli.fabric;
 import static io.lazuli.fabric.FabricActors.answering;
 
 import io.lazuli.api.Permission;
+import io.lazuli.api.fabric.ConfigApi;
 import io.lazuli.fabric.api.FabricAsking;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
@@ -28,12 +29,14 @@ import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.DeploymentState.Phase;
 import io.lazuli.fabric.deployment.DesiredCopy;
+import io.lazuli.fabric.deployment.ReplacedPrograms;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.deployment.Update;
 import io.lazuli.fabric.deployment.Version;
 import io.lazuli.fabric.deployment.VersionSpec;
 import io.lazuli.fabric.deployment.WebRoles;
 import io.lazuli.host.CallableRole;
+import io.lazuli.host.Isolation;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.SecretRef;
 import io.lazuli.host.WebRoleInfo;
@@ -319,6 +322,23 @@ final class ClusterUpdateService implements UpdateService {
         return withState(name, state -> currentOverrides(state)
                 .thenCompose(current -> prepare(state, Cause.DEPLOY, packageDigest, current, change))
                 .thenApply(checked -> RoleValues.differences(state.current().spec(), checked.spec())));
+    }
+
+    @Override
+    public CompletionStage<ConfigApi.Losses> losses(String name, Optional<String> packageDigest, Change change) {
+        Cause cause = packageDigest.isPresent() ? Cause.DEPLOY : Cause.SET;
+        return anyState(name).thenCompose(state -> {
+            if (state.desiredCopies().stream().noneMatch(copy -> copy.spec().isolation() == Isolation.PROCESS)) {
+                return CompletableFuture.completedStage(ConfigApi.Losses.NONE);
+            }
+            return currentOverrides(state).thenCompose(current ->
+                    prepare(state, cause, packageDigest.orElse(state.packageDigest()), current, change)
+                            .thenCombine(databases.of(state),
+                                    (checked, own) -> checked.withDatabases(DatabasePins.newest(checked.databases(), own)))
+                            .thenApply(pinned -> new DeploymentRequest.StartUpdate(
+                                    change.requestId(), state.revision(), cause, pinned.spec(), current, change.policy())))
+                    .thenCompose(start -> actors.unsavedSurvey().of(ReplacedPrograms.of(state, start), start.target().roles()));
+        });
     }
 
     @Override

@@ -95,6 +95,10 @@ final class FabricActors {
                 : projects.read().thenApply(table -> table.find(projectOf(state)).filter(ProjectEntry::sandbox).isPresent());
     }
 
+    UnsavedSurvey unsavedSurvey() {
+        return new UnsavedSurvey(asking.system(), level);
+    }
+
     Preflight preflight() {
         return new Preflight(asking.system(), level);
     }

@@ -1,5 +1,6 @@
 package io.lazuli.testing.api;
 
+import io.lazuli.api.fabric.ConfigApi;
 import io.lazuli.entity.EntityOperations;
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricException;
@@ -143,6 +144,7 @@ record ScriptedFabric(Script script) {
                 "diff", List.of(new UpdateService.Difference("web.instances", Optional.of("1"), Optional.empty(), false),
                         new UpdateService.Difference("web.memory", Optional.empty(), Optional.of("512"), true))));
         replies.put("settableKeys", List.of("health"));
+        replies.put("losses", new ConfigApi.Losses(List.of(new ConfigApi.Loss("web", "data/", "--volume data keeps it")), false));
         replies.put("followRule", accepted);
         replies.put("config", (Reply) given -> !given[0].equals("scaled") ? config
                 : new UpdateService.Config(2, List.of(), Map.of(), Map.of("web", Map.of("scale.cpu-percent", "50"))));

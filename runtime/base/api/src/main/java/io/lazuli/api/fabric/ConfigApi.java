@@ -46,6 +46,11 @@ public final class ConfigApi {
             "/deployments/{name}/changes/unmasked", Permission.OPERATE, Compare.class, Differences.class,
             "Shows what an update would change, with all plain values")
             .changingNothing().revealing(Reveals.SECRETS).on(Target.DEPLOYMENT);
+    public static final Endpoint<Compare, Losses> LOSSES = Endpoint.post(
+            "/deployments/{name}/losses", Permission.OPERATE, Compare.class, Losses.class,
+            "Lists what programs have written outside volumes, and an update would delete; the package is optional")
+            .changingNothing().on(Target.DEPLOYMENT);
+
     public static final Endpoint<Empty, SettableKeys> KEYS = Endpoint.get(
             "/role-keys", Permission.OPERATE, Empty.class, SettableKeys.class,
             "Lists the keys of service.conf that a body can set; 503 while a node would ignore them").on(Target.ANY);
@@ -89,6 +94,18 @@ public final class ConfigApi {
             @InQuery(value = "The SHA-256 of a stored package", name = "package", fallback = "") String digest,
             @InQuery Change change,
             @InBody(optional = true) Settings body) {}
+
+    /** @param partial whether a node has not answered, or has searched only a part of the files */
+    public record Losses(List<Loss> losses, boolean partial) {
+
+        public static final Losses NONE = new Losses(List.of(), false);
+    }
+
+    /**
+     * @param path for people; that of a directory ends with a slash
+     * @param remedy how to keep it, or why that is not possible
+     */
+    public record Loss(String role, String path, String remedy) {}
 
     public record SettableKeys(List<String> keys) {}
 

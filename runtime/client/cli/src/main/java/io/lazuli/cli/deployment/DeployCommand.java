@@ -55,6 +55,9 @@ public final class DeployCommand extends UpdateCommand {
     private PolicyOptions policy;
 
     @Mixin
+    private LossCheck lossCheck;
+
+    @Mixin
     private SetupOptions setupOptions;
 
     private Optional<Setup> setup = Optional.empty();
@@ -85,6 +88,8 @@ public final class DeployCommand extends UpdateCommand {
         boolean guessed = !named && local.isNameGuessed();
         if (guessed) {
             refuseToReplace(admin, deployment, local);
+        } else if (!staged) {
+            lossCheck.run(admin, console(), deployment, digest.get(), given);
         }
         setup = asked.map(conf -> new Setup(this, options(), setupOptions, conf, deployment, digest.get(), local.isSample()));
         setup.ifPresent(Setup::begin);

@@ -38,6 +38,9 @@ public final class SetCommand extends UpdateCommand {
     @Mixin
     private PolicyOptions policy;
 
+    @Mixin
+    private LossCheck lossCheck;
+
     @Override
     public Integer call() {
         if (assignments.isEmpty() && unset.isEmpty() && sources.isEmpty() && keys.isEmpty()) {
@@ -54,8 +57,9 @@ public final class SetCommand extends UpdateCommand {
         overrides.keys().addAll(ofBlocks);
         SettingWarnings.print(admin, console(), () -> admin.call(DeploymentApi.SHOW, new OfDeployment(name)).packageDigest(),
                 OverrideOptions.settingKeys(others));
+        Runnable check = () -> lossCheck.run(admin, console(), name, null, overrides);
         return overrides.send(console(),
-                (change, body) -> update(name, ConfigApi.SET, new ConfigApi.Configure(name, policy.addTo(change), body)),
-                change -> update(name, UpdateApi.SET, new UpdateApi.ChangeOf(name, policy.addTo(change))));
+                (change, body) -> update(name, ConfigApi.SET, new ConfigApi.Configure(name, policy.addTo(change), body), check),
+                change -> update(name, UpdateApi.SET, new UpdateApi.ChangeOf(name, policy.addTo(change)), check));
     }
 }

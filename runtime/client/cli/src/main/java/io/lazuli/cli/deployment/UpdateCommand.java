@@ -46,9 +46,15 @@ abstract class UpdateCommand extends CloudCommand {
 
     /** Sends a change that can be repeated. */
     final <Q extends Record> int update(String name, Endpoint<Q, Accepted> endpoint, Q change) {
+        return update(name, endpoint, change, () -> { });
+    }
+
+    /** @param check runs when the deployment is known to exist, and may end the command */
+    final <Q extends Record> int update(String name, Endpoint<Q, Accepted> endpoint, Q change, Runnable check) {
         AdminClient admin = admin();
         // Fails at once if there is no cloud.
         admin.call(UpdateApi.HISTORY, new OfDeployment(name));
+        check.run();
         Accepted accepted = patiently(() -> admin.call(endpoint, change));
         SettingWarnings.print(console(), accepted);
         return follow(admin, name, accepted);

@@ -138,7 +138,7 @@ public final class DevCommand extends CloudCommand {
             new LogFollower(new InstanceLogPrinter(admin(), console(), deployment), console()).start();
         }
         List<String> line = new ArrayList<>(List.of("deploy", source.toString(), "--name=" + deployment, "--min-ready=0",
-                "--fail-fast", "--health-timeout=" + HEALTH_TIMEOUT_SECONDS));
+                "--fail-fast", "--yes", "--health-timeout=" + HEALTH_TIMEOUT_SECONDS));
         settings.forEach(setting -> line.add("--set=" + setting));
         envFiles.forEach(file -> line.add("--env-file=" + file));
         line.addAll(keys.arguments());

@@ -1,5 +1,6 @@
 package io.lazuli.fabric.api;
 
+import io.lazuli.api.fabric.ConfigApi;
 import io.lazuli.host.CallableRole;
 import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.InstanceKey;
@@ -80,6 +81,9 @@ public interface UpdateService {
 
     /** What {@link #deploy} would change, and which overrides it would keep, in the order of keys. */
     CompletionStage<List<Difference>> diff(String name, String packageDigest, Change change);
+
+    /** Which files {@link #deploy} would delete with the programs that it replaces. Without a package: {@link #set}. */
+    CompletionStage<ConfigApi.Losses> losses(String name, Optional<String> packageDigest, Change change);
 
     /** The settings of the current version's roles, in the order of role and key. */
     CompletionStage<Config> config(String name);

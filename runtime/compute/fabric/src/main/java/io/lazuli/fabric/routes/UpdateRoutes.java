@@ -20,6 +20,7 @@ import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.PackageSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -53,6 +54,7 @@ public record UpdateRoutes(FabricService fabric, PackageSource packages, Functio
         routes.serve(ConfigApi.KEYS, (request, call) -> updates(call).settableKeys().thenApply(ConfigApi.SettableKeys::new));
         routes.serve(ConfigApi.DIFF, (request, call) -> diff(request, call, true));
         routes.serve(ConfigApi.REVEAL_DIFF, (request, call) -> diff(request, call, false));
+        routes.serve(ConfigApi.LOSSES, this::losses);
         routes.serve(ConfigApi.SHOW,
                 (request, call) -> updates(call).config(request.name()).thenApply(found -> config(found, true)));
         routes.serve(ConfigApi.REVEAL,
@@ -124,6 +126,13 @@ public record UpdateRoutes(FabricService fabric, PackageSource packages, Functio
                         .map(one -> new UpdateApi.Difference(
                                 one.key(), one.before().orElse(null), one.after().orElse(null), one.overridden()))
                         .map(plain -> masked ? Masking.difference(plain) : plain).toList()));
+    }
+
+    private CompletionStage<ConfigApi.Losses> losses(ConfigApi.Compare request, Call call) {
+        UpdateService.Change change = read(request.change(), request.body(), call);
+        return request.digest().isEmpty() ? updates(call).losses(request.name(), Optional.empty(), change)
+                : usable(request.digest(), call)
+                        .thenCompose(digest -> updates(call).losses(request.name(), Optional.of(digest), change));
     }
 
     private static ConfigApi.Config config(UpdateService.Config config, boolean masked) {

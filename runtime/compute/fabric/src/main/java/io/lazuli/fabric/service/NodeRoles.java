@@ -17,6 +17,7 @@ import io.lazuli.host.link.NodeServices;
 import io.lazuli.host.network.SandboxNetworks;
 import io.lazuli.host.packages.PackageSource;
 import io.lazuli.host.program.ExposedPorts;
+import io.lazuli.host.unsaved.WriteWatch;
 import io.lazuli.host.volume.InstanceVolumes;
 import io.lazuli.kernel.Asking;
 import io.lazuli.kernel.Blocking;
@@ -135,7 +136,8 @@ public final class NodeRoles implements Service {
         Path directory = hostDirectory(node);
         try {
             long reserveBytes = DiskCapacity.of(directory, StoreSettings.of(node.config())).reserveBytes();
-            return new DiskNeeds(DataDisk.of(directory), reserveBytes, node.warnings(), fabric::noteFilledDisk);
+            return new DiskNeeds(DataDisk.of(directory), reserveBytes, node.warnings(), fabric::noteFilledDisk,
+                    node.require(WriteWatch.class));
         } catch (IOException e) {
             throw new NodeStartException("cannot use " + directory + ": " + e.getMessage());
         }

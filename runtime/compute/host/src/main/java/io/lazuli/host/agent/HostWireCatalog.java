@@ -39,6 +39,8 @@ import io.lazuli.host.packages.PackageManifest;
 import io.lazuli.host.packages.RoleManifest;
 import io.lazuli.host.publish.WebPublisher;
 import io.lazuli.host.publish.WebReport;
+import io.lazuli.host.unsaved.UnsavedPath;
+import io.lazuli.host.unsaved.UnsavedSearch;
 import io.lazuli.kernel.wire.WireCatalog;
 import io.lazuli.role.delivery.QueueOptions;
 
@@ -102,6 +104,12 @@ public final class HostWireCatalog implements WireCatalog {
                 .message(1383, ProgramSearch.Needs.class)
                 .message(1384, ProgramSearch.FindMissing.class)
                 .message(1385, ProgramSearch.Missing.class)
+                .message(2160, UnsavedPath.class)
+                .message(2161, UnsavedPath.Kind.class)
+                .message(2162, UnsavedSearch.Replaced.class)
+                .message(2163, UnsavedSearch.Request.class)
+                .message(2164, UnsavedSearch.Finding.class)
+                .message(2165, UnsavedSearch.Reply.class)
                 .message(2100, GatewayDemand.Ask.class)
                 .message(2101, GatewayDemand.Report.class)
                 .message(2102, GatewayDemand.RoleRequests.class)

@@ -195,7 +195,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         this.instanceSurroundings = new RoleInstance.Surroundings(settings, packages, runner, logs, Clock.system(), allocator,
                 storage, runs, new Grants(projectResources, sandboxes, files, tokens, blocking, networks, storage),
                 new RoleHostNames(context.getSystem().settings().config()),
-                new ProgramFiles(packages.trees(), settings.overlays()), nodeResources, programVolumes);
+                new ProgramFiles(packages.trees(), settings.overlays(), disk.writes()), nodeResources, programVolumes);
         this.programFinder = new ProgramFinder(node, packages, sandboxes, settings.environment(), blocking);
         this.roleHosts = new RoleHosts(context,
                 new RoleHost.Surroundings(
@@ -428,6 +428,7 @@ public final class NodeAgent extends AbstractBehavior<Command> {
     }
 
     private void reconcile() {
+        instanceSurroundings.programFiles().writes().assign(workload.instances());
         List<InstanceSpec> assigned = workload.instances().stream().filter(spec -> !diskHolds.isHeld(spec)).toList();
         packageSweeper.use(Stream.concat(assigned.stream(), instances.all().map(Running::spec)));
         if (volumeHolds.update(workload.instances(), Clock.system().epochMillis())) {

@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedInputStream;
@@ -43,6 +44,9 @@ public final class PackageFiles {
 
     /** @param folder whether it is the package of a folder */
     public record Shape(boolean folder, int entries, long sizeBytes) {}
+
+    /** It changes when a file is written. */
+    public record Stamp(long sizeBytes, long modifiedSeconds) {}
 
     private static final Set<PosixFilePermission> EXECUTABLE = PosixFilePermissions.fromString("rwxr-xr-x");
     private static final Set<PosixFilePermission> PLAIN = PosixFilePermissions.fromString("rw-r--r--");
@@ -94,6 +98,22 @@ public final class PackageFiles {
             }
         }
         restoreLinks(directory, links);
+    }
+
+    /** Those that {@link #unpack} gives the files, by their paths. */
+    public static Map<String, Stamp> stampsOf(Path jar, Predicate<String> wanted) throws IOException {
+        FileTime stored = timeOf(jar);
+        Map<String, Stamp> stamps = new HashMap<>();
+        try (ZipFile zip = new ZipFile(jar.toFile())) {
+            boolean folder = PackedZip.isPacked(zip);
+            for (ZipEntry entry : PackageArchive.entries(zip)) {
+                if (!entry.isDirectory() && wanted.test(entry.getName())) {
+                    stamps.put(String.join("/", namesIn(entry.getName())),
+                            new Stamp(entry.getSize(), (folder ? stored : entry.getLastModifiedTime()).to(TimeUnit.SECONDS)));
+                }
+            }
+        }
+        return stamps;
     }
 
     private static void restoreLinks(Path directory, Set<String> links) throws IOException {

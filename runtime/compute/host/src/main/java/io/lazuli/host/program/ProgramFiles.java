@@ -7,6 +7,7 @@ import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.PackageFiles;
 import io.lazuli.host.packages.PackageTrees;
 import io.lazuli.host.sandbox.Sandbox;
+import io.lazuli.host.unsaved.WriteWatch;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -35,10 +36,16 @@ public final class ProgramFiles {
 
     private final PackageTrees trees;
     private final boolean mayOverlay;
+    private final WriteWatch writes;
     /** What the last trial has found, in a sandbox and outside. An empty text means that overlays work. */
     private final Map<Boolean, String> problems = new ConcurrentHashMap<>();
 
     public ProgramFiles(PackageTrees trees, boolean mayOverlay) {
+        this(trees, mayOverlay, WriteWatch.NONE);
+    }
+
+    public ProgramFiles(PackageTrees trees, boolean mayOverlay, WriteWatch writes) {
+        this.writes = writes;
         this.trees = trees;
         this.mayOverlay = mayOverlay;
     }
@@ -58,6 +65,10 @@ public final class ProgramFiles {
             return new RunFiles(directory, true, Optional.empty());
         }
         return new RunFiles(directory, true, Optional.of(new Overlay(tree, directory, holdBeside(directory, "overlay"))));
+    }
+
+    public WriteWatch writes() {
+        return writes;
     }
 
     /** A start in an overlay has failed, so the next one begins with a trial. */

@@ -19,6 +19,7 @@ import io.lazuli.host.program.ProgramPort.Owner;
 import io.lazuli.host.room.NodeResources;
 import io.lazuli.host.room.ResourceConsumer;
 import io.lazuli.host.sandbox.Sandbox;
+import io.lazuli.host.unsaved.WriteWatch;
 import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.nio.file.FileSystemException;
@@ -186,7 +187,8 @@ public final class ProgramRun {
 
     /** @return why it has ended, unless it was asked to */
     private String execute(String script, RunFiles files, Optional<Sandbox> sandbox) throws IOException, InterruptedException {
-        try (ResourceConsumer consumer = nodeResources.admit(code.key(), code.options().sizing().resources());
+        WriteWatch.Run watched = programFiles.writes().watch(code, sandbox.map(Sandbox::home));
+        try (watched; ResourceConsumer consumer = nodeResources.admit(code.key(), code.options().sizing().resources());
                 ProcessGroup group = new ProcessGroup(machine, files.directory(), sandbox, files.overlay())) {
             try {
                 group.run((root, shell) -> {

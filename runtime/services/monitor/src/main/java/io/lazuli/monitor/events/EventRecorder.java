@@ -96,7 +96,7 @@ final class EventRecorder {
                 .sorted(Comparator.comparing(EventLog.Event::atMillis)).toList();
         lastWarningKeys = survey.warningKeys();
         boolean changed = !after.equals(before) && isResponsible();
-        writer = Optional.of(changed ? log.append(current, events, after) : current);
+        writer = Optional.of(changed ? log.appendAfterOthers(current, events, after) : current);
     }
 
     private boolean isResponsible() {

@@ -3,6 +3,7 @@ package io.lazuli.monitor.events;
 import io.lazuli.cluster.ClusterView;
 import io.lazuli.fabric.account.AccountService;
 import io.lazuli.fabric.api.FabricService;
+import io.lazuli.host.unsaved.LossOutbox;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.service.Descriptor;
 import io.lazuli.service.Hooks;
@@ -34,6 +35,7 @@ public final class NodeEvents implements Service {
             node.spawn(recorder.memberListener(), "departures");
             node.repeat(recorder.task());
         }
+        node.provide(LossOutbox.Sink.class, new LossEvents(events, node.formatLevel()));
         node.routes(routes -> new EventRoutes(events, projects).addTo(routes));
     }
 }

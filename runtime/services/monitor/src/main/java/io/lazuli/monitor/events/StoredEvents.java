@@ -7,6 +7,7 @@ import io.lazuli.kernel.Blocking;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.model.PartitionKind;
 import io.lazuli.storage.store.Claim;
+import io.lazuli.storage.store.FencedException;
 import io.lazuli.storage.store.ReadPoint;
 import io.lazuli.storage.store.Row;
 import io.lazuli.storage.store.RowBatch;
@@ -18,6 +19,7 @@ import io.lazuli.storage.store.StoreLimits;
 import io.lazuli.storage.store.StoreUnavailableException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -77,6 +79,25 @@ public final class StoredEvents implements EventLog {
         Claim claim = Blocking.await(store.claim(PARTITION));
         return new Writer(claim.epoch(), Blocking.await(store.get(PARTITION, HEAD_KEY, claim.at()))
                 .map(bytes -> decode(bytes, Head.class)).orElse(new Head(0, Picture.EMPTY)));
+    }
+
+    /** As {@link #append}, but it goes on after a writer that has only added events and left the picture as it was. */
+    Writer appendAfterOthers(Writer writer, List<Event> events, Picture picture) {
+        try {
+            return append(writer, events, picture);
+        } catch (FencedException fenced) {
+            Writer next = claim();
+            if (!next.head().picture().equals(writer.head().picture())) {
+                throw fenced;
+            }
+            return append(next, events, picture);
+        }
+    }
+
+    /** For events that only one node knows of, and that no picture has. Blocks. */
+    void add(List<Event> events) {
+        Writer writer = claim();
+        append(writer, events, writer.head().picture());
     }
 
     /** Blocks. After a failure the writer is of no more use. */

@@ -16,6 +16,7 @@ import io.lazuli.monitor.events.EventLog.Severity;
 import io.lazuli.storage.partition.StorageStack;
 import io.lazuli.storage.store.FencedException;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -51,8 +52,20 @@ class StoredEventsTest {
 
     @BeforeEach
     void start() throws IOException {
-        stack = new StorageStack(directory.resolve("node-1"), Clock.system(), Optional.empty());
+        stack = new StorageStack(Files.createTempDirectory(directory, "test").resolve("node-1"), Clock.system(),
+                Optional.empty());
         log = new StoredEvents(stack.stores.rowStore(), KEPT);
+    }
+
+    @Test
+    void theRecorderGoesOnAfterAddedEventsButNotAfterAnotherRecorder() {
+        StoredEvents.Writer recorder = log.claim();
+        log.add(events(1, 1));
+        log.appendAfterOthers(recorder, events(2, 2), PICTURE);
+
+        assertThrows(FencedException.class, () -> log.appendAfterOthers(recorder, events(2, 2), PICTURE));
+        assertEquals(events(1, 2).reversed(),
+                Blocking.await(log.read(ALL, Long.MAX_VALUE, 10)).entries().stream().map(Entry::event).toList());
     }
 
     @Test

@@ -1,7 +1,7 @@
 /** Changes of a deployment, each with the question that comes before it. They take the `live` of detail.js. */
 import { api, path } from '../../api.js';
 import { confirmDestroy, field, formDialog, h, notice, patch, toast } from '../../ui/index.js';
-import { changeQuery, newRequestId, policy, policyFields, sendChange, showWarnings } from './changes.js';
+import { changeQuery, lossNotice, newRequestId, policy, policyFields, sendChange, showWarnings } from './changes.js';
 import { instanceName, shortDigest } from './parts.js';
 
 const FATES = {
@@ -25,6 +25,8 @@ export function begun(live, message) {
 
 /** Updates the deployment with the package that it has. */
 export async function applyChange(live, pairs) {
+  const losses = await lossNotice(live.base, pairs);
+  if (losses && !await formDialog({ title: `Update ${live.name}?`, submit: 'Update', danger: true, fields: [losses] })) return;
   const { effect, version, warnings } = await sendChange('post', `${live.base}/config`, pairs);
   showWarnings({ warnings });
   begun(live, effect === 'unchanged' ? 'Nothing changes.' : `Updating to version ${version}.`);

@@ -18,6 +18,17 @@ export function sendChange(method, apiPath, pairs) {
     { settings: valuesOf('set'), secrets: valuesOf('secret'), keys: valuesOf('key') });
 }
 
+/** A notice of the files that a change would delete, or false. A node of an earlier release does not tell. */
+export async function lossNotice(base, pairs) {
+  const { losses, partial } = await sendChange('post', `${base}/losses`, pairs)
+    .catch(error => ({ losses: [], partial: !(error.status >= 400 && error.status < 500) }));
+  if (losses.length === 0 && !partial) return false;
+  return notice({ tone: 'warn', title: 'An update deletes what programs wrote outside volumes' }, [
+    ...losses.map(({ role, path, remedy }) => h('div', { class: 'wrap' }, `${role}: `, shownValue(path), ` (${remedy})`)),
+    h('div', partial ? 'Not all files could be checked.' : 'The flags are those of lazuli deploy and lazuli set.'),
+  ]);
+}
+
 /** A key as the API has it after the role's name. */
 export const propertyOf = key => PROPERTIES.includes(key) || key.startsWith('settings.') ? key : `settings.${key}`;
 

@@ -7,7 +7,8 @@ import {
 } from '../../ui/index.js';
 import { projectField } from '../projects/parts.js';
 import {
-  assignments, moreOptions, newRequestId, policy, policyFields, references, sendChange, sentences, shownValue, showWarnings,
+  assignments, lossNotice, moreOptions, newRequestId, policy, policyFields, references, sendChange, sentences, shownValue,
+  showWarnings,
 } from './changes.js';
 import { sha256 } from './digest.js';
 import { folderArchive, isFolder } from './folder.js';
@@ -79,7 +80,10 @@ export async function deployFiles(files, name) {
       if (existing && values.project && values.project !== projectOf(existing)) {
         throw new Error(`${chosen} belongs to the project ${projectOf(existing)}. Choose that project, or another name.`);
       }
-      if (existing) return { name: chosen, pairs, existing, ...await sendChange('post', `${base}/changes`, pairs) };
+      if (existing) {
+        const { differences } = await sendChange('post', `${base}/changes`, pairs);
+        return { name: chosen, pairs, existing, differences, losses: await lossNotice(base, pairs) };
+      }
       // Without `update`, a deployment that has got this name meanwhile is not replaced.
       showWarnings(await sendChange('put', `${base}/version`, [...pairs, ['requestId', requestId], ['project', values.project]]));
       refreshAccess();
@@ -135,7 +139,7 @@ async function send(file, signal, show) {
 
 const isChanged = ({ before, after }) => before !== after;
 
-function confirmUpdate({ name, pairs, existing, differences }) {
+function confirmUpdate({ name, pairs, existing, differences, losses }) {
   const changed = differences.filter(isChanged);
   const kept = differences.filter(({ before, after }) => before === after);
   const value = (key, text) => key === 'package' && text ? shortDigest(text) : shownValue(text);
@@ -163,6 +167,7 @@ function confirmUpdate({ name, pairs, existing, differences }) {
       h('p', `${name} exists. Its instances are replaced step by step. If the new version fails, the old one is put back.`),
       changed.length === 0 ? notice({}, 'Nothing would change: it has this package and these values already.') : changes,
       unmask,
+      losses,
       kept.length > 0 && h('p', { class: 'muted small wrap' }, `Set by hand, and kept: ${kept.map(({ key }) => key).join(', ')}`),
       existing.roles.some(role => role.kind === 'web') && field({
         label: 'Stage it first', name: 'staged', type: 'checkbox',

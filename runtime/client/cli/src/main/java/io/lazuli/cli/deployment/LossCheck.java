@@ -1,0 +1,51 @@
+package io.lazuli.cli.deployment;
+
+import io.lazuli.api.fabric.ConfigApi;
+import io.lazuli.cli.admin.AdminClient;
+import io.lazuli.cli.admin.AdminException;
+import io.lazuli.cli.terminal.CliException;
+import io.lazuli.cli.terminal.Console;
+import io.lazuli.cli.terminal.Keyboard;
+import java.net.HttpURLConnection;
+import java.time.Duration;
+import java.util.List;
+import picocli.CommandLine.Option;
+
+/** Names the files that an update would delete with its programs, and asks a person at a terminal. Scripts go on. */
+final class LossCheck {
+
+    /** The cloud waits 3 s for a silent node, and may have to read the package first. */
+    private static final Duration TIMEOUT = Duration.ofSeconds(8);
+    private static final String INCOMPLETE = "lazuli: warning: not all files of the running programs could be checked; "
+            + "an update deletes those outside volumes";
+
+    @Option(names = {"-y", "--yes"},
+            description = "Do not ask before files that programs wrote outside volumes are deleted. Only a terminal is asked.")
+    private boolean yes;
+
+    /** @param digest null if the package stays */
+    void run(AdminClient admin, Console console, String name, String digest, Overrides given) {
+        ConfigApi.Losses found;
+        try {
+            found = admin.impatient(TIMEOUT).call(
+                    ConfigApi.LOSSES, new ConfigApi.Compare(name, digest, given.changeWith(List.of()), given.body()));
+        } catch (AdminException | CliException e) {
+            // An earlier release lacks the route. The change itself meets any other refusal again, and explains it.
+            if (!(e instanceof AdminException refusal) || refusal.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR) {
+                console.note(INCOMPLETE);
+            }
+            return;
+        }
+        if (!found.losses().isEmpty()) {
+            console.note("lazuli: warning: this update deletes what the programs of " + name + " have written outside volumes:");
+            found.losses().forEach(loss -> console.note("  " + loss.role() + ": " + loss.path() + " (" + loss.remedy() + ")"));
+        }
+        if (found.partial()) {
+            console.note(INCOMPLETE);
+        }
+        if (!found.losses().isEmpty() && !yes
+                && !Keyboard.find().map(person -> person.confirms("Update " + name + " and delete these files?")).orElse(true)) {
+            throw new CliException(name + " was not changed");
+        }
+    }
+}

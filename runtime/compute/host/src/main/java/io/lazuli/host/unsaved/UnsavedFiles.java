@@ -1,0 +1,236 @@
+package io.lazuli.host.unsaved;
+
+import io.lazuli.host.CopyId;
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.VolumeMount;
+import io.lazuli.host.WorkDirectories;
+import io.lazuli.host.code.CodeSpec;
+import io.lazuli.host.log.InstanceLog;
+import io.lazuli.host.log.InstanceLogs;
+import io.lazuli.host.log.Mask;
+import io.lazuli.host.packages.ProgramCommand;
+import io.lazuli.host.place.NameFiles;
+import io.lazuli.kernel.Clock;
+import io.lazuli.kernel.files.DurableFiles;
+import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Tells what the programs of a node have written outside their volumes: when it is asked, and after each run. Searches have
+ * threads of their own, so they delay only the removal of a run's directories. Any thread.
+ */
+public final class UnsavedFiles implements WriteWatch {
+
+    /** Tells which volumes of an instance were created before a time. Only a new volume takes over files. It blocks. */
+    public interface OldVolumes {
+
+        Set<String> namesOf(InstanceKey instance, long beforeMillis);
+    }
+
+    /** For all copies of one request. */
+    public static final Duration SEARCH_TIMEOUT = Duration.ofSeconds(2);
+
+    private static final Logger LOG = LoggerFactory.getLogger(UnsavedFiles.class);
+    private static final Duration LAST_SEARCH_TIMEOUT = Duration.ofSeconds(10);
+    /** A copy that keeps failing has one event in this time. */
+    private static final Duration FAILURE_EVENT_INTERVAL = Duration.ofHours(1);
+    private static final int MAX_PARALLEL_REQUESTS = 8;
+    private static final int MAX_NAMED_PATHS = 5;
+
+    private record Active(WatchedRun run, Mask mask, long startedMillis) {}
+
+    private final Path notes;
+    private final WorkDirectories directories;
+    private final NameFiles names;
+    private final InstanceLogs logs;
+    private final LossOutbox outbox;
+    private final OldVolumes oldVolumes;
+    private final Clock clock;
+    private final Map<CopyId, Active> active = new ConcurrentHashMap<>();
+    private final Map<CopyId, Long> failureEventNanos = new ConcurrentHashMap<>();
+    private final Set<CompletableFuture<Void>> lastSearches = ConcurrentHashMap.newKeySet();
+    private final Semaphore requests = new Semaphore(MAX_PARALLEL_REQUESTS);
+    private volatile List<InstanceSpec> assigned = List.of();
+
+    /** @param data the node's data directory, as an absolute path */
+    public UnsavedFiles(Path data, long logMaxBytes, LossOutbox outbox, OldVolumes oldVolumes, Clock clock) {
+        this.notes = data.resolve("host/watched");
+        this.directories = new WorkDirectories(data.resolve("host/instances"));
+        this.names = new NameFiles(data);
+        this.logs = new InstanceLogs(data.resolve("log/instances"), logMaxBytes);
+        this.outbox = outbox;
+        this.oldVolumes = oldVolumes;
+        this.clock = clock;
+    }
+
+    /** Reports the runs that ended with the node's last process. It must come before the first sweep. Blocks briefly. */
+    public void reportLeftovers() {
+        try {
+            for (Path note : Files.isDirectory(notes) ? DurableFiles.list(notes) : List.<Path>of()) {
+                try {
+                    WatchedRun run = WatchedRun.parse(Files.readString(note));
+                    var unused = conclude(new Active(run, Mask.NONE, 0), List.of(), () -> true);
+                } catch (CharacterCodingException | IllegalArgumentException e) {
+                    LOG.info("The note {} is damaged: {}", note, e.toString());
+                    Files.delete(note);
+                }
+            }
+        } catch (IOException e) {
+            LOG.warn("Cannot tell which files earlier programs have left: {}", e.toString());
+        }
+    }
+
+    @Override
+    public void assign(List<InstanceSpec> instances) {
+        assigned = instances;
+    }
+
+    @Override
+    public Run watch(CodeSpec code, Optional<Path> home) {
+        CopyId copy = new CopyId(code.key(), code.generation());
+        return assigned.stream().filter(spec -> code.kind() != RoleKind.JOB && spec.copy().equals(copy)).findAny()
+                .map(spec -> watch(copy, code.errorMask(), new WatchedRun(
+                        spec.key(), spec.tenancy().project(), spec.tenure(), code.place().workDirectory(), home,
+                        Optional.of(code.jars().jar()).filter(jar -> ProgramCommand.needsFiles(spec.options())),
+                        spec.options().volumes().mounts().stream().map(VolumeMount::path).toList())))
+                .orElseGet(() -> NONE.watch(code, home));
+    }
+
+    Run watch(CopyId copy, Mask mask, WatchedRun run) {
+        Active started = new Active(run, mask, clock.epochMillis());
+        active.put(copy, started);
+        try {
+            Files.createDirectories(notes);
+            Files.writeString(noteOf(run), run.format());
+        } catch (IOException e) {
+            LOG.info("A kill of the node would delete the files of {} without an event: {}", run.key(), e.toString());
+        }
+        return () -> {
+            active.remove(copy, started);
+            List<InstanceSpec> next = assigned.stream().filter(spec -> spec.key().equals(copy.key())).toList();
+            boolean failed = next.stream().anyMatch(spec -> spec.copy().equals(copy));
+            List<VolumeMount> nextVolumes = next.stream().flatMap(spec -> spec.options().volumes().mounts().stream()).toList();
+            CompletableFuture<Void> reported = conclude(started, nextVolumes, () -> !failed || takeFailureEvent(copy));
+            if (nextVolumes.stream().anyMatch(mount -> !run.volumes().contains(mount.path()))) {
+                // The take-over moves the directories away.
+                reported.copy().completeOnTimeout(null, SEARCH_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).join();
+            }
+        };
+    }
+
+    /** Completes when the runs that have ended are reported to the outbox. */
+    public CompletableFuture<Void> flush() {
+        return CompletableFuture.allOf(lastSearches.toArray(CompletableFuture<?>[]::new));
+    }
+
+    /** Returns at once. */
+    void search(List<UnsavedSearch.Replaced> copies, Consumer<List<UnsavedSearch.Finding>> answer) {
+        Map<Active, List<VolumeMount>> here = new HashMap<>();
+        copies.forEach(copy -> Optional.ofNullable(active.get(new CopyId(copy.key(), copy.generation())))
+                .ifPresent(running -> here.put(running, copy.nextVolumes())));
+        if (here.isEmpty() || !requests.tryAcquire()) {
+            answer.accept(here.keySet().stream()
+                    .map(one -> new UnsavedSearch.Finding(one.run().key(), List.of(), false)).toList());
+            return;
+        }
+        inThread(() -> {
+            try {
+                BooleanSupplier overdue = after(SEARCH_TIMEOUT);
+                answer.accept(here.entrySet().stream().map(one -> find(one.getKey(), one.getValue(), overdue)).toList());
+            } finally {
+                requests.release();
+            }
+        });
+    }
+
+    private UnsavedSearch.Finding find(Active one, List<VolumeMount> nextVolumes, BooleanSupplier overdue) {
+        WatchedRun run = one.run();
+        List<VolumeMount> added = nextVolumes.stream().filter(mount -> !run.volumes().contains(mount.path())).toList();
+        Set<String> old = added.isEmpty() ? Set.of() : oldVolumes.namesOf(run.key(), one.startedMillis());
+        UnsavedSearch.Finding found = WrittenFiles.of(
+                run, added.stream().filter(mount -> !old.contains(mount.name())).map(VolumeMount::path).toList(), overdue);
+        return new UnsavedSearch.Finding(run.key(), found.paths().stream()
+                .map(place -> new UnsavedPath(one.mask().apply(place.path()), place.kind())).toList(), found.complete());
+    }
+
+    private CompletableFuture<Void> conclude(Active ended, List<VolumeMount> nextVolumes, BooleanSupplier wantsEvent) {
+        WatchedRun run = ended.run();
+        run.workDirectories().forEach(WorkDirectories::hold);
+        CompletableFuture<Void> reported = new CompletableFuture<>();
+        lastSearches.add(reported);
+        inThread(() -> {
+            try {
+                List<UnsavedPath> paths = find(ended, nextVolumes, after(LAST_SEARCH_TIMEOUT)).paths();
+                Files.deleteIfExists(noteOf(run));
+                if (!paths.isEmpty()) {
+                    report(run, paths, wantsEvent.getAsBoolean());
+                }
+            } catch (IOException e) {
+                LOG.warn("The files of {} are deleted without an event: {}", run.key(), e.toString());
+            } finally {
+                run.workDirectories().forEach(WorkDirectories::letGo);
+                lastSearches.remove(reported);
+                reported.complete(null);
+                directories.sweep();
+            }
+        });
+        return reported;
+    }
+
+    private void report(WatchedRun run, List<UnsavedPath> paths, boolean withEvent) throws IOException {
+        String message = "Instance " + run.key() + " has ended, and what it wrote outside volumes is deleted: "
+                + paths.stream().sorted(Comparator.comparing(UnsavedPath::kind)).limit(MAX_NAMED_PATHS).map(UnsavedPath::shown)
+                        .collect(Collectors.joining(", "))
+                + (paths.size() > MAX_NAMED_PATHS ? " and more" : "");
+        // After a purge the log may be another project's.
+        if (names.tenureOf(run.key().deployment()) == run.tenure()) {
+            try (InstanceLog log = logs.of(run.key())) {
+                log.write("WARNING", message);
+            }
+        }
+        if (withEvent) {
+            outbox.add(new LossOutbox.Loss(clock.epochMillis(), run.key().deployment(), run.project(), message));
+        }
+    }
+
+    private boolean takeFailureEvent(CopyId copy) {
+        long nowNanos = clock.nanos();
+        failureEventNanos.values().removeIf(atNanos -> nowNanos - atNanos >= FAILURE_EVENT_INTERVAL.toNanos());
+        return failureEventNanos.putIfAbsent(copy, nowNanos) == null;
+    }
+
+    private Path noteOf(WatchedRun run) {
+        return notes.resolve(run.directory().getFileName());
+    }
+
+    private BooleanSupplier after(Duration timeout) {
+        long startNanos = clock.nanos();
+        return () -> clock.nanos() - startNanos > timeout.toNanos();
+    }
+
+    /** Not virtual: calls of the file system keep a carrier. */
+    private static void inThread(Runnable search) {
+        Thread.ofPlatform().daemon().name("unsaved-files")
+                .uncaughtExceptionHandler((thread, e) -> LOG.warn("A search for unsaved files has failed", e)).start(search);
+    }
+}

@@ -1,0 +1,41 @@
+package io.lazuli.host.unsaved;
+
+import io.lazuli.host.InstanceKey;
+import io.lazuli.host.VolumeMount;
+import io.lazuli.kernel.wire.WireMessage;
+import java.util.List;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Behavior;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.actor.typed.receptionist.Receptionist;
+import org.apache.pekko.actor.typed.receptionist.ServiceKey;
+
+/** How an update learns which files its programs would lose. From format level 25 on. */
+public final class UnsavedSearch {
+
+    public static final ServiceKey<Request> SERVICE_KEY = ServiceKey.create(Request.class, "unsaved-files");
+
+    private UnsavedSearch() {}
+
+    /** @param nextVolumes those of its successor */
+    public record Replaced(InstanceKey key, long generation, List<VolumeMount> nextVolumes) implements WireMessage {}
+
+    public record Request(List<Replaced> copies, ActorRef<Reply> replyTo) implements WireMessage {}
+
+    /** @param complete false if a limit or an error has hidden a part of its files */
+    public record Finding(InstanceKey key, List<UnsavedPath> paths, boolean complete) implements WireMessage {}
+
+    /** It has a finding for each of the copies that the node runs. */
+    public record Reply(List<Finding> findings) implements WireMessage {}
+
+    /** The actor that answers for one node. */
+    public static Behavior<Request> responder(UnsavedFiles files) {
+        return Behaviors.setup(context -> {
+            context.getSystem().receptionist().tell(Receptionist.register(SERVICE_KEY, context.getSelf()));
+            return Behaviors.receiveMessage(request -> {
+                files.search(request.copies(), findings -> request.replyTo().tell(new Reply(findings)));
+                return Behaviors.same();
+            });
+        });
+    }
+}
