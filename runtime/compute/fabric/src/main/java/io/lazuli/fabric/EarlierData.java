@@ -27,6 +27,10 @@ record EarlierData(DeploymentState state, List<Volume> volumes) {
 
     /** For an update that has failed or is cancelled. It is empty if that has started on no volume. */
     Optional<String> ofUndone(int version) {
+        if (state.versions().dataOfVersion(version) != 0) {
+            return Optional.of("volumes return to what they held before this rollback, and a snapshot keeps what version "
+                    + version + " has written; 'lazuli volume show' lists it");
+        }
         return commands(volume -> volume.history().snapshots().stream()
                 .filter(one -> one.cause() == Snapshot.Cause.UPDATE && one.nextVersion() == version && isOwn(one)).findFirst())
                 .map(commands -> "volumes keep what version " + version + " has done to them. To return to the snapshot from "

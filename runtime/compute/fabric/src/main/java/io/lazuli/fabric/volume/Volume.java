@@ -71,6 +71,12 @@ public record Volume(String id, InstanceKey instance, VolumeMount mount, long cr
                 && one.version() > 0 && one.version() <= version && version < one.nextVersion()).findFirst();
     }
 
+    /** For a later deployment of the name, whose versions have the same numbers. */
+    public Volume withoutVersions() {
+        return withOwner(new Owner(owner.project(), owner.deploymentCreatedAtMillis(), 0, 0))
+                .withHistory(history.withSnapshots(history.snapshots().stream().map(one -> one.between(0, 0)).toList()));
+    }
+
     public Volume append(Snapshot snapshot) {
         return withHistory(history.append(snapshot));
     }

@@ -30,7 +30,6 @@ final class VolumeItems {
         ObjectNode json = TransferJson.object().put("format", FORMAT).put(Item.DEPLOYMENT, volume.instance().deployment())
                 .put(Item.PROJECT, owner.project()).put("path", volume.mount().path()).put("sizeBytes", volume.mount().sizeBytes())
                 .put("createdAt", time(volume.createdAtMillis())).put("deploymentCreatedAt", time(owner.deploymentCreatedAtMillis()))
-                .put("version", owner.version()).put("highestVersion", owner.highestVersion())
                 .put("sequence", volume.history().sequence());
         if (volume.retention().expiresAtMillis() != 0) {
             json.put(EXPIRES_AT, time(volume.retention().expiresAtMillis()));
@@ -61,8 +60,7 @@ final class VolumeItems {
         ObjectNode json = item.properties();
         VolumeMount mount = new VolumeMount(item.name().substring(item.name().lastIndexOf('/') + 1), json.required("path").asText(),
                 json.required("sizeBytes").asLong());
-        Volume.Owner owner = new Volume.Owner(projectOf(item), millis(json, "deploymentCreatedAt"),
-                json.required("version").asInt(), json.required("highestVersion").asInt());
+        Volume.Owner owner = new Volume.Owner(projectOf(item), millis(json, "deploymentCreatedAt"), 0, 0);
         long expiresAtMillis = json.has(EXPIRES_AT) ? millis(json, EXPIRES_AT) - backupTime.toEpochMilli() + nowMillis : 0;
         Volume empty = new Volume(id, instanceOf(item), mount, millis(json, "createdAt"), owner, VolumeHome.NONE,
                 VolumeHistory.NONE.withSequence(json.required("sequence").asLong()), Volume.Usage.NONE, Optional.empty(),

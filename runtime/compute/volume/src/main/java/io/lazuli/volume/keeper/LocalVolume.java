@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -128,6 +129,13 @@ final class LocalVolume {
             tracked.close();
             tracked = null;
         }
+    }
+
+    /** The node then warns of it as of any directory without a record. */
+    void setAside(UUID unique) throws IOException {
+        close();
+        Files.move(top, top.resolveSibling("stranded-" + unique), StandardCopyOption.ATOMIC_MOVE);
+        DurableFiles.sync(top.getParent());
     }
 
     void delete() throws IOException {

@@ -33,6 +33,8 @@ final class Snapshotter {
     private final SnapshotSchedule schedule;
     /** Of an attempt that has failed. Its commit may still arrive. */
     private List<Volume> unsettled = List.of();
+    /** Why the last attempt has failed; empty if it has not. */
+    private String failure = "";
     private long savedStops;
     private long walkedNanos;
     private volatile long unsavedSinceMillis;
@@ -61,7 +63,8 @@ final class Snapshotter {
         }
         if (open.isEmpty()) {
             unsavedSinceMillis = 0;
-        } else if (users.stops() != savedStops || open.stream().noneMatch(users::isUsed)) {
+            failure = "";
+        } else if (!failure.isEmpty() || users.stops() != savedStops || open.stream().noneMatch(users::isUsed)) {
             take(List.of(), UnaryOperator.identity());
         } else if (unsavedSinceMillis != 0 || open.stream().anyMatch(volume -> baseOf(volume).isEmpty())
                 || (schedule.isCheckDue(nowNanos) && haveChanged(open, nowNanos))) {
@@ -104,12 +107,27 @@ final class Snapshotter {
     }
 
     /**
-     * Brings the newest snapshots of the subjects, and of all that may have changed, to one instant.
+     * Brings the newest snapshots of the subjects, and of all that may have changed, to one instant. After a failure it
+     * fails in the same way until the programs may be paused again.
      *
      * @param then changes the record of each subject in the same commit
      */
     void take(List<Volume> subjects, UnaryOperator<Volume> then) throws IOException {
         settle();
+        if (!failure.isEmpty() && !schedule.allowsPause(context.clock().nanos())
+                && records.own().stream().anyMatch(users::isUsed)) {
+            throw new IOException(failure);
+        }
+        try {
+            captureAndCommit(subjects, then);
+            failure = "";
+        } catch (IOException | RuntimeException e) {
+            failure = Retries.describe(e);
+            throw e;
+        }
+    }
+
+    private void captureAndCommit(List<Volume> subjects, UnaryOperator<Volume> then) throws IOException {
         Set<String> ids = subjects.stream().map(Volume::id).collect(Collectors.toSet());
         long starts = users.starts();
         long stops = users.stops();

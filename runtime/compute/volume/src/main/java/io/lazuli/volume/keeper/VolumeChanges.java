@@ -41,14 +41,10 @@ final class VolumeChanges {
         Volume.Owner before = volume.owner();
         long createdAtMillis = spec.deploymentCreatedAtMillis();
         // A run may be of an earlier version than the instance.
-        Volume kept = volume.withRetention(Volume.Retention.KEPT).withMount(spec.kind() == RoleKind.JOB ? volume.mount() : mount);
-        if (before.deploymentCreatedAtMillis() == createdAtMillis && volume.retention().expiresAtMillis() == 0) {
-            return kept.withOwner(
-                    new Volume.Owner(spec.tenancy().project(), createdAtMillis, before.version(), before.highestVersion()));
-        }
-        // The versions of an earlier deployment mean nothing to this one.
-        return kept.withOwner(new Volume.Owner(spec.tenancy().project(), createdAtMillis, 0, 0)).withHistory(
-                kept.history().withSnapshots(kept.history().snapshots().stream().map(one -> one.between(0, 0)).toList()));
+        Volume kept = volume.withMount(spec.kind() == RoleKind.JOB ? volume.mount() : mount).withOwner(
+                new Volume.Owner(spec.tenancy().project(), createdAtMillis, before.version(), before.highestVersion()))
+                .withRetention(Volume.Retention.KEPT);
+        return before.deploymentCreatedAtMillis() == createdAtMillis ? kept : kept.withoutVersions();
     }
 
     /** What {@code rollback --with-data} still has to bring back. If that is undone, so is its restore. */
@@ -74,7 +70,14 @@ final class VolumeChanges {
         return usedBy(restore.map(order -> labelled.fulfil(order, nowMillis)).orElse(labelled), next);
     }
 
-    static Volume usedBy(Volume volume, VolumeVersion next) {
+    /** The label goes to a snapshot that may lack the last writes, because an earlier label would lack even more. */
+    static Volume updatedWithoutSnapshot(Volume volume, VolumeVersion next) {
+        return usedBy(volume.newest().map(last -> volume.append(
+                Snapshot.of(last.atMillis(), Cause.UPDATE, last.root(), "", "it may lack the last writes before the update")
+                        .between(volume.owner().version(), next.number()))).orElse(volume), next);
+    }
+
+    private static Volume usedBy(Volume volume, VolumeVersion next) {
         Volume.Owner before = volume.owner();
         return volume.withOwner(new Volume.Owner(before.project(), before.deploymentCreatedAtMillis(), next.number(),
                 Math.max(before.highestVersion(), next.number())));

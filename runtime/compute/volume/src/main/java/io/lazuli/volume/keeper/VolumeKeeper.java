@@ -5,6 +5,7 @@ import io.lazuli.fabric.volume.VolumeHome.Move;
 import io.lazuli.fabric.volume.VolumeOrder;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.RoleKind;
 import io.lazuli.volume.snapshot.SnapshotDamagedException;
 import io.lazuli.volume.snapshot.SnapshotReader;
 import java.io.IOException;
@@ -29,8 +30,11 @@ final class VolumeKeeper {
 
     private static final Logger LOG = LoggerFactory.getLogger(VolumeKeeper.class);
     private static final String UPDATE = "the snapshot before an update";
-    /** Then the next version starts without that snapshot. Otherwise a volume that cannot be stored could never be mended. */
+    /** Then a version without a migration starts nevertheless. It may be the one that mends the volume. */
     private static final int MAX_UPDATE_FAILURES = 5;
+    private static final String SALVAGE = "storing what was left here";
+    /** Then a directory that is in the way of its instance is kept on the disk under another name. */
+    private static final int MAX_SALVAGE_FAILURES = 5;
     /** For so long after a move the node takes its assignment for outdated, and does not claim the volume back. */
     private static final long HAND_OVER_NANOS = TimeUnit.SECONDS.toNanos(30);
     /** The use is reported when it has changed by one part in so many of the size, and with each snapshot. */
@@ -46,7 +50,7 @@ final class VolumeKeeper {
     private final Snapshotter snapshotter;
     private final VolumeFetcher fetcher;
     private final Retries retries;
-    /** By the tokens of the directories. */
+    /** By {@link #measureKey}. */
     private final Map<String, Long> measuredBytes = new HashMap<>();
     /** Why programs are kept from a volume, by its id. */
     private final Map<String, String> releasing = new HashMap<>();
@@ -73,7 +77,7 @@ final class VolumeKeeper {
         boolean known = (!read && retries.isEmpty()) || attempt("reading the records", records::read);
         if (known) {
             attempt("creating the record", this::declare);
-            attempt("storing what was left here", this::salvage);
+            attempt(SALVAGE, this::salvage);
             attempt("fetching the snapshot", this::claim);
             attempt("the last snapshot before a move or restore", this::release);
             attempt(UPDATE, this::update);
@@ -103,7 +107,12 @@ final class VolumeKeeper {
     }
 
     private long usedBytes(Volume volume) {
-        return measuredBytes.getOrDefault(volume.home().token(), volume.usage().usedBytes());
+        return measuredBytes.getOrDefault(measureKey(volume), volume.usage().usedBytes());
+    }
+
+    /** A snapshot or a claim knows the use better than a measurement before it. */
+    private static String measureKey(Volume volume) {
+        return volume.home().token() + "/" + volume.history().sequence();
     }
 
     /** A node that was cut off may have the assignment of a deployment that is gone. */
@@ -132,7 +141,13 @@ final class VolumeKeeper {
 
     private void salvage() throws IOException {
         for (Volume volume : records.having(DirectoryStatus.Kind.STRANDED)) {
-            if (!users.isUsed(volume)) {
+            if (users.isUsed(volume)) {
+                continue;
+            }
+            if (retries.failuresOf(SALVAGE) >= MAX_SALVAGE_FAILURES && (isWanted(volume) || movesHere(volume))) {
+                records.local(volume).setAside(context.ids().get());
+                records.inspectAgain();
+            } else {
                 fetcher.salvage(volume);
             }
         }
@@ -152,7 +167,8 @@ final class VolumeKeeper {
 
     /** A snapshot beforehand shortens the stop, and spares it if snapshots fail. */
     private void release() throws IOException {
-        Optional<Release> due = restore().or(this::rollback).or(this::move);
+        Optional<Release> move = move();
+        Optional<Release> due = restore().or(this::rollback).or(() -> move);
         Set<String> ids = due.stream().flatMap(one -> one.volumes().stream()).map(Volume::id).collect(Collectors.toSet());
         if (!releasing.keySet().equals(ids)) {
             reopen();
@@ -211,9 +227,14 @@ final class VolumeKeeper {
                 now -> VolumeChanges.updated(now, spec.volumeVersion(), context.clock().epochMillis())));
     }
 
-    private Optional<Release> move() {
+    private Optional<Release> move() throws IOException {
         List<Volume> moving = own(volume -> volume.home().move() != Move.NONE);
         boolean ready = moving.stream().allMatch(volume -> volume.home().move() == Move.RELEASING) && !users.hasRuns();
+        for (Volume volume : moving) {
+            // Its first files may be those of an instance on this node. Jobs cannot bring them during a move.
+            ready &= records.local(volume).state() != Marker.State.UNSEEDED
+                    || users.demands().stream().noneMatch(spec -> isFor(spec, volume) && !spec.volumeVersion().awaitsJobs());
+        }
         return releaseOf("moves to another node", ready ? moving : List.of(), VolumeChanges::moved);
     }
 
@@ -234,11 +255,13 @@ final class VolumeKeeper {
         if (behind.isEmpty()) {
             return;
         }
-        if (retries.failuresOf(UPDATE) < MAX_UPDATE_FAILURES) {
+        boolean migrates = spec.volumeVersion().awaitsJobs() || spec.kind() == RoleKind.JOB;
+        if (migrates || retries.failuresOf(UPDATE) < MAX_UPDATE_FAILURES) {
             snapshotter.take(behind, now -> VolumeChanges.updated(now, spec.volumeVersion(), context.clock().epochMillis()));
         } else {
             LOG.warn("Version {} of {} starts without a snapshot before it", spec.volumeVersion().number(), spec.volumeOwner());
-            behind.forEach(volume -> records.updateFenced(volume, now -> VolumeChanges.usedBy(now, spec.volumeVersion())));
+            behind.forEach(volume ->
+                    records.updateFenced(volume, now -> VolumeChanges.updatedWithoutSnapshot(now, spec.volumeVersion())));
         }
     }
 
@@ -256,7 +279,7 @@ final class VolumeKeeper {
             LocalVolume local = records.local(volume);
             DirectoryStatus.Kind kind = records.status(volume).kind();
             if (kind == DirectoryStatus.Kind.OWN && local.state() == Marker.State.DIRTY) {
-                measuredBytes.put(volume.home().token(), local.tracked().measureBytes());
+                measuredBytes.put(measureKey(volume), local.tracked().measureBytes());
             } else if (kind == DirectoryStatus.Kind.LOST || !(isWanted(volume) || movesHere(volume))) {
                 local.close();
             }
@@ -299,12 +322,13 @@ final class VolumeKeeper {
         }
     }
 
-    /** A node replaces and clears only its own problem, so that two do not take turns. */
+    /** The holder and the target of a move leave each other's problem alone, so that they do not take turns. */
     private Volume reported(Volume volume, String problem) {
         Volume.Usage usage = volume.usage();
         boolean holds = volume.home().node().equals(context.node());
         boolean concerned = holds || movesHere(volume) || (!volume.home().isHeld() && isWanted(volume));
-        boolean replaceable = usage.problem().isEmpty() || usage.problem().startsWith("on " + context.node() + ",");
+        boolean replaceable = usage.problem().isEmpty() || usage.problem().startsWith("on " + context.node() + ",")
+                || (holds && !usage.problem().startsWith("on " + volume.home().moveTarget() + ","));
         String shown = !replaceable ? usage.problem() : concerned ? problem : "";
         if (!holds) {
             return volume.withUsage(new Volume.Usage(usage.usedBytes(), usage.unsavedSinceMillis(), usage.pauseMillis(), shown));

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -29,6 +30,8 @@ import java.util.stream.Stream;
 final class VolumeUsers implements VolumeWriter {
 
     private static final long CANCEL_POLL_MILLIS = 100;
+    /** So long a run waits while another node holds its volume, or while the keeper fails. */
+    private static final long MAX_HOPELESS_NANOS = TimeUnit.SECONDS.toNanos(30);
     /** A run that has found a volume above its size may add this part of the size while it cleans up. */
     private static final int CLEAN_UP_PARTS = 10;
 
@@ -184,13 +187,16 @@ final class VolumeUsers implements VolumeWriter {
     }
 
     private synchronized Attached admit(InstanceSpec spec, InstanceVolumes.User user) throws IOException, InterruptedException {
+        long hopefulNanos = clock.nanos();
         try {
             while (!user.isCancelled()) {
                 // A copy that restarts has the spec of its first start.
                 Optional<InstanceSpec> wanted =
                         spec.kind() == RoleKind.JOB ? Optional.of(spec) : assigned.filter(now -> isSameCopy(now, spec));
                 Optional<Obstacle> obstacle = wanted.flatMap(this::obstacle);
-                if (spec.kind() == RoleKind.JOB && obstacle.filter(one -> one.kind() == Obstacle.Kind.FAIL).isPresent()) {
+                hopefulNanos = isHopeless(spec) ? hopefulNanos : clock.nanos();
+                if (spec.kind() == RoleKind.JOB && obstacle.isPresent()
+                        && (obstacle.get().kind() == Obstacle.Kind.FAIL || clock.nanos() - hopefulNanos > MAX_HOPELESS_NANOS)) {
                     throw new IOException(obstacle.get().reason());
                 }
                 boolean taken = isExclusive(spec) && attached.stream().anyMatch(one -> isExclusive(one.spec));
@@ -205,6 +211,11 @@ final class VolumeUsers implements VolumeWriter {
         } finally {
             waiting.remove(spec);
         }
+    }
+
+    private boolean isHopeless(InstanceSpec spec) {
+        return !problem.isEmpty() || spec.options().volumes().mounts().stream().flatMap(mount -> viewOf(mount).stream())
+                .anyMatch(view -> !view.isOwn() && view.volume().home().isHeld());
     }
 
     private void detach(Attached user) {

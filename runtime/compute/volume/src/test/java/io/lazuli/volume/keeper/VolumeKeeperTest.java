@@ -189,6 +189,33 @@ class VolumeKeeperTest {
     }
 
     @Test
+    void whileSnapshotsFailAnUpdateGoesOnButNoMigration() throws Exception {
+        cloud.storageWorks = false;
+        first.run(version(2).withVolumeVersion(new VolumeVersion(2, 0, true)));
+        first.settle();
+        assertThrows(InterruptedIOException.class, () -> first.attach(version(2).asJob()));
+
+        first.run(version(3));
+
+        assertEquals("one", first.program.read());
+        assertTrue(cloud.volume().leftBy(1).orElseThrow().note().contains("may lack"));
+    }
+
+    @Test
+    void aDirectoryThatCannotBeStoredIsReportedAndAFailoverSetsItAside() throws Exception {
+        Files.createDirectories(first.top().resolve("data" + "/d".repeat(300)));
+        after(60);
+        assertTrue(cloud.volume().usage().problem().contains("levels"));
+
+        cloud.changeHome(VolumeHome::released);
+        first.settle();
+        first.settle();
+
+        assertEquals("seed", first.program.read());
+        assertEquals(2, LocalVolume.allIn(first.top().getParent()).size());
+    }
+
+    @Test
     void aNodeThatWasCutOffOverwritesNothingAndItsWritesAreKept() throws Exception {
         KeeperCloud.Program run = first.attach(RUN);
         cloud.changeHome(VolumeHome::released);
