@@ -7,6 +7,7 @@ import io.lazuli.kernel.config.ConfigFile;
 import io.lazuli.kernel.files.MembersFile;
 import io.lazuli.kernel.files.MirroredFile;
 import io.lazuli.storage.store.raft.transport.Starts;
+import io.lazuli.volume.keeper.VolumeRecovery;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -70,7 +71,7 @@ final class OldNodes implements AutoCloseable {
         if (!Files.isReadable(directory)) {
             throw new RecoveryException(named + " may not be read; run this as the user of the node");
         }
-        if (!Files.isDirectory(directory.resolve("store")) && !Files.isDirectory(directory.resolve("chunks"))) {
+        if (Stream.of("store", "chunks", VolumeRecovery.DIRECTORY).map(directory::resolve).noneMatch(Files::isDirectory)) {
             boolean isCloud = Files.exists(directory.resolve("cloud.lock"));
             throw new RecoveryException(named + " holds no data of a storage node; " + (isCloud
                     ? "name the directories of the nodes in it, such as " + named.resolve("node-1")

@@ -20,6 +20,8 @@ import io.lazuli.storage.store.recovery.GroupHistory;
 import io.lazuli.storage.store.recovery.RecoveredStore;
 import io.lazuli.storage.store.recovery.SurvivingReplica;
 import io.lazuli.vault.keys.NodeKeyring;
+import io.lazuli.volume.keeper.VolumeRecovery;
+import io.lazuli.volume.store.PackLosses;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -35,8 +37,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The steps of a recovery: room, replicas, chunks, databases, repairs, and the node's own files. One that only reports takes the
- * same steps in a temporary directory, so both say the same.
+ * The steps of a recovery: room, replicas, chunks, databases, repairs, volumes, and the node's own files. One that only reports
+ * takes the same steps in a temporary directory, so both say the same.
  *
  * <p>The new node gets no file {@code clock}. It then knows nothing of time, and destroys nothing by its age for a day.
  */
@@ -204,15 +206,20 @@ final class Recovery {
         return chosen;
     }
 
-    private void repair(RecoveredStore store, List<SurvivingReplica> chosen, RecoveredChunks chunks, Report report) {
+    private void repair(RecoveredStore store, List<SurvivingReplica> chosen, RecoveredChunks chunks, Report report)
+            throws IOException {
         Set<Integer> lost = new TreeSet<>();
         for (int group = 0; group < store.groups(); group++) {
             lost.add(group);
         }
         chosen.forEach(replica -> lost.remove(replica.group()));
         report.beginItems();
-        Salvage salvage = new Salvage(store, lost, chunks::holds, nowMillis, report);
+        PackLosses losses = new PackLosses(report);
+        Salvage salvage = new Salvage(store, lost, chunks::holds, nowMillis, losses);
         Services.all().forEach(service -> service.recover(salvage));
         report.unnamed(store);
+        report.endItems();
+        report.volumes(new VolumeRecovery(nodes.directories(), NewConfig.NODE_ID, workspace.target().map(any -> workspace.node()))
+                .run(store, losses.volumeIds()));
     }
 }

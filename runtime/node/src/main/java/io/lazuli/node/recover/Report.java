@@ -147,10 +147,20 @@ final class Report implements Salvage.Findings, AutoCloseable {
         say("  " + printable(line));
     }
 
-    void consequences(RecoveredChunks.Tally chunks, NewConfig config, List<String> onMasterKey) {
+    void endItems() {
         if (items == 0) {
             say("  none");
         }
+    }
+
+    void volumes(List<String> lines) {
+        if (!lines.isEmpty()) {
+            say("\nVolumes");
+            lines(lines);
+        }
+    }
+
+    void consequences(RecoveredChunks.Tally chunks, NewConfig config, List<String> onMasterKey) {
         say("\nChunks");
         say("  found: " + chunks.chunks() + " with " + chunks.bytes()
                 + " bytes; damaged copies passed over: " + chunks.damagedCopies());

@@ -5,6 +5,7 @@ import io.lazuli.kernel.DataDisk;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.storage.store.recovery.SurvivingReplica;
 import io.lazuli.storage.store.recovery.SurvivingRows;
+import io.lazuli.volume.keeper.VolumeRecovery;
 import java.io.IOException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
@@ -25,7 +26,7 @@ final class SpaceSurvey {
 
     private SpaceSurvey() {}
 
-    /** Adds up the largest copy of each group's rows and of each database. */
+    /** Adds up the largest copy of each group's rows, of each database and of each volume. */
     static long rowAndDatabaseBytes(List<SurvivingReplica> replicas, List<Path> nodes) throws IOException {
         Map<String, Long> largest = new HashMap<>();
         for (SurvivingReplica replica : replicas) {
@@ -34,9 +35,10 @@ final class SpaceSurvey {
             }
         }
         for (Path node : nodes) {
-            Path databases = node.resolve(CopyRecord.DIRECTORY);
-            for (Path copy : Files.isDirectory(databases) ? DurableFiles.list(databases) : List.<Path>of()) {
-                largest.merge(copy.getFileName().toString(), treeBytes(copy), Math::max);
+            for (Path copies : List.of(node.resolve(CopyRecord.DIRECTORY), node.resolve(VolumeRecovery.DIRECTORY))) {
+                for (Path copy : Files.isDirectory(copies) ? DurableFiles.list(copies) : List.<Path>of()) {
+                    largest.merge(copy.getFileName().toString(), treeBytes(copy), Math::max);
+                }
             }
         }
         return largest.values().stream().mapToLong(Long::longValue).sum();

@@ -24,6 +24,7 @@ import io.lazuli.storage.store.RowPage;
 import io.lazuli.storage.store.RowRange;
 import io.lazuli.storage.store.RowStore;
 import io.lazuli.storage.store.StoreLimits;
+import io.lazuli.storage.store.recovery.RecoveredStore;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -148,6 +149,12 @@ public final class StoredVolumes implements VolumeCatalog {
             next = page.next();
         }
         return List.copyOf(found);
+    }
+
+    public static List<PartitionId> partitionsIn(RecoveredStore recovered) {
+        List<PartitionId> all = new ArrayList<>();
+        recovered.names(GROUP, ROWS.partitions(), name -> all.add(new PartitionId(GROUP, ROWS.partitions(), name)));
+        return all.stream().filter(ROWS::covers).toList();
     }
 
     public static Volume parse(byte[] value) {
