@@ -52,10 +52,10 @@ public record VolumeDisposal(VolumeCatalog catalog, Function<String, NameState> 
             boolean follows = moved || name.createdAtMillis().map(at -> at == owner.deploymentCreatedAtMillis()).orElse(true);
             Volume owned = volume.withOwner(new Volume.Owner(name.project().filter(any -> follows).orElse(owner.project()),
                     owner.deploymentCreatedAtMillis(), owner.version(), owner.highestVersion()));
-            if (name.createdAtMillis().isPresent()) {
-                return owned.withRetention(Volume.Retention.KEPT);
-            }
             long expiresAtMillis = volume.retention().expiresAtMillis();
+            if (expiresAtMillis != 0 && name.createdAtMillis().isPresent()) {
+                return returned(owned);
+            }
             return expiresAtMillis != 0 && expiresAtMillis <= settledMillis ? deleted(owned) : owned;
         });
     }
@@ -69,6 +69,13 @@ public record VolumeDisposal(VolumeCatalog catalog, Function<String, NameState> 
             NameState name = names.apply(deployment);
             return all.stream().map(volume -> volume.isDeleted() ? volume : change.apply(name, volume)).toList();
         });
+    }
+
+    /** The new deployment counts its versions by itself, also if a restore has given it the creation time of the former. */
+    private static Volume returned(Volume volume) {
+        List<Snapshot> unlabelled = volume.history().snapshots().stream().map(one -> one.between(0, 0)).toList();
+        return volume.withRetention(Volume.Retention.KEPT).withHistory(volume.history().withSnapshots(unlabelled))
+                .withOwner(new Volume.Owner(volume.owner().project(), volume.owner().deploymentCreatedAtMillis(), 0, 0));
     }
 
     private static Volume deleted(Volume volume) {

@@ -27,9 +27,7 @@ export function troubleLink({ kind, deployment, account, name, role }, project) 
     return may('operator', `database/${name}`) ? { label: 'Open report', href: href(['reports', name, role]) }
       : { label: 'Open database', href: href(['databases', name]) };
   }
-  if (kind === 'volume' || kind === 'stranded') {
-    return { label: 'Show volumes', href: deploymentHref(deployment, { tab: 'volumes' }) };
-  }
+  if (kind === 'volume' || kind === 'stranded') return { label: 'Open volume', href: href(['volumes', ...name.split('/')]) };
   const opensAccount = !deployment || may('reader', `account/${account}`, project);
   if (name && opensAccount) {
     return kind === 'workflows' ? { label: 'Open hub', href: href(['workflows', account, name]) }
