@@ -11,6 +11,7 @@ import io.lazuli.service.ServiceContext;
 import io.lazuli.storage.store.RetirementRefusedException;
 import io.lazuli.storage.store.keeper.Retirement;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -19,6 +20,8 @@ public final class NodeRetirements implements NodeOperations {
 
     private static final int NOT_FOUND = 404;
     private static final int CONFLICT = 409;
+    private static final String NO_STORAGE_NODE = "NoStorageNode";
+    private static final String NODE_NOT_FOUND = "NodeNotFound";
 
     private final ClusterView view;
     private final ServiceContext context;
@@ -47,10 +50,22 @@ public final class NodeRetirements implements NodeOperations {
                         .thenApply(dead -> new Retirement(moved.nameAt(addressOf(node, status)), node, kind, fewerCopies)))
                 .thenCompose(wish -> askServices(order).thenCompose(agreed -> context.stores().retire(wish)))
                 .thenCompose(stored -> context.runAll(Hooks.Retire.class, hook -> hook.retired(order)))
+                .exceptionallyCompose(failure -> retireWithoutStorage(order, Failures.cause(failure)))
                 .exceptionallyCompose(failure -> CompletableFuture.failedStage(
                         Failures.cause(failure) instanceof RetirementRefusedException refused
                                 ? new ApiException(CONFLICT, "NodeNeeded", refused.getMessage())
                                 : Failures.cause(failure)));
+    }
+
+    /** A compute node may hold volumes. The failure stands unless a service has data on the node. */
+    private CompletionStage<Void> retireWithoutStorage(Hooks.Retire.Order order, Throwable failure) {
+        CompletionStage<Boolean> taken = CompletableFuture.completedStage(false);
+        if (failure instanceof ApiException refused && Set.of(NO_STORAGE_NODE, NODE_NOT_FOUND).contains(refused.code())) {
+            for (Hooks.Retire hook : context.all(Hooks.Retire.class)) {
+                taken = taken.thenCombine(hook.retireWithoutStorage(order), Boolean::logicalOr);
+            }
+        }
+        return taken.thenCompose(any -> any ? CompletableFuture.completedStage(null) : CompletableFuture.failedStage(failure));
     }
 
     /** The store refuses a member that is up. It does not know of a node that runs outside the cluster. */
@@ -72,7 +87,7 @@ public final class NodeRetirements implements NodeOperations {
     private String addressOf(String node, CloudStatus status) {
         Optional<NodeStatus> known = status.nodes().stream().filter(one -> one.id().equals(node)).findFirst();
         if (known.isPresent() && !known.get().roles().contains(MemberFacts.STORAGE)) {
-            throw new ApiException(CONFLICT, "NoStorageNode", node + " keeps no data; it can just be stopped");
+            throw new ApiException(CONFLICT, NO_STORAGE_NODE, node + " keeps no data; it can just be stopped");
         }
         // After a restart of all others nobody knows the name of a node that is gone, only where its copies were.
         return known.flatMap(one -> Optional.ofNullable(one.endpoints().get("raft")))
@@ -80,7 +95,7 @@ public final class NodeRetirements implements NodeOperations {
                         .map(CloudView.ReplicaStatus::address).filter(node::equals).findFirst())
                 .or(() -> context.all(Hooks.ChunkHolders.class).stream().flatMap(holders -> holders.addressOf(node).stream())
                         .findFirst())
-                .orElseThrow(() -> new ApiException(NOT_FOUND, "NodeNotFound",
+                .orElseThrow(() -> new ApiException(NOT_FOUND, NODE_NOT_FOUND,
                         "there is no node " + node + "; lazuli status shows all"));
     }
 }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -65,6 +66,11 @@ public final class Hooks {
 
         /** The store has taken the order. A crash may leave the call out. */
         CompletionStage<Void> retired(Order order);
+
+        /** Takes the order for a node that the store does not know, and tells whether the service has data there. */
+        default CompletionStage<Boolean> retireWithoutStorage(Order order) {
+            return CompletableFuture.completedStage(false);
+        }
     }
 
     /** Tells where chunks are placed, without waiting long for any node. It never fails, and is empty before slots are used. */

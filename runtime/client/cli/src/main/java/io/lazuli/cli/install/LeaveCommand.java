@@ -12,6 +12,7 @@ import io.lazuli.cli.admin.AdminException;
 import io.lazuli.cli.local.InstalledNode;
 import io.lazuli.cli.node.DrainNodeCommand;
 import io.lazuli.cli.node.NodeRemoval;
+import io.lazuli.cli.node.VolumeMoves;
 import io.lazuli.cli.terminal.CliException;
 import io.lazuli.cli.terminal.Keyboard;
 import io.lazuli.cli.terminal.NumberOptions;
@@ -24,6 +25,7 @@ import java.nio.file.Files;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
@@ -152,6 +154,9 @@ public final class LeaveCommand extends InstallCommand {
         }
         if (rules.drains()) {
             patiently(() -> others.call(NodeApi.DRAIN, new NodeApi.OfNode(node.name())));
+        }
+        new VolumeMoves(others, node.name(), console()).await(System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds));
+        if (rules.drains()) {
             DrainNodeCommand.await(others, node.name(), console(), Math.min(timeoutSeconds, DRAIN_TIMEOUT_SECONDS));
         }
         if (stores) {

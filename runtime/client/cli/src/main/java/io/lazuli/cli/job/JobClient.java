@@ -16,6 +16,7 @@ import io.lazuli.cli.terminal.Console;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -90,6 +91,12 @@ public final class JobClient {
 
     Run stop(RunAddress run) {
         return patiently(() -> admin.call(JobApi.STOP, new JobApi.OfRun(run.deployment(), run.role(), run.number())));
+    }
+
+    /** Names a run of the deployment that the node has now. */
+    public Optional<String> runOn(String node, String deployment) {
+        return Reply.values(listExisting(List.of(deployment)).runs()).stream()
+                .filter(run -> !run.hasEnded() && node.equals(run.node())).findFirst().map(run -> RunAddress.of(run).toString());
     }
 
     /** For a drained node, which gets no new runs. */

@@ -17,10 +17,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Drains a node and waits until it runs no instance, no job and no primary of a database that could move. */
+/** Drains a node and waits until it has no instance, no volume, no job and no primary of a database that could move. */
 @Command(name = "drain", description = {
     "Moves the role instances of a node to others, without failing a request. Its /ready answers 503.",
     "Databases switch over to other nodes, which ends their sessions.",
+    "Volumes move with their instances.",
     "The node keeps its data. It stays drained, also after a restart, until 'lazuli node resume'."})
 public final class DrainNodeCommand extends CloudCommand {
 
@@ -51,6 +52,8 @@ public final class DrainNodeCommand extends CloudCommand {
     /** Follows a drain that the cloud has accepted. */
     public static void await(AdminClient admin, String name, Console console, int timeoutSeconds) {
         long deadlineNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(timeoutSeconds);
+        VolumeMoves volumes = new VolumeMoves(admin, name, console);
+        volumes.await(deadlineNanos);
         for (List<String> left = instances(admin, name); !left.isEmpty(); left = instances(admin, name)) {
             if (System.nanoTime() - deadlineNanos > 0) {
                 throw new CliException(name + " still runs " + String.join(", ", left) + " after " + timeoutSeconds
@@ -61,6 +64,8 @@ public final class DrainNodeCommand extends CloudCommand {
         }
         new DatabaseClient(admin, console).awaitNoPrimaryOn(name, deadlineNanos);
         new JobClient(admin, console).awaitRunsOn(name, deadlineNanos);
+        // An instance or a run may have made a volume meanwhile.
+        volumes.await(deadlineNanos);
     }
 
     private static List<String> instances(AdminClient admin, String name) {

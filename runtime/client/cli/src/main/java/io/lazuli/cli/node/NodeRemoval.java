@@ -48,6 +48,7 @@ public final class NodeRemoval {
             status = admin.call(StatusApi.STATUS);
         }
         new DatabaseClient(admin, console).awaitNoCopyOn(() -> idIn(admin.call(StatusApi.STATUS)), deadline);
+        new VolumeMoves(admin, idIn(status), console).await(deadline);
         if (mayHideChunks) {
             requireAllBlobs(admin.impatient(PAGE_TIMEOUT), deadline);
         }

@@ -13,6 +13,7 @@ import picocli.CommandLine.Parameters;
 @Destroys
 @Command(name = "remove", description = {
     "Takes a storage node out of the cloud, living or dead: its copies of the data move to the other nodes.",
+    "Any node that holds volumes is drained, which moves them.",
     "Returns when it holds nothing any more. Interrupt it, and the cloud goes on."})
 public final class RemoveNodeCommand extends CloudCommand {
 
@@ -36,6 +37,7 @@ public final class RemoveNodeCommand extends CloudCommand {
         AdminClient admin = admin();
         admin.call(NodeApi.REMOVE, new NodeApi.RemoveNode(name, fewerCopies));
         if (noWait) {
+            new VolumeMoves(admin, name, console()).warnOfObstacles();
             console().print("The other nodes take over what " + name + " holds; 'lazuli status' shows how far they are.");
             return 0;
         }

@@ -21,6 +21,7 @@ public final class ReplaceNodeCommand extends CloudCommand {
         admin().call(NodeApi.REPLACE, new NodeApi.OfNode(name));
         console().print("The copies of " + name + " are made anew as soon as a node can take them; "
                 + "'lazuli status' shows how far that is.");
+        new VolumeMoves(admin(), name, console()).warnOfObstacles();
         return 0;
     }
 }

@@ -4,9 +4,10 @@ import io.lazuli.fabric.api.FabricService.InstanceInfo;
 import io.lazuli.fabric.controller.CapacityLedger.Need;
 import io.lazuli.fabric.controller.ComputeNode.Presence;
 import io.lazuli.fabric.controller.VolumeHomes.Entry;
-import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.RoleOptions;
+import io.lazuli.host.VolumeMount;
 import io.lazuli.kernel.NodeId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -108,14 +109,18 @@ final class VolumePlanner {
                 current.remove(spec.key());
             }
             storedTarget(spec).ifPresent(target -> pin(spec, target));
-        } else if (node != null && (!homes.isKnown() || takesFilesOver(spec.key()))) {
+        } else if (node != null && (!homes.isKnown() || takesFilesOver(spec))) {
             pin(spec, node);
         }
     }
 
-    private boolean takesFilesOver(InstanceKey key) {
-        DeploymentState state = fleet.deployment(key.deployment());
-        return state.update().isPresent() && state.current().role(key.role()).isPresent();
+    private boolean takesFilesOver(InstanceSpec spec) {
+        return fleet.deployment(spec.key().deployment()).current().role(spec.key().role())
+                .filter(old -> !namesOf(old.options()).containsAll(namesOf(spec.options()))).isPresent();
+    }
+
+    private static List<String> namesOf(RoleOptions options) {
+        return options.volumes().mounts().stream().map(VolumeMount::name).toList();
     }
 
     private void pin(InstanceSpec spec, NodeId node) {
@@ -167,6 +172,10 @@ final class VolumePlanner {
         Optional<Entry> lost = held(spec).stream().filter(entry -> !entry.home().lost().isEmpty()).findFirst();
         if (lost.isPresent()) {
             plan.stuck().put(spec.key(), "its volume is lost; " + lost.get().textOfFailover());
+            return;
+        }
+        if (takesFilesOver(spec) && plan.pinned().containsKey(spec.key())) {
+            plan.stuck().put(spec.key(), "the update that gives it a new volume has to end first");
             return;
         }
         storedTarget(spec).or(() -> newTarget(spec)).ifPresent(target -> {

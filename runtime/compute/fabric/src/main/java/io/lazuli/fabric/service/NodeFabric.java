@@ -138,7 +138,7 @@ public final class NodeFabric implements Service {
                 (rows, name) -> node.all(Hooks.DeploymentData.class).stream().anyMatch(data -> data.existsIn(rows, name))
                         || node.all(FrozenVolumes.class).stream().anyMatch(frozen -> frozen.existIn(rows, name)),
                 projects));
-        node.onDrain(fabric::setDrained);
+        followNodes(node, fabric, volumes);
         node.health(storeServes -> Hooks.HealthCheck.probe("roles", fabric.deployments()));
         node.routes(routes -> {
             WebUrls urls = node.require(WebUrls.class);
@@ -159,6 +159,13 @@ public final class NodeFabric implements Service {
                 .item("deployment " + deployment + ": journals and shards that are lost and will begin empty: " + count));
         LostJournals.hit(salvage.store(),
                 name -> salvage.findings().item("journal " + name + ": damaged; events or snapshots may be missing"));
+    }
+
+    private static void followNodes(ServiceContext node, FabricService fabric, Optional<VolumeCatalog> volumes) {
+        node.onDrain(fabric::setDrained);
+        volumes.ifPresent(catalog -> node.provide(Hooks.Retire.class, new VolumeRetirement(
+                () -> CompletableFuture.supplyAsync(catalog::all, node.blocking()),
+                () -> node.require(Hooks.CloudNodes.class).list(), fabric::setDrained)));
     }
 
     private static void followDatabases(ServiceContext node, DatabaseDeployments deployments) {

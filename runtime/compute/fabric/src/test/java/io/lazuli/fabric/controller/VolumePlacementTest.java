@@ -184,7 +184,10 @@ class VolumePlacementTest {
         cloud.update("wiki", Cause.DEPLOY, web(1, 600, "data"));
         cloud.drained.add(node(1));
         assertCopies("0 v2");
-        cloud.tick(3);
+        cloud.tick(1);
+        volumes.add(WIKI, "data", "node-1");
+        cloud.tick(2);
+        assertEquals(List.of("NONE"), volumes.moves());
         assertEquals(List.of(1, 0, 0), cloud.counts());
         assertEquals(130_000, cloud.fleet.webRoles().getFirst().gapMillis());
         cloud.ask("wiki", new DeploymentRequest.AbortUpdate(2, "bad"));
