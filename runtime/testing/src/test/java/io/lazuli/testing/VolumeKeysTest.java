@@ -22,9 +22,11 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** How volumes get into a version, through the command line. No instance runs, because the deployments are stopped. */
+/** How volumes get into a version, through the command line. Most deployments are stopped, so that their updates are quick. */
 @Tag(Area.VOLUMES)
 class VolumeKeysTest {
 
@@ -85,6 +87,33 @@ class VolumeKeysTest {
         deploy("flows", "--project boxed --volume ~/.flows");
         refused("first update, move or remove flows", "project set boxed --no-sandbox");
         assertTrue(cloud.http("node-1", "POST", "/api/v1/deployments/flows/move?to=default", "").body().contains("a sandbox"));
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void aRollbackNamesTheEarlierDataAndReturnsToItOnRequest(@TempDir Path diary) throws IOException {
+        Files.writeString(diary.resolve("Procfile"), "worker: sh run.sh");
+        Files.writeString(diary.resolve("run.sh"), """
+                [ "$WORD" != bad ] || exit 1
+                echo "$WORD" >> data/words
+                echo has $(cat data/words).
+                exec sleep 3600
+                """);
+        assertTrue(cloud.command("deploy", diary.toString(), "--name=diary", "--volume=data", "--set=WORD=a", "--min-ready=0")
+                .text().contains("Instances share nothing"));
+        awaitWords("a");
+        run("set diary --min-ready 0 WORD=b");
+        awaitWords("a b");
+        String restore = "lazuli volume restore diary/worker/0/data --snapshot ";
+        assertTrue(run("rollback diary --min-ready 0").error().contains(restore));
+        awaitWords("a b a");
+        run("rollback diary --min-ready 0 --to 1 --with-data");
+        awaitWords("a a");
+        refused(restore, "set diary WORD=bad");
+    }
+
+    private static void awaitWords(String words) {
+        Await.until("the volume has " + words, () -> cloud.run("logs", "diary/worker/0").text().contains("has " + words + "."));
     }
 
     private static Map<String, List<DeclaredVolume>> volumes(String name) {
