@@ -131,7 +131,7 @@ final class DirectoryCapture implements AutoCloseable {
             return stored.root();
         } catch (SnapshotDamagedException e) {
             index.damaged = baseRoot;
-            throw new IOException("the next snapshot stores everything again, because " + e.getMessage(), e);
+            throw e;
         }
     }
 

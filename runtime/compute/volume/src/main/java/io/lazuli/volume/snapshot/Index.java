@@ -26,14 +26,12 @@ final class Index implements AutoCloseable {
     Optional<SnapshotRoot> damaged = Optional.empty();
 
     private final Path data;
-    private final Path state;
     private final StampFile stamps;
     private boolean hasLoadedStamps;
     private long unsavedBytes;
 
     Index(Path data, Path state, Tuning tuning) throws IOException {
         this.data = data;
-        this.state = state;
         this.tuning = tuning;
         local = new LocalPacks(state.resolve("packs"));
         stamps = new StampFile(state.resolve("stamps"));
@@ -69,7 +67,7 @@ final class Index implements AutoCloseable {
     /** Ends a capture or a restore. @param readBytes what it has cost to learn the new stamps */
     void commit(Binding bound, long readBytes) throws IOException {
         if (tuning.syncs()) {
-            sync(Files.isReadable(data) ? data : state);
+            sync(data);
         }
         binding = Optional.of(bound);
         local.retainTrees(bound.manifest().packs().values());
@@ -86,7 +84,9 @@ final class Index implements AutoCloseable {
 
     static void sync(Path path) throws IOException {
         Libc.load();
-        try (Descriptor opened = Descriptor.PATHS.openToRead(Descriptor.nameOf(path.toRealPath()))) {
+        Path real = path.toRealPath();
+        Path readable = Files.isReadable(real) ? real : real.getParent();
+        try (Descriptor opened = Descriptor.PATHS.openToRead(Descriptor.nameOf(readable))) {
             opened.syncFileSystem();
         }
     }

@@ -27,6 +27,8 @@ final class Restore {
     private record Attributes(Cursor.Place place, int mode, long mtimeNanos) {}
 
     private final Chunk.Source source;
+    /** Has the block maps of the files that are there. */
+    private final Optional<Chunk.Source> known;
     private final BlockFetcher fetcher;
     private final Cursor cursor;
     private final HeapShare heap;
@@ -36,8 +38,9 @@ final class Restore {
     /** Each directory comes after what it holds. */
     private final List<Attributes> attributes = new ArrayList<>();
 
-    private Restore(Chunk.Source source, BlockFetcher fetcher, Cursor cursor, HeapShare heap) {
+    private Restore(Chunk.Source source, Optional<Chunk.Source> known, BlockFetcher fetcher, Cursor cursor, HeapShare heap) {
         this.source = source;
+        this.known = known;
         this.fetcher = fetcher;
         this.cursor = cursor;
         this.heap = heap;
@@ -45,12 +48,13 @@ final class Restore {
 
     static void run(Index index, PackStore store, SnapshotRoot root) throws IOException {
         Manifest manifest = Manifest.read(store, root);
+        Optional<Chunk.Source> known = index.binding.map(bound -> new PageCache(bound.manifest().packs(), index.local));
         index.binding = Optional.empty();
         // Damage in a part that this snapshot does not need must not stop it. Each chunk is checked when it is read.
         index.local.fetchTrees(store, manifest);
         LiveTree tree = scanOrEmpty(index);
         try (Cursor cursor = new Cursor(); HeapShare heap = new HeapShare()) {
-            new Restore(new PageCache(manifest.packs(), index.local), new BlockFetcher(store, manifest), cursor, heap)
+            new Restore(new PageCache(manifest.packs(), index.local), known, new BlockFetcher(store, manifest), cursor, heap)
                     .apply(tree, manifest.top());
         }
         new Scan(tree, true).refresh();
@@ -177,11 +181,17 @@ final class Restore {
     }
 
     private void patch(Descriptor parent, Cursor.Place place, StoredEntry entry, Inode present) throws IOException {
+        boolean isKnown = known.isPresent() && present.trust == Inode.Trust.READ;
         present.trust = Inode.Trust.NONE;
         parent.setMode(entry.name(), Modes.OWNER_READ | Modes.OWNER_WRITE);
         try (Descriptor file = parent.openToWrite(entry.name())) {
             file.setLength(entry.lengthBytes());
-            new FilePatch(source, file, entry.lengthBytes(), fetchInto(place)).compareWith(entry.content());
+            FilePatch patch = new FilePatch(source, file, entry.lengthBytes(), fetchInto(place));
+            if (isKnown) {
+                patch.compareWith(entry.content(), known.get(), present.content);
+            } else {
+                patch.compareWith(entry.content());
+            }
         }
     }
 

@@ -51,19 +51,16 @@ public final class TrackedDirectory implements AutoCloseable {
 
     /** Returns when the disk has all that was written to the file system of this path. */
     public static void sync(Path path) throws IOException {
-        Index.sync(Files.isReadable(path) ? path : path.toAbsolutePath().getParent());
+        Index.sync(path);
     }
 
     /** Deletes a tree if it exists, whatever modes, names and depth a program has given it. It does not sync. */
     public static void deleteTree(Path path) throws IOException {
         Libc.load();
-        if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
-            Path parent = path.toAbsolutePath().getParent().toRealPath();
-            if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-                Eraser.empty(Descriptor.nameOf(parent.resolve(path.getFileName())));
-            }
-            Files.delete(path);
+        if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
+            Eraser.empty(Descriptor.nameOf(path.toAbsolutePath()));
         }
+        Files.deleteIfExists(path);
     }
 
     /**

@@ -56,6 +56,7 @@ final class Watches implements AutoCloseable {
             if (e.isDenied() || e.isGone()) {
                 throw e;
             }
+            directory.needsListing = true;
             giveUp("no watch is left; raise fs.inotify.max_user_watches");
         }
     }

@@ -131,6 +131,15 @@ class RandomChangesTest extends VolumeFixture {
     }
 
     @Test
+    void theDefaultsFindEveryChangeOfASmallTree() throws IOException {
+        reopen(Tuning.DEFAULT);
+        Path file = writeFile("file", 10);
+        capture();
+        Files.delete(Files.writeString(Files.createLink(data.resolve("brief"), file), "changed"));
+        assertRoundTrip();
+    }
+
+    @Test
     void smallAdditionsLeaveFewPacks() throws IOException {
         for (int snapshot = 0; snapshot < 100; snapshot++) {
             writeFile("file" + snapshot, 1000);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.fabric.volume.SnapshotRoot;
+import io.lazuli.testsupport.Area;
 import io.lazuli.volume.snapshot.linux.Libc;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -20,6 +21,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -77,6 +79,30 @@ class TrackedDirectoryTest extends VolumeFixture {
         assertRoundTrip();
         tracked.restore(packs, first);
         assertEquals("outside", Files.readString(outside));
+    }
+
+    @Test
+    void aChangeOfAnOpenFileNeedsNoEvent() throws IOException {
+        Path outside = Files.createLink(temp.resolve("outside"), writeFile("file", 10));
+        try (RandomAccessFile file = new RandomAccessFile(outside.toFile(), "rw")) {
+            capture();
+            file.writeLong(1);
+            assertTrue(tracked.mayHaveChanged(writers));
+            assertRoundTrip();
+            file.writeLong(2);
+        }
+        assertRoundTrip();
+    }
+
+    @Test
+    void aFullDiskFailsTheCaptureAndEndsThePause() throws IOException {
+        writeFile("file", 200_000);
+        Path spool = Files.createDirectory(state.resolve("packs"));
+        Files.createSymbolicLink(spool.resolve("3"), Path.of("/dev/full"));
+        assertThrows(IOException.class, this::capture);
+        assertFalse(writers.isPaused);
+        assertEquals(List.of(spool), Trees.all(spool));
+        assertRoundTrip();
     }
 
     @Test
@@ -194,7 +220,7 @@ class TrackedDirectoryTest extends VolumeFixture {
         reopen(SMALL);
         writers.pauses = 0;
         assertEquals(root, capture());
-        assertEquals(1, writers.pauses);
+        assertEquals(Files.getFileStore(data).type().equals("tmpfs") ? 2 : 1, writers.pauses);
 
         for (Path file : Trees.all(state).stream().filter(Files::isRegularFile).toList()) {
             Trees.write(file, 10, Trees.bytes(random, 8));
@@ -226,6 +252,7 @@ class TrackedDirectoryTest extends VolumeFixture {
     }
 
     @Test
+    @Tag(Area.VOLUMES)
     void aTreeThatIsTooDeepIsRefusedAndARestoreRemovesIt() throws IOException {
         Path deepest = Files.createDirectories(data.resolve("d/".repeat(Limits.MAX_DEPTH)));
         SnapshotRoot root = capture();

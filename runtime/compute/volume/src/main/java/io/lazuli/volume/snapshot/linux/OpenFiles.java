@@ -3,6 +3,7 @@ package io.lazuli.volume.snapshot.linux;
 import io.lazuli.kernel.files.DurableFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -28,15 +29,13 @@ public final class OpenFiles {
 
     private OpenFiles() {}
 
-    public static OpenFiles of(Set<Long> pids) throws IOException {
+    public static OpenFiles of(Set<Long> pids) {
         OpenFiles files = new OpenFiles();
         for (long pid : pids) {
             Path process = Path.of("/proc", Long.toString(pid));
-            try {
-                files.addProcess(process);
-            } catch (IOException e) {
-                // A process may end meanwhile, and one that is not dumpable hides its files.
-                files.isComplete &= Files.notExists(process);
+            // The first try can fail because the process is just ending.
+            if (!files.tryToAdd(process)) {
+                files.isComplete &= files.tryToAdd(process);
             }
         }
         return files;
@@ -54,6 +53,16 @@ public final class OpenFiles {
 
     public boolean isComplete() {
         return isComplete;
+    }
+
+    /** Returns false if it hides its files, as a process does that is not dumpable. */
+    private boolean tryToAdd(Path process) {
+        try {
+            addProcess(process);
+            return true;
+        } catch (IOException | UncheckedIOException e) {
+            return Files.notExists(process.resolve("exe"));
+        }
     }
 
     private void addProcess(Path process) throws IOException {
