@@ -19,7 +19,6 @@ import io.lazuli.storage.store.StoreLimits;
 import io.lazuli.storage.store.StoreUnavailableException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.io.Writer;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
