@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,10 +28,12 @@ final class WorkFiles extends SimpleFileVisitor<Path> {
 
     private WorkFiles() {}
 
-    /** @param host has {@code instances/DEPLOYMENT.ROLE.RUN} and {@code work/DEPLOYMENT} */
+    /** @param host has {@code instances/DEPLOYMENT.ROLE.RUN}, the like in {@code takeovers}, and {@code work/DEPLOYMENT} */
     static Map<FileOwner, Long> bytesByOwner(Path host) throws IOException {
         Map<FileOwner, Long> bytes = new HashMap<>();
-        for (Path run : entries(host.resolve("instances"))) {
+        List<Path> runs = new ArrayList<>(entries(host.resolve("instances")));
+        runs.addAll(entries(host.resolve("takeovers")));
+        for (Path run : runs) {
             String[] parts = run.getFileName().toString().split("\\.", 3);
             if (parts.length == 3) {
                 bytes.merge(new FileOwner(parts[0], parts[1]), bytesBelow(run), Long::sum);

@@ -97,6 +97,7 @@ final class PauseWatcher implements AutoCloseable {
             for (String order : orders) {
                 send(order);
             }
+            orders.subList(0, orders.lastIndexOf("resume") + 1).clear();
         }
     }
 

@@ -76,7 +76,11 @@ final class RunProcesses {
     /** Sends SIGKILL to all, and returns whether any was alive. */
     boolean kill() throws IOException {
         List<Task> alive = look();
-        alive.forEach(task -> ProcessHandle.of(task.pid()).ifPresent(ProcessHandle::destroyForcibly));
+        // A handle is bound to its process, but the pid may have gone to another since the look.
+        alive.forEach(task -> ProcessHandle.of(task.pid())
+                .filter(handle -> Task.read(PROC.resolve(Long.toString(task.pid())))
+                        .filter(now -> now.startTicks() == task.startTicks()).isPresent())
+                .ifPresent(ProcessHandle::destroyForcibly));
         return !alive.isEmpty();
     }
 

@@ -194,12 +194,15 @@ public final class RunVolumes {
 
         @Override
         public void seed(VolumeMount mount, Path directory) throws IOException {
-            if (node.takeovers().seed(spec, mount, directory, this::isCancelled)) {
+            boolean taken = node.takeovers().seed(spec, mount, directory, this::isCancelled);
+            if (taken) {
                 log.write("INFO", "volume '" + mount.name() + "' has taken over '" + mount.path() + "' from the previous run");
             } else if (mount.isInPackage() && Files.isDirectory(files.find(mount.path()))) {
                 SeedCopy.copy(files.content(), Optional.empty(), mount.path(), directory, this::isCancelled);
             }
-            node.takeovers().noteSeeded(spec, mount);
+            if (taken || node.takeovers().hasNothingAt(spec, mount)) {
+                node.takeovers().noteSeeded(spec, mount);
+            }
         }
 
         @Override

@@ -16,11 +16,14 @@ final class SeedCopy {
     private static final long POLL_MILLIS = 100;
     private static final int MAX_COMPLAINT_BYTES = 300;
     private static final int NOTHING_THERE = 44;
+    /** Root of a user namespace also reads the files whose mode denies their owner. */
     private static final String SCRIPT = """
             top=$(pwd -P)
             [ -d "./$path" ] || exit $nothing
             cd -P "./$path" || exit
-            case $PWD in "$top"/*) exec cp -a ./. "$volume" </dev/null;; esac
+            as=
+            [ "$(id -u)" != 0 ] && unshare --map-root-user true 2>/dev/null && as='unshare --map-root-user'
+            case $PWD in "$top"/*) exec $as cp -a ./. "$volume" </dev/null;; esac
             exit $nothing
             """;
 

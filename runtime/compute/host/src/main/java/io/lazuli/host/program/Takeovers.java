@@ -5,10 +5,11 @@ import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.VolumeMount;
 import io.lazuli.host.WorkDirectories;
 import io.lazuli.host.log.InstanceLog;
-import io.lazuli.host.sandbox.Sandbox;
+import io.lazuli.host.packages.PackageFiles;
 import io.lazuli.kernel.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
@@ -71,17 +72,36 @@ final class Takeovers {
     /** Returns false if no files wait for this volume. */
     boolean seed(InstanceSpec spec, VolumeMount mount, Path volume, BooleanSupplier cancelled) throws IOException {
         Path kept = directoryOf(spec);
-        Path top = kept.resolve(mount.isInPackage() ? WORK : HOME);
-        if (!Files.exists(kept.resolve(VOLUME + mount.name())) || !Files.isDirectory(top)) {
+        Path top = topOf(kept, mount);
+        Optional<String> path = pathOf(mount);
+        if (!Files.exists(kept.resolve(VOLUME + mount.name())) || !Files.isDirectory(top) || path.isEmpty()) {
             return false;
         }
-        if (!mount.isInPackage()) {
-            Path inHome = Sandbox.HOME.relativize(VolumeMounts.outsidePackage(mount));
-            return SeedCopy.copy(top, Optional.empty(), inHome.toString(), volume, cancelled);
-        }
-        Optional<Overlay> overlay = !Files.isSymbolicLink(kept.resolve(TREE)) ? Optional.empty()
+        Optional<Overlay> overlay = !mount.isInPackage() || !Files.isSymbolicLink(kept.resolve(TREE)) ? Optional.empty()
                 : Optional.of(new Overlay(kept.resolve(TREE), top, Files.createTempDirectory(kept, "overlay")));
-        return SeedCopy.copy(top, overlay, mount.path(), volume, cancelled);
+        return SeedCopy.copy(top, overlay, path.get(), volume, cancelled);
+    }
+
+    /** False if the run has left something at the path that {@link #seed} cannot take, such as a link to another place. */
+    boolean hasNothingAt(InstanceSpec spec, VolumeMount mount) {
+        Path reached = topOf(directoryOf(spec), mount);
+        for (String name : pathOf(mount).map(path -> List.of(path.split("/"))).orElse(List.of())) {
+            reached = PackageFiles.resolve(reached, name);
+            if (!Files.isDirectory(reached, LinkOption.NOFOLLOW_LINKS)) {
+                return Files.notExists(reached, LinkOption.NOFOLLOW_LINKS);
+            }
+        }
+        return true;
+    }
+
+    private static Path topOf(Path kept, VolumeMount mount) {
+        return kept.resolve(mount.isInPackage() ? WORK : HOME);
+    }
+
+    /** Below {@link #topOf}. It is empty where a sandbox cannot write. */
+    private static Optional<String> pathOf(VolumeMount mount) {
+        return mount.isInPackage() ? Optional.of(mount.path()) : Optional.of(VolumeMounts.outsidePackage(mount))
+                .filter(path -> path.startsWith(Sandbox.HOME)).map(path -> Sandbox.HOME.relativize(path).toString());
     }
 
     /** Notes that a volume was new and is filled. The files stay, because the node may die before it has recorded the volume. */
@@ -105,7 +125,8 @@ final class Takeovers {
             WorkDirectories.remove(kept);
         } else {
             log.write("WARNING", "volume '" + String.join("', '", unused)
-                    + "' exists already, so it does not take over the files of the previous run" + setAside(kept));
+                    + "' exists already, or its path was no directory. So it does not take over the files of the previous run"
+                    + setAside(kept));
         }
     }
 
