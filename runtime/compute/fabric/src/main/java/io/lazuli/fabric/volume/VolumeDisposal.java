@@ -78,7 +78,8 @@ public record VolumeDisposal(VolumeCatalog catalog, Function<String, NameState> 
                 .withOwner(new Volume.Owner(volume.owner().project(), volume.owner().deploymentCreatedAtMillis(), 0, 0));
     }
 
-    private static Volume deleted(Volume volume) {
+    /** Its record from then on, until its directories and packs are gone. */
+    public static Volume deleted(Volume volume) {
         return volume.withRetention(Volume.Retention.DELETED).withHome(volume.home().released().staying())
                 .withOrder(Optional.empty());
     }

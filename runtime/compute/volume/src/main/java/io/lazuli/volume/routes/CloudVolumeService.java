@@ -12,6 +12,7 @@ import io.lazuli.fabric.api.JobService;
 import io.lazuli.fabric.volume.SnapshotRoot;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeCatalog;
+import io.lazuli.fabric.volume.VolumeDisposal;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Clock;
@@ -29,7 +30,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Gathers what a request needs to know, and stores what {@link VolumeChanges} decides. It keeps nothing. */
+/** Gathers what a request needs to know, and stores what {@link VolumeRequests} decides. It keeps nothing. */
 record CloudVolumeService(VolumeCatalog catalog, SnapshotFiles files, FabricService fabric, Hooks.CloudNodes nodes, Clock clock)
         implements VolumeService {
 
@@ -37,8 +38,8 @@ record CloudVolumeService(VolumeCatalog catalog, SnapshotFiles files, FabricServ
 
     private record Found(Volume volume, VolumeContext context) {
 
-        VolumeChanges changes() {
-            return new VolumeChanges(context);
+        VolumeRequests requests() {
+            return new VolumeRequests(context);
         }
 
         VolumeApi.Detail detail() {
@@ -76,7 +77,7 @@ record CloudVolumeService(VolumeCatalog catalog, SnapshotFiles files, FabricServ
             throw notFound(found.volume().fullName());
         }
         requireUnused(found);
-        catalog.update(found.volume(), volume -> volume.withRetention(Volume.Retention.DELETED).withOrder(Optional.empty()));
+        catalog.update(found.volume(), VolumeDisposal::deleted);
         return found.detail().volume();
     }
 
@@ -85,13 +86,13 @@ record CloudVolumeService(VolumeCatalog catalog, SnapshotFiles files, FabricServ
         call.note(request.restore() == null ? "snapshot" : "restore of snapshot " + request.restore());
         Found found = find(request, call);
         return update(found, volume -> request.restore() == null
-                ? found.changes().snapshot(volume, request.requestId(), request.note())
-                : found.changes().restore(volume, request.requestId(), request.restore(), request.note())).detail();
+                ? found.requests().snapshot(volume, request.requestId(), request.note())
+                : found.requests().restore(volume, request.requestId(), request.restore(), request.note())).detail();
     }
 
     @Override
     public VolumeApi.Detail cancel(VolumeApi.OfOrder request, Call call) {
-        return update(find(request, call), volume -> VolumeChanges.cancel(volume, request.requestId())).detail();
+        return update(find(request, call), volume -> VolumeRequests.cancel(volume, request.requestId())).detail();
     }
 
     @Override
@@ -102,7 +103,7 @@ record CloudVolumeService(VolumeCatalog catalog, SnapshotFiles files, FabricServ
         Found found = find(request, call);
         List<Volume> before = catalog.of(found.volume().instance());
         List<Volume> after =
-                catalog.update(found.volume().instance(), all -> found.changes().failOver(all, found.volume(), request.node()));
+                catalog.update(found.volume().instance(), all -> found.requests().failOver(all, found.volume(), request.node()));
         call.note("from " + request.node());
         List<String> held = before.stream().filter(one -> one.home().node().equals(request.node())).map(Volume::id).toList();
         return new VolumeApi.Volumes(VolumeReplies.summaries(
@@ -111,7 +112,7 @@ record CloudVolumeService(VolumeCatalog catalog, SnapshotFiles files, FabricServ
 
     @Override
     public VolumeApi.Detail deleteSnapshot(VolumeApi.OfSnapshot request, Call call) {
-        return update(find(request, call), volume -> VolumeChanges.deleteSnapshot(volume, request.number())).detail();
+        return update(find(request, call), volume -> VolumeRequests.deleteSnapshot(volume, request.number())).detail();
     }
 
     @Override
@@ -131,27 +132,27 @@ record CloudVolumeService(VolumeCatalog catalog, SnapshotFiles files, FabricServ
         notePath(request.path(), call);
         Found found = find(request, call);
         requireStopped(found);
-        return update(found, volume -> found.changes().prepareUpload(volume, request.requestId(), request.replace())).detail();
+        return update(found, volume -> found.requests().prepareUpload(volume, request.requestId(), request.replace())).detail();
     }
 
     @Override
     public VolumeApi.Detail put(VolumeApi.Upload request, Call call, InputStream tar) {
         call.note("/" + SnapshotFiles.normalize(request.path()) + (request.replace() ? ", in place of all" : ""));
         Found found = find(request, call);
-        if (VolumeChanges.knows(found.volume(), request.requestId())) {
+        if (VolumeRequests.knows(found.volume(), request.requestId())) {
             return found.detail();
         }
         requireStopped(found);
         String tag = VolumePacks.newUploadTag();
         Volume begun = update(found.volume().id().isEmpty() ? create(found) : found,
-                volume -> found.changes().beginUpload(volume, request.requestId(), request.replace(), tag)).volume();
+                volume -> found.requests().beginUpload(volume, request.requestId(), request.replace(), tag)).volume();
         try {
             SnapshotRoot content = files.store(begun, request, tag, tar, found.context().mountOf(begun).sizeBytes());
             Found after = new Found(begun, contextOf(request.name(), call, presentNodes()));
             requireStopped(after);
-            return update(after, volume -> after.changes().finishUpload(volume, begun, request, tag, content)).detail();
+            return update(after, volume -> after.requests().finishUpload(volume, begun, request, tag, content)).detail();
         } catch (RuntimeException e) {
-            catalog.update(begun, volume -> VolumeChanges.endUpload(volume, tag));
+            catalog.update(begun, volume -> VolumeRequests.endUpload(volume, tag));
             throw e;
         }
     }
@@ -177,12 +178,13 @@ record CloudVolumeService(VolumeCatalog catalog, SnapshotFiles files, FabricServ
         Volume volume = found.volume();
         String deployment = volume.instance().deployment();
         if (found.context().isWanted(volume)) {
-            throw VolumeChanges.conflict("VolumeInUse", volume, "is in use; 'lazuli stop " + deployment + "' stops its instance");
+            throw VolumeRequests.conflict("VolumeInUse", volume,
+                    "is in use; 'lazuli stop " + deployment + "' stops its instance");
         }
         if (found.context().deployment().active()) {
             for (JobService.RunInfo run : Blocking.await(fabric.jobs().list(deployment)).runs()) {
                 if (!run.result().hasEnded() && found.context().mayBeUsedByRunOf(run.role(), volume)) {
-                    throw VolumeChanges.conflict("VolumeInUse", volume,
+                    throw VolumeRequests.conflict("VolumeInUse", volume,
                             "may be in use by run " + run.number() + " of " + run.role() + "; wait for its end, or stop it");
                 }
             }
@@ -195,7 +197,7 @@ record CloudVolumeService(VolumeCatalog catalog, SnapshotFiles files, FabricServ
         if (found.context().declarationsOf(found.volume()).findAny().isPresent()
                 && Blocking.await(fabric.instances(Optional.of(instance.deployment()))).stream()
                         .anyMatch(one -> one.key().equals(instance) && one.phase() != FabricService.InstancePhase.STOPPED)) {
-            throw VolumeChanges.conflict("VolumeInUse", found.volume(), "is in use until its instance has stopped; try again");
+            throw VolumeRequests.conflict("VolumeInUse", found.volume(), "is in use until its instance has stopped; try again");
         }
     }
 

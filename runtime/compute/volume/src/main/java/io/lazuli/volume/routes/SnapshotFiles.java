@@ -82,7 +82,7 @@ final class SnapshotFiles {
     }
 
     private SnapshotReader reader(Volume volume, long number) {
-        SnapshotRoot root = VolumeChanges.snapshotOf(volume, number).root();
+        SnapshotRoot root = VolumeRequests.snapshotOf(volume, number).root();
         return new SnapshotReader(packs.of(volume.id()), root);
     }
 

@@ -13,6 +13,8 @@ import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestClassOrder;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 
 /**
  * The console in a real browser. Its tests share one browser and one cloud with an admin token, since both take long to start.
@@ -69,6 +71,11 @@ class ConsoleIT {
     @Nested
     @Tag(Area.OPERATIONS)
     class Entities extends EntityTests {}
+
+    @Nested
+    @EnabledOnOs(OS.LINUX)
+    @Tag(Area.VOLUMES)
+    class Volumes extends VolumeTests {}
 
     @Nested
     @Tag(Area.OPERATIONS)

@@ -17,11 +17,14 @@ const volumeTable = view => pagedTable(view, {
   }),
   columns: [
     { title: 'Volume', cell: volume => h('a', { href: volumeHref(volume) }, userText(fullName(volume))) },
-    { title: 'State', cell: volume => h('span', stateBadge(volume), volume.problem && [' ', badge('Problem', 'warn')]) },
+    {
+      title: 'State', class: 'wide',
+      cell: volume => h('span', stateBadge(volume), volume.problem && [' ', badge('Problem', 'warn')]),
+    },
     { title: 'Node', cell: ({ node }) => node ?? '–' },
+    { title: 'Newest snapshot', cell: ({ newest }) => newest ? timeAgo(newest.atMillis) : 'None' },
     { title: 'Used', align: 'right', cell: volume => `${formatBytes(volume.usedBytes)} of ${formatBytes(volume.sizeBytes)}` },
     { title: 'Stored', align: 'right', cell: ({ storedBytes }) => formatBytes(storedBytes) },
-    { title: 'Newest snapshot', cell: ({ newest }) => newest ? timeAgo(newest.atMillis) : 'None' },
   ],
 });
 
@@ -37,11 +40,12 @@ export async function showVolumes(view) {
 /** For the page of a deployment, which tells by itself if the cloud does not answer. It is hidden without volumes. */
 export function volumesCard(view, deployment) {
   const [list, trouble] = [volumeTable(view), troubleBox()];
-  const element = Object.assign(card({ title: 'Volumes', flush: true }, trouble, list), { hidden: true });
+  const element = h('div', { hidden: true });
   poll(async () => {
     const { volumes } = await api.get('/volumes', { query: { deployment, project: null }, signal: view.signal });
     list.update(volumes);
     element.hidden = volumes.length === 0;
+    if (!element.hidden && !element.firstChild) element.append(card({ title: 'Volumes', flush: true }, trouble, list));
     patch(trouble);
   }, { signal: view.signal, everyMillis: POLL_MILLIS, onError: trouble.show }).catch(trouble.show);
   return element;

@@ -99,12 +99,14 @@ const snapshotTable = (view, actionsOf) => pagedTable(view, {
   empty: emptyState({ title: 'No snapshots yet', text: 'One is taken every minute while the volume changes.' }),
   columns: [
     { title: 'Snapshot', cell: ({ number }) => h('strong', number) },
+    {
+      title: 'Cause', class: 'wide',
+      cell: ({ cause, note }) => h('span', badge(...CAUSES[cause] ?? [cause]), ' ', userText(note)),
+    },
     { title: 'Taken', class: 'nowrap', cell: ({ atMillis }) => formatTime(atMillis) },
-    { title: 'Cause', cell: ({ cause }) => badge(...CAUSES[cause] ?? [cause]) },
     { title: 'Version', align: 'right', hideOnPhone: true, cell: ({ version }) => version ?? '–' },
     { title: 'Entries', align: 'right', hideOnPhone: true, cell: ({ entries }) => formatNumber(entries) },
     { title: 'Length', align: 'right', cell: ({ lengthBytes }) => formatBytes(lengthBytes) },
-    { title: 'Note', cell: ({ note }) => note !== '' && userText(note) },
     { actions: true, cell: actionsOf },
   ],
 });

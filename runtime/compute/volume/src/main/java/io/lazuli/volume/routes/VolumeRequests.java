@@ -13,7 +13,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /** What a person's requests make of a volume's record. A refusal is an {@link ApiException}. Pure. */
-record VolumeChanges(VolumeContext context) {
+record VolumeRequests(VolumeContext context) {
 
     static final int MAX_MANUAL_SNAPSHOTS = 100;
     static final int MAX_NOTE_CHARS = 200;

@@ -24,7 +24,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
-class VolumeChangesTest {
+class VolumeRequestsTest {
 
     private static final InstanceKey INSTANCE = new InstanceKey("wiki", "web", 0);
     private static final VolumeMount MOUNT = new VolumeMount("data", "data", 100);
@@ -32,8 +32,8 @@ class VolumeChangesTest {
     private static final Volume.Usage FAILING = new Volume.Usage(10, 0, 0, "the disk fails");
     private static final DeclaredVolumes DEPLOYMENT = new DeclaredVolumes(
             Optional.of("blue"), 5, true, List.of(new DeclaredVolumes.Declaration(INSTANCE, MOUNT, true)), Map.of());
-    private static final VolumeChanges UP = new VolumeChanges(new VolumeContext(DEPLOYMENT, Set.of("node-1"), 0));
-    private static final VolumeChanges AWAY = new VolumeChanges(new VolumeContext(DEPLOYMENT, Set.of(), 0));
+    private static final VolumeRequests UP = new VolumeRequests(new VolumeContext(DEPLOYMENT, Set.of("node-1"), 0));
+    private static final VolumeRequests AWAY = new VolumeRequests(new VolumeContext(DEPLOYMENT, Set.of(), 0));
     private static final Volume FREE = volume(1);
     private static final Volume HELD = FREE.withHome(VolumeHome.NONE.claimedBy("node-1", "token"));
     private static final Volume LOST = HELD.withHome(HELD.home().withLost("its directory is missing"));
@@ -71,14 +71,14 @@ class VolumeChangesTest {
         Volume ordered = UP.snapshot(HELD, "a", "");
         assertRefused("VolumeBusy", () -> UP.snapshot(ordered, "b", ""));
         assertEquals("b", UP.snapshot(ordered.withUsage(FAILING), "b", "").order().orElseThrow().requestId());
-        assertEquals(ordered, VolumeChanges.cancel(ordered, "b"));
-        assertEquals(HELD, VolumeChanges.cancel(ordered, "a"));
+        assertEquals(ordered, VolumeRequests.cancel(ordered, "b"));
+        assertEquals(HELD, VolumeRequests.cancel(ordered, "a"));
     }
 
     @Test
     void snapshotsByHandAreLimited() {
         Volume full = Stream.iterate(FREE, volume -> UP.snapshot(volume, "r" + volume.history().lastNumber(), ""))
-                .skip(VolumeChanges.MAX_MANUAL_SNAPSHOTS).findFirst().orElseThrow();
+                .skip(VolumeRequests.MAX_MANUAL_SNAPSHOTS).findFirst().orElseThrow();
         assertRefused("TooManySnapshots", () -> UP.snapshot(full, "more", ""));
     }
 
@@ -88,7 +88,7 @@ class VolumeChangesTest {
                 .append(Snapshot.of(0, Snapshot.Cause.STRANDED, new SnapshotRoot("large", 1, 101), "", ""));
         assertEquals(OTHER, UP.restore(volume, "a", 2, "").newest().orElseThrow().root());
         assertRefused("VolumeTooSmall", () -> UP.restore(volume, "a", 3, ""));
-        assertRefused("SnapshotNeeded", () -> VolumeChanges.deleteSnapshot(volume, 1));
+        assertRefused("SnapshotNeeded", () -> VolumeRequests.deleteSnapshot(volume, 1));
     }
 
     @Test
@@ -98,10 +98,10 @@ class VolumeChangesTest {
         Volume prepared = UP.prepareUpload(HELD, "a", false);
         Volume begun = UP.beginUpload(prepared.fulfil(prepared.order().orElseThrow(), 0), "a", false, "u1");
         assertEquals(Snapshot.Cause.STOP, begun.newest().orElseThrow().cause());
-        assertRefused("VolumeBusy", () -> VolumeChanges.deleteSnapshot(begun, 1));
+        assertRefused("VolumeBusy", () -> VolumeRequests.deleteSnapshot(begun, 1));
         Volume changed = begun.append(Snapshot.of(0, Snapshot.Cause.STOP, OTHER, "", ""));
         assertRefused("VolumeChanged", () -> UP.finishUpload(changed, begun, upload, "u1", OTHER));
-        assertRefused("UploadExpired", () -> UP.finishUpload(VolumeChanges.endUpload(begun, "u1"), begun, upload, "u1", OTHER));
+        assertRefused("UploadExpired", () -> UP.finishUpload(VolumeRequests.endUpload(begun, "u1"), begun, upload, "u1", OTHER));
         Volume finished = UP.finishUpload(begun, begun, upload, "u1", OTHER);
         assertEquals(Optional.of(OTHER), finished.order().flatMap(VolumeOrder::content));
         assertEquals(Map.of(), finished.history().uploads());
