@@ -15,10 +15,11 @@ import java.util.stream.Stream;
  * @param statuses of the answers that carry a reply, the usual one first; errors have an {@link ErrorReply}
  * @param target where the caller needs the permission
  * @param changes whether the audit log records a request as a change
+ * @param discloses whether it records a request as a disclosure, as for all that reveal secrets. That goes before a change
  */
 public record Endpoint<Q extends Record, R>(
         String method, String path, String summary, Permission permission, Reveals reveals, Class<Q> request, Class<R> reply,
-        List<Integer> statuses, Transport transport, Target target, boolean changes) {
+        List<Integer> statuses, Transport transport, Target target, boolean changes, boolean discloses) {
 
     /** The path below which all endpoints are, except those {@link #atRoot}. */
     public static final String BASE = "/api/v1";
@@ -44,6 +45,7 @@ public record Endpoint<Q extends Record, R>(
         Objects.requireNonNull(reveals, "reveals");
         Objects.requireNonNull(target, "target");
         statuses = List.copyOf(statuses);
+        discloses = discloses || reveals == Reveals.SECRETS;
     }
 
     public static <Q extends Record, R> Endpoint<Q, R> get(
@@ -71,34 +73,39 @@ public record Endpoint<Q extends Record, R>(
             String method, String path, Permission permission, Class<Q> request, Class<R> reply, String summary) {
         return new Endpoint<>(
                 method, BASE + path, summary, permission, Reveals.NOTHING, request, reply, List.of(200), Transport.BUFFERED,
-                Target.CLOUD, !method.equals("GET") && !method.equals("HEAD"));
+                Target.CLOUD, !method.equals("GET") && !method.equals("HEAD"), false);
     }
 
     public Endpoint<Q, R> answering(Integer... others) {
         return new Endpoint<>(method, path, summary, permission, reveals, request, reply, List.of(others), transport, target,
-                changes);
+                changes, discloses);
     }
 
     public Endpoint<Q, R> revealing(Reveals what) {
-        return new Endpoint<>(method, path, summary, permission, what, request, reply, statuses, transport, target, changes);
+        return new Endpoint<>(method, path, summary, permission, what, request, reply, statuses, transport, target, changes,
+                discloses);
     }
 
     public Endpoint<Q, R> by(Transport other) {
-        return new Endpoint<>(method, path, summary, permission, reveals, request, reply, statuses, other, target, changes);
+        return new Endpoint<>(method, path, summary, permission, reveals, request, reply, statuses, other, target, changes,
+                discloses);
     }
 
     public Endpoint<Q, R> on(Target other) {
-        return new Endpoint<>(method, path, summary, permission, reveals, request, reply, statuses, transport, other, changes);
+        return new Endpoint<>(method, path, summary, permission, reveals, request, reply, statuses, transport, other, changes,
+                discloses);
     }
 
     /** For an endpoint that only looks, although its method is not GET. */
     public Endpoint<Q, R> changingNothing() {
-        return new Endpoint<>(method, path, summary, permission, reveals, request, reply, statuses, transport, target, false);
+        return new Endpoint<>(method, path, summary, permission, reveals, request, reply, statuses, transport, target, false,
+                discloses);
     }
 
-    /** Whether the audit log records a request as the reading of a key or a secret. That goes before {@link #changes}. */
-    public boolean discloses() {
-        return reveals == Reveals.SECRETS;
+    /** For an endpoint that reveals only data, but whose requests the audit log records one by one. */
+    public Endpoint<Q, R> disclosing() {
+        return new Endpoint<>(method, path, summary, permission, reveals, request, reply, statuses, transport, target, changes,
+                true);
     }
 
     /**
@@ -123,7 +130,8 @@ public record Endpoint<Q extends Record, R>(
 
     /** The same at another path from the root of the server. */
     public Endpoint<Q, R> at(String other) {
-        return new Endpoint<>(method, other, summary, permission, reveals, request, reply, statuses, transport, target, changes);
+        return new Endpoint<>(method, other, summary, permission, reveals, request, reply, statuses, transport, target, changes,
+                discloses);
     }
 
     /** Whether a component of its request is {@link InBody}. */

@@ -369,6 +369,9 @@ final class ClusterFabricService implements FabricService {
         if (wanted == Disposal.PURGE) {
             return answering(name, () -> actors.purge(name).thenApply(state -> StoredState.Fate.PURGED));
         }
+        if (wanted == Disposal.REPLACE && !FormatLevels.of(system).hasReached(FormatLevel.VOLUMES)) {
+            return remove(name, Disposal.DELETE_ALL);
+        }
         // A node of an earlier version would forget the wish.
         Disposal disposal = FormatLevels.of(system).hasReached(FormatLevel.ROLE_STATE) ? wanted : Disposal.KEEP;
         return answering(name, () -> storedState.holdings(name).thenCompose(

@@ -46,11 +46,11 @@ public final class VolumeApi {
             SNAPSHOT, Permission.OWN, OfSnapshot.class, Detail.class, "Deletes a snapshot").on(Target.DEPLOYMENT);
     public static final Endpoint<Browse, Listing> BROWSE = Endpoint.get(
             SNAPSHOT + "/files", Permission.OPERATE, Browse.class, Listing.class,
-            "Lists a directory of a snapshot").revealing(Reveals.DATA).on(Target.DEPLOYMENT);
+            "Lists a directory of a snapshot").revealing(Reveals.DATA).disclosing().on(Target.DEPLOYMENT);
     public static final Endpoint<Fetch, StreamedDownload> DOWNLOAD = Endpoint.get(
             SNAPSHOT + "/content", Permission.OPERATE, Fetch.class, StreamedDownload.class,
             "Downloads a file of a snapshot, or a directory as a tar")
-            .revealing(Reveals.DATA).by(Endpoint.Transport.DOWNLOAD).on(Target.DEPLOYMENT);
+            .revealing(Reveals.DATA).disclosing().by(Endpoint.Transport.DOWNLOAD).on(Target.DEPLOYMENT);
     public static final Endpoint<Upload, Detail> PREPARE_PUT = Endpoint.post(
             UPLOAD, Permission.OPERATE, Upload.class, Detail.class,
             "Checks an upload, and orders the snapshot that it needs first").on(Target.DEPLOYMENT);

@@ -13,7 +13,9 @@ public interface StoredState {
         DELETE,
         DELETE_ALL,
         /** Also deletes the logs, and takes the name from its project. From the format level {@code TEAMS} on. */
-        PURGE
+        PURGE,
+        /** For a restore: as {@link #DELETE_ALL}, but volumes are kept. From the format level {@code VOLUMES} on. */
+        REPLACE
     }
 
     /** What becomes of it. */
@@ -25,7 +27,7 @@ public interface StoredState {
             return !any ? Fate.NONE : switch (disposal) {
                 case KEEP -> Fate.KEPT;
                 case DELETE -> adopted ? Fate.ADOPTED_KEPT : Fate.DELETED;
-                case DELETE_ALL, PURGE -> Fate.DELETED;
+                case DELETE_ALL, PURGE, REPLACE -> Fate.DELETED;
             };
         }
     }

@@ -294,7 +294,7 @@ public final class DeploymentTransfer implements ItemTransfer {
         }
         // If a repetition has overtaken this call, what has the name may be the restored deployment.
         Blocking.await(attempt.notes().confirm());
-        FabricCalls.awaitUnless(fabric.remove(name, StoredState.Disposal.DELETE_ALL), FabricErrorCode.DEPLOYMENT_NOT_FOUND);
+        FabricCalls.awaitUnless(fabric.remove(name, StoredState.Disposal.REPLACE), FabricErrorCode.DEPLOYMENT_NOT_FOUND);
         for (int polls = 0; status.taken(); polls++) {
             if (polls == MAX_REMOVAL_POLLS) {
                 throw new BackupException(Reason.BUSY, "deployment '" + name + "' is still being removed");

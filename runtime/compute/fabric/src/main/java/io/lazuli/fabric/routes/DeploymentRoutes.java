@@ -98,7 +98,7 @@ public record DeploymentRoutes(
 
     private static DeploymentApi.RemovedVolumes removed(VolumeDisposal.Forecast forecast) {
         return new DeploymentApi.RemovedVolumes(forecast.volumes(), switch (forecast.disposal()) {
-            case KEEP -> "kept";
+            case KEEP, REPLACE -> "kept";
             case DELETE, DELETE_ALL -> "expiring";
             case PURGE -> "deleted";
         });

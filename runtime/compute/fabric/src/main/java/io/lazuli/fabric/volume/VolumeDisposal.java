@@ -34,7 +34,7 @@ public record VolumeDisposal(VolumeCatalog catalog, Function<String, NameState> 
     public void dispose(String deployment, long revision, Disposal disposal) {
         long expiresAtMillis = clock.epochMillis() + RETENTION.toMillis();
         change(deployment, (name, volume) -> name.revision() != revision ? volume : switch (disposal) {
-            case KEEP -> volume.withoutVersions().withRetention(Volume.Retention.KEPT);
+            case KEEP, REPLACE -> volume.withoutVersions().withRetention(Volume.Retention.KEPT);
             case DELETE, DELETE_ALL -> volume.withoutVersions().withRetention(new Volume.Retention(expiresAtMillis, false));
             case PURGE -> deleted(volume);
         });

@@ -15,11 +15,13 @@ import java.util.stream.Stream;
  *     while it is listed
  * @param damage why the newest snapshot cannot be read; empty if that is not known. The next one then stores all files again
  * @param storedBytes of all packs, as last counted
+ * @param unreadableNumber of the snapshot whose damage has stopped the last collection of packs, or 0
  */
 public record VolumeHistory(
-        List<Snapshot> snapshots, long lastNumber, long sequence, Map<String, Long> uploads, String damage, long storedBytes) {
+        List<Snapshot> snapshots, long lastNumber, long sequence, Map<String, Long> uploads, String damage, long storedBytes,
+        long unreadableNumber) {
 
-    public static final VolumeHistory NONE = new VolumeHistory(List.of(), 0, 0, Map.of(), "", 0);
+    public static final VolumeHistory NONE = new VolumeHistory(List.of(), 0, 0, Map.of(), "", 0, 0);
 
     public VolumeHistory {
         snapshots = List.copyOf(snapshots);
@@ -28,34 +30,38 @@ public record VolumeHistory(
 
     VolumeHistory append(Snapshot snapshot) {
         List<Snapshot> all = Stream.concat(snapshots.stream(), Stream.of(snapshot.numbered(lastNumber + 1))).toList();
-        return new VolumeHistory(all, lastNumber + 1, sequence, uploads, damage, storedBytes);
+        return new VolumeHistory(all, lastNumber + 1, sequence, uploads, damage, storedBytes, unreadableNumber);
     }
 
     public VolumeHistory withUpload(String tag, long nowMillis) {
         Map<String, Long> all = new HashMap<>(uploads);
         all.put(tag, nowMillis);
-        return new VolumeHistory(snapshots, lastNumber, sequence, all, damage, storedBytes);
+        return new VolumeHistory(snapshots, lastNumber, sequence, all, damage, storedBytes, unreadableNumber);
     }
 
     public VolumeHistory withoutUpload(String tag) {
         Map<String, Long> all = new HashMap<>(uploads);
         all.remove(tag);
-        return new VolumeHistory(snapshots, lastNumber, sequence, all, damage, storedBytes);
+        return new VolumeHistory(snapshots, lastNumber, sequence, all, damage, storedBytes, unreadableNumber);
     }
 
     public VolumeHistory withSnapshots(List<Snapshot> other) {
-        return new VolumeHistory(other, lastNumber, sequence, uploads, damage, storedBytes);
+        return new VolumeHistory(other, lastNumber, sequence, uploads, damage, storedBytes, unreadableNumber);
     }
 
     public VolumeHistory withSequence(long other) {
-        return new VolumeHistory(snapshots, lastNumber, other, uploads, damage, storedBytes);
+        return new VolumeHistory(snapshots, lastNumber, other, uploads, damage, storedBytes, unreadableNumber);
     }
 
     public VolumeHistory withDamage(String other) {
-        return new VolumeHistory(snapshots, lastNumber, sequence, uploads, other, storedBytes);
+        return new VolumeHistory(snapshots, lastNumber, sequence, uploads, other, storedBytes, unreadableNumber);
     }
 
     public VolumeHistory withStoredBytes(long other) {
-        return new VolumeHistory(snapshots, lastNumber, sequence, uploads, damage, other);
+        return new VolumeHistory(snapshots, lastNumber, sequence, uploads, damage, other, unreadableNumber);
+    }
+
+    public VolumeHistory withUnreadableNumber(long other) {
+        return new VolumeHistory(snapshots, lastNumber, sequence, uploads, damage, storedBytes, other);
     }
 }

@@ -36,6 +36,10 @@ public final class Mask {
         return new Mask(Stream.concat(parts.stream(), other.parts.stream()).distinct().toList());
     }
 
+    public boolean isEmpty() {
+        return parts.isEmpty();
+    }
+
     public String apply(String text) {
         BitSet hidden = new BitSet(0);
         for (String part : parts) {

@@ -6,6 +6,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Copies the first files into a volume. It uses {@code cp -a}, which keeps modes, times, holes and both kinds of links, and which
@@ -13,6 +16,9 @@ import java.util.function.BooleanSupplier;
  */
 final class SeedCopy {
 
+    private static final Logger LOG = LoggerFactory.getLogger(SeedCopy.class);
+    /** The end of a line of {@code cp}. The rest names files, which readers of the project must not see. */
+    private static final Pattern ERROR = Pattern.compile(": ([A-Za-z/ -]+)\n");
     private static final long POLL_MILLIS = 100;
     private static final int MAX_COMPLAINT_BYTES = 300;
     private static final int NOTHING_THERE = 44;
@@ -46,8 +52,10 @@ final class SeedCopy {
             }
             int exitCode = group.leader().exitValue();
             if (exitCode != 0 && exitCode != NOTHING_THERE) {
-                throw new IOException("cannot copy '" + path + "' into its volume: "
-                        + new String(group.output().readNBytes(MAX_COMPLAINT_BYTES), StandardCharsets.UTF_8).strip());
+                String complaint = new String(group.output().readNBytes(MAX_COMPLAINT_BYTES), StandardCharsets.UTF_8);
+                LOG.warn("Cannot copy '{}' into {}: {}", path, volume, complaint.strip());
+                throw new IOException("cannot copy '" + path + "' into its volume: " + ERROR.matcher(complaint).results()
+                        .map(found -> found.group(1)).findFirst().orElse("the node's log tells why"));
             }
             return exitCode == 0;
         } catch (InterruptedException e) {

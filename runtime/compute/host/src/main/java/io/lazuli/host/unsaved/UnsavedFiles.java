@@ -56,6 +56,7 @@ public final class UnsavedFiles implements WriteWatch {
     private static final Duration FAILURE_EVENT_INTERVAL = Duration.ofHours(1);
     private static final int MAX_PARALLEL_REQUESTS = 8;
     private static final int MAX_NAMED_PATHS = 5;
+    private static final String UNCHECKED = "; not all files could be checked";
 
     private record Active(WatchedRun run, Mask mask, long startedMillis) {}
 
@@ -112,6 +113,7 @@ public final class UnsavedFiles implements WriteWatch {
                 .map(spec -> watch(copy, code.errorMask(), new WatchedRun(
                         spec.key(), spec.tenancy().project(), spec.tenure(), code.place().workDirectory(), home,
                         Optional.of(code.jars().jar()).filter(jar -> ProgramCommand.needsFiles(spec.options())),
+                        !code.errorMask().isEmpty(),
                         spec.options().volumes().mounts().stream().map(VolumeMount::path).toList())))
                 .orElseGet(() -> NONE.watch(code, home));
     }
@@ -166,11 +168,22 @@ public final class UnsavedFiles implements WriteWatch {
     private UnsavedSearch.Finding find(Active one, List<VolumeMount> nextVolumes, BooleanSupplier overdue) {
         WatchedRun run = one.run();
         List<VolumeMount> added = nextVolumes.stream().filter(mount -> !run.volumes().contains(mount.path())).toList();
-        Set<String> old = added.isEmpty() ? Set.of() : oldVolumes.namesOf(run.key(), one.startedMillis());
+        Optional<Set<String>> known = added.isEmpty() ? Optional.of(Set.of()) : oldVolumesOf(one);
+        Set<String> old = known.orElse(Set.of());
         UnsavedSearch.Finding found = WrittenFiles.of(
                 run, added.stream().filter(mount -> !old.contains(mount.name())).map(VolumeMount::path).toList(), overdue);
         return new UnsavedSearch.Finding(run.key(), found.paths().stream()
-                .map(place -> new UnsavedPath(one.mask().apply(place.path()), place.kind())).toList(), found.complete());
+                .map(place -> new UnsavedPath(one.mask().apply(place.path()), place.kind())).toList(),
+                found.complete() && known.isPresent());
+    }
+
+    private Optional<Set<String>> oldVolumesOf(Active one) {
+        try {
+            return Optional.of(oldVolumes.namesOf(one.run().key(), one.startedMillis()));
+        } catch (RuntimeException e) {
+            LOG.info("Cannot tell which volumes take over files of {}: {}", one.run().key(), e.toString());
+            return Optional.empty();
+        }
     }
 
     private CompletableFuture<Void> conclude(Active ended, List<VolumeMount> nextVolumes, BooleanSupplier wantsEvent) {
@@ -180,10 +193,10 @@ public final class UnsavedFiles implements WriteWatch {
         lastSearches.add(reported);
         inThread(() -> {
             try {
-                List<UnsavedPath> paths = find(ended, nextVolumes, after(LAST_SEARCH_TIMEOUT)).paths();
+                UnsavedSearch.Finding found = find(ended, nextVolumes, after(LAST_SEARCH_TIMEOUT));
                 Files.deleteIfExists(noteOf(run));
-                if (!paths.isEmpty()) {
-                    report(run, paths, wantsEvent.getAsBoolean());
+                if (!found.paths().isEmpty() || !found.complete()) {
+                    report(run, describe(ended, found), wantsEvent.getAsBoolean());
                 }
             } catch (IOException e) {
                 LOG.warn("The files of {} are deleted without an event: {}", run.key(), e.toString());
@@ -197,11 +210,22 @@ public final class UnsavedFiles implements WriteWatch {
         return reported;
     }
 
-    private void report(WatchedRun run, List<UnsavedPath> paths, boolean withEvent) throws IOException {
-        String message = "Instance " + run.key() + " has ended, and what it wrote outside volumes is deleted: "
-                + paths.stream().sorted(Comparator.comparing(UnsavedPath::kind)).limit(MAX_NAMED_PATHS).map(UnsavedPath::shown)
+    private static String describe(Active ended, UnsavedSearch.Finding found) {
+        List<UnsavedPath> paths = found.paths();
+        if (paths.isEmpty()) {
+            return UNCHECKED;
+        }
+        // The mask has gone with the node's last process.
+        if (ended.run().hasSecrets() && ended.mask().isEmpty()) {
+            return "; the names are left out, because they may contain secrets";
+        }
+        return ": " + paths.stream().sorted(Comparator.comparing(UnsavedPath::kind)).limit(MAX_NAMED_PATHS).map(UnsavedPath::shown)
                         .collect(Collectors.joining(", "))
-                + (paths.size() > MAX_NAMED_PATHS ? " and more" : "");
+                + (paths.size() > MAX_NAMED_PATHS ? " and more" : found.complete() ? "" : UNCHECKED);
+    }
+
+    private void report(WatchedRun run, String detail, boolean withEvent) throws IOException {
+        String message = "Instance " + run.key() + " has ended, and what it wrote outside volumes is deleted" + detail;
         // After a purge the log may be another project's.
         if (names.tenureOf(run.key().deployment()) == run.tenure()) {
             try (InstanceLog log = logs.of(run.key())) {

@@ -15,11 +15,11 @@ import java.util.stream.Stream;
  * @param volumes their paths
  */
 record WatchedRun(InstanceKey key, String project, long tenure, Path directory, Optional<Path> home, Optional<Path> unpacked,
-        List<String> volumes) {
+        boolean hasSecrets, List<String> volumes) {
 
     /** No path has it. */
     private static final String SEPARATOR = "\0";
-    private static final int FIXED_FIELDS = 6;
+    private static final int FIXED_FIELDS = 7;
 
     /** @throws IllegalArgumentException if the text is damaged */
     static WatchedRun parse(String text) {
@@ -28,7 +28,7 @@ record WatchedRun(InstanceKey key, String project, long tenure, Path directory, 
             throw new IllegalArgumentException("it is incomplete");
         }
         return new WatchedRun(InstanceKey.parse(fields.get(0)), fields.get(1), Long.parseLong(fields.get(2)),
-                Path.of(fields.get(3)), pathOf(fields.get(4)), pathOf(fields.get(5)),
+                Path.of(fields.get(3)), pathOf(fields.get(4)), pathOf(fields.get(5)), Boolean.parseBoolean(fields.get(6)),
                 fields.subList(FIXED_FIELDS, fields.size()));
     }
 
@@ -38,7 +38,7 @@ record WatchedRun(InstanceKey key, String project, long tenure, Path directory, 
 
     String format() {
         Stream<String> fixed = Stream.of(key.toString(), project, Long.toString(tenure), directory.toString(),
-                home.map(Path::toString).orElse(""), unpacked.map(Path::toString).orElse(""));
+                home.map(Path::toString).orElse(""), unpacked.map(Path::toString).orElse(""), Boolean.toString(hasSecrets));
         return Stream.concat(fixed, volumes.stream()).collect(Collectors.joining(SEPARATOR));
     }
 

@@ -119,7 +119,10 @@ final class WrittenFiles {
                     walk(child, path + "/");
                 }
             }
-        } else if (attributes.isRegularFile() && !layout.has(path, stampOf(attributes)) && !DisposableFiles.isFile(name)) {
+        } else if (attributes.isRegularFile() && layout.has(path, stampOf(attributes))) {
+            // A large package alone does not make a search incomplete.
+            entries--;
+        } else if (attributes.isRegularFile() && !DisposableFiles.isFile(name)) {
             add(layout.placeOf(path, volumes));
         }
     }

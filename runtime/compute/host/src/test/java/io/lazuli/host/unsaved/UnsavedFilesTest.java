@@ -59,7 +59,8 @@ class UnsavedFilesTest {
         Path directory = Files.createDirectories(data.resolve("host/instances/wiki.web.0-a"));
         PackageFiles.unpack(jar, directory, () -> false);
         Path home = Files.createDirectories(data.resolve("host/instances/wiki.web.0-b/tmp"));
-        run = new WatchedRun(KEY, "blue", 0, directory, Optional.of(home), Optional.of(jar), List.of("var/kept", "/tmp/.kept"));
+        run = new WatchedRun(KEY, "blue", 0, directory, Optional.of(home), Optional.of(jar), false,
+                List.of("var/kept", "/tmp/.kept"));
     }
 
     @Test
@@ -151,6 +152,28 @@ class UnsavedFilesTest {
 
         assertEquals(List.of("blue"), sent().stream().map(LossOutbox.Loss::project).toList());
         assertTrue(Files.readString(data.resolve("log/instances/wiki/web.0.log")).contains("is deleted: data/"));
+    }
+
+    @Test
+    void aKilledNodeNamesNoFileOfARunWithSecrets() throws IOException {
+        write("password");
+        var unused = node().watch(COPY, Mask.of(List.of("password")),
+                new WatchedRun(KEY, "blue", 0, run.directory(), run.home(), run.unpacked(), true, List.of()));
+        UnsavedFiles next = node();
+        next.reportLeftovers();
+        next.flush().join();
+
+        assertFalse(sent().getFirst().message().contains("password"));
+    }
+
+    @Test
+    void anEndWhoseSearchFailsHasAnEvent() throws IOException {
+        Files.delete(run.unpacked().orElseThrow());
+        UnsavedFiles files = node();
+        files.watch(COPY, Mask.NONE, run).close();
+        files.flush().join();
+
+        assertTrue(sent().getFirst().message().endsWith("not all files could be checked"));
     }
 
     /** Its sweeps leave the run's directories to the test. */

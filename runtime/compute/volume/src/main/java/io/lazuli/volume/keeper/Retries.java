@@ -9,6 +9,7 @@ import java.nio.file.FileSystemException;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -51,7 +52,8 @@ final class Retries {
             int count = failuresOf(name) + 1;
             String problem = name + " has failed: " + describe(e);
             if (Integer.bitCount(count) == 1) {
-                LOG.warn("The volumes of {}: {} (attempt {})", instance, problem, count, count == 2 ? e : null);
+                LOG.warn("The volumes of {}: {} has failed: {} (attempt {})", instance, name, e.toString(), count,
+                        count == 2 ? e : null);
             }
             failures.put(name, new Failure(count, clock.nanos() + BACKOFF.delay(count).toNanos(), problem));
             return false;
@@ -76,9 +78,10 @@ final class Retries {
         return failures.values().stream().filter(failure -> failure.count() > 1).map(Failure::problem).findFirst().orElse("");
     }
 
-    /** One short line, without the node's paths. */
+    /** One short line, without paths or names of files, because readers of the project see it. */
     static String describe(Exception failure) {
-        Throwable cause = Failures.cause(failure);
+        Throwable cause = Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
+                .filter(FileSystemException.class::isInstance).findFirst().orElseGet(() -> Failures.cause(failure));
         String message = cause instanceof FileSystemException file ? file.getReason() : cause.getMessage();
         String line = Objects.toString(message, cause.getClass().getSimpleName()).replaceAll("\\p{Cc}+", " ");
         return line.substring(0, Math.min(line.length(), MAX_PROBLEM_CHARS));

@@ -15,7 +15,6 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.Semaphore;
 import java.util.stream.Stream;
 
 /** Reads and writes the contents of snapshots for requests. It blocks, and fails with an {@link ApiException}. Any thread. */
@@ -27,8 +26,8 @@ final class SnapshotFiles {
     private static final int MAX_PADDING_BYTES = 1 << 20;
 
     private final VolumePacks packs;
-    private final Semaphore downloads = new Semaphore(MAX_DOWNLOADS);
-    private final Semaphore uploads = new Semaphore(MAX_UPLOADS);
+    private final TransferPlaces downloads = new TransferPlaces(MAX_DOWNLOADS);
+    private final TransferPlaces uploads = new TransferPlaces(MAX_UPLOADS);
 
     private interface Work<T> {
 
@@ -64,14 +63,14 @@ final class SnapshotFiles {
         String name = path.isEmpty() ? volume.fullName().replace('/', '-') + "-" + number : VolumeApi.decodeName(found.name());
         return asTar || found.type() != SnapshotReader.Type.FILE
                 ? new StreamedDownload(name + ".tar", "application/x-tar", OptionalLong.empty(),
-                        limited(out -> reader.writeTar(path, out)))
+                        limited(volume, out -> reader.writeTar(path, out)))
                 : new StreamedDownload(name, "application/octet-stream", OptionalLong.of(found.lengthBytes()),
-                        limited(out -> reader.copyFile(path, out)));
+                        limited(volume, out -> reader.copyFile(path, out)));
     }
 
     SnapshotRoot store(Volume volume, VolumeApi.Upload upload, String tag, InputStream tar, long maxBytes) {
         Optional<SnapshotRoot> base = upload.replace() ? Optional.empty() : volume.newest().map(Snapshot::root);
-        return within(uploads, () -> {
+        return within(uploads, volume, () -> {
             SnapshotRoot root = TarImport.store(packs.of(volume.id(), tag), base, normalize(upload.path()), tar, maxBytes);
             // A client may still break off, as when the checksum of gzip is wrong.
             if (tar.readNBytes(MAX_PADDING_BYTES).length == MAX_PADDING_BYTES) {
@@ -91,21 +90,19 @@ final class SnapshotFiles {
                 .orElseThrow(() -> new ApiException(404, "PathNotFound", "snapshot " + number + " has no '" + path + "'"));
     }
 
-    private StreamedDownload.Content limited(StreamedDownload.Content content) {
-        return out -> within(downloads, () -> {
+    private StreamedDownload.Content limited(Volume volume, StreamedDownload.Content content) {
+        return out -> within(downloads, volume, () -> {
             content.writeTo(out);
             return null;
         });
     }
 
-    private static <T> T within(Semaphore places, Work<T> work) {
-        if (!places.tryAcquire()) {
-            throw ApiException.busy("this node has too many transfers of volumes under way");
-        }
+    private static <T> T within(TransferPlaces places, Volume volume, Work<T> work) {
+        places.take(volume.owner().project());
         try {
             return explained(work);
         } finally {
-            places.release();
+            places.release(volume.owner().project());
         }
     }
 

@@ -4,6 +4,7 @@ import io.lazuli.volume.snapshot.linux.Descriptor;
 import io.lazuli.volume.snapshot.linux.Modes;
 import io.lazuli.volume.snapshot.linux.Stat;
 import java.io.IOException;
+import java.nio.file.FileSystemException;
 
 /** Permissions that the node gives itself for a moment, while nobody else runs. */
 final class Unlocked implements AutoCloseable {
@@ -25,7 +26,7 @@ final class Unlocked implements AutoCloseable {
         try {
             Stat stat = held.stat();
             if (stat.mode() != inode.mode) {
-                throw new IOException("'" + Names.escape(name) + "' has changed during a pause");
+                throw new FileSystemException(Names.escape(name), null, "a file has changed during a pause");
             }
             tree.hasOwnEvents = true;
             held.setMode(inode.mode | permissions);

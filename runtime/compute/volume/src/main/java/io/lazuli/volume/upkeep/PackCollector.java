@@ -113,9 +113,20 @@ final class PackCollector {
         Set<String> garbage = new HashSet<>(stored);
         garbage.removeIf(pack -> !hasEnded(pack.split("-", 2)[0], volume.history()));
         for (SnapshotRoot root : roots) {
-            packsOf(volume, root).forEach(garbage::remove);
+            try {
+                packsOf(volume, root).forEach(garbage::remove);
+            } catch (SnapshotDamagedException e) {
+                volume.history().snapshots().stream().filter(one -> one.root().equals(root)).findFirst()
+                        .ifPresent(one -> noteUnreadable(volume, one.number()));
+                throw e;
+            }
         }
+        noteUnreadable(volume, 0);
         return garbage;
+    }
+
+    private void noteUnreadable(Volume volume, long number) {
+        catalog.update(volume, now -> now.withHistory(now.history().withUnreadableNumber(number)));
     }
 
     private static boolean hasEnded(String tag, VolumeHistory history) {

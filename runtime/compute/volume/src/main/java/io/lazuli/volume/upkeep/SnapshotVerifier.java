@@ -8,8 +8,8 @@ import io.lazuli.kernel.Clock;
 import io.lazuli.volume.snapshot.PackStore;
 import io.lazuli.volume.snapshot.SnapshotDamagedException;
 import io.lazuli.volume.snapshot.SnapshotReader;
+import io.lazuli.volume.store.PackInventory;
 import io.lazuli.volume.store.ReadOnlyPacks;
-import io.lazuli.volume.store.VolumePacks;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -18,6 +18,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
@@ -35,11 +37,11 @@ final class SnapshotVerifier {
     private static final long MAX_BYTES_PER_SECOND = 16 << 20;
 
     private final VolumeCatalog catalog;
-    private final VolumePacks packs;
+    private final PackInventory packs;
     private final Clock clock;
     private final Map<String, Long> dueNanos = new HashMap<>();
 
-    SnapshotVerifier(VolumeCatalog catalog, VolumePacks packs, Clock clock) {
+    SnapshotVerifier(VolumeCatalog catalog, PackInventory packs, Clock clock) {
         this.catalog = catalog;
         this.packs = packs;
         this.clock = clock;
@@ -59,14 +61,18 @@ final class SnapshotVerifier {
     private void verify(Volume volume) {
         SnapshotRoot root = volume.newest().orElseThrow().root();
         Duration pause = SHORT_INTERVAL;
+        Set<String> failedPacks = ConcurrentHashMap.newKeySet();
         try {
-            new SnapshotReader(new Throttled(packs.of(volume.id())), root).verify();
+            new SnapshotReader(new Throttled(packs.of(volume.id()), failedPacks), root).verify();
             catalog.update(volume, now -> isNewest(now, root) && now.history().damage().equals(volume.history().damage())
                     ? now.withHistory(now.history().withDamage("")) : now);
             pause = INTERVAL;
         } catch (SnapshotDamagedException e) {
             LOG.warn("a snapshot of the volume {} cannot be read: {}", volume.fullName(), e.getMessage());
-            catalog.update(volume, now -> damaged(now, root, e.getMessage()));
+            // Thinning explains only a pack that is gone. The collector notices if the newest snapshot needs that one.
+            boolean inStoredPack = failedPacks.isEmpty() || packs.list(volume.id()).keySet().containsAll(failedPacks);
+            catalog.update(volume, now -> inStoredPack && now.home().isHeld()
+                    ? now.withHistory(now.history().withDamage(e.getMessage())) : damaged(now, root, e.getMessage()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         } finally {
@@ -85,14 +91,19 @@ final class SnapshotVerifier {
         return volume.newest().map(Snapshot::root).equals(Optional.of(root));
     }
 
-    /** Pauses after each range. */
-    private record Throttled(PackStore packs) implements ReadOnlyPacks {
+    /** Pauses after each range, and notes the packs that could not be read. */
+    private record Throttled(PackStore packs, Set<String> failedPacks) implements ReadOnlyPacks {
 
         @Override
         public byte[] read(String pack, long offset, int lengthBytes) throws IOException {
-            byte[] bytes = packs.read(pack, offset, lengthBytes);
-            LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(lengthBytes) / MAX_BYTES_PER_SECOND);
-            return bytes;
+            try {
+                byte[] bytes = packs.read(pack, offset, lengthBytes);
+                LockSupport.parkNanos(TimeUnit.SECONDS.toNanos(lengthBytes) / MAX_BYTES_PER_SECOND);
+                return bytes;
+            } catch (SnapshotDamagedException e) {
+                failedPacks.add(pack);
+                throw e;
+            }
         }
     }
 }

@@ -29,7 +29,7 @@ record VolumeHealth(Volume volume, Set<String> members, long nowMillis) {
 
     /** The gravest first. */
     List<Trouble> troubles() {
-        return Stream.of(waiting(), size(), damage(), overdue(), stranded()).flatMap(Optional::stream).toList();
+        return Stream.of(waiting(), size(), damage(), overdue(), unreadable(), stranded()).flatMap(Optional::stream).toList();
     }
 
     void sample(Samples samples) {
@@ -92,6 +92,14 @@ record VolumeHealth(Volume volume, Set<String> members, long nowMillis) {
                 "has changes whose snapshot is overdue; " + newestAge(), volume.usage().problem(),
                 "the loss of its node would take these changes",
                 "take one with " + command("snapshot", "") + "; " + command("show", "") + " tells of failures and long pauses");
+    }
+
+    private Optional<Trouble> unreadable() {
+        return volume.history().snapshots().stream()
+                .filter(one -> one.number() == volume.history().unreadableNumber() && !volume.newest().equals(Optional.of(one)))
+                .findAny().flatMap(one -> trouble(Kind.VOLUME, "has the damaged snapshot " + one.number(), "",
+                        "the space of its deleted snapshots is not freed",
+                        "delete it with " + command("delete", " --snapshot " + one.number())));
     }
 
     private Optional<Trouble> stranded() {

@@ -18,6 +18,7 @@ import io.lazuli.host.InstanceKey;
 import io.lazuli.host.VolumeMount;
 import io.lazuli.kernel.ManualClock;
 import io.lazuli.storage.store.MemoryRowStore;
+import io.lazuli.volume.snapshot.SnapshotDamagedException;
 import io.lazuli.volume.store.ChangeHints;
 import io.lazuli.volume.store.PackInventory;
 import io.lazuli.volume.store.ReadOnlyPacks;
@@ -40,6 +41,7 @@ import org.junit.jupiter.api.Test;
 class VolumeUpkeepTest {
 
     private static final String UNREADABLE = "?";
+    private static final String DAMAGED = "!";
 
     private final ManualClock clock = new ManualClock(1_000);
     private final VolumeCatalog catalog = new StoredVolumes(new MemoryRowStore(), new ChangeHints());
@@ -90,6 +92,23 @@ class VolumeUpkeepTest {
         sweepAfter(Duration.ZERO, PackCollector.INTERVAL, PackCollector.INTERVAL);
         assertEquals(2, packs.size());
         assertEquals("the pack 2-gone is missing", troubles().getFirst().cause());
+    }
+
+    @Test
+    void aDamagedOldSnapshotIsATroubleUntilItIsDeleted() {
+        snapshot(DAMAGED);
+        snapshot("1-a");
+        sweeper.run();
+        assertEquals("delete it with 'lazuli volume delete wiki/web/0/data --snapshot 2'", troubles().getFirst().remedy());
+        catalog.update(volume, now -> now.withHistory(now.history().withSnapshots(now.newest().stream().toList())));
+        assertEquals(List.of(), troubles());
+    }
+
+    @Test
+    void theRemovalByARestoreLetsNoVolumeExpire() {
+        disposal.dispose("wiki", 5, Disposal.REPLACE);
+        sweepAfter(Duration.ofDays(8));
+        assertEquals(Volume.Retention.KEPT, present().retention());
     }
 
     @Test
@@ -183,6 +202,9 @@ class VolumeUpkeepTest {
     private Set<String> walk(SnapshotRoot root) throws IOException {
         if (root.reference().equals(UNREADABLE)) {
             throw new IOException("a node is away");
+        }
+        if (root.reference().equals(DAMAGED)) {
+            throw new SnapshotDamagedException("a checksum is wrong");
         }
         walks.add(root.reference());
         return Set.of(root.reference());

@@ -12,7 +12,6 @@ import io.lazuli.api.database.ReportApi;
 import io.lazuli.api.database.SessionApi;
 import io.lazuli.api.entity.EntityApi;
 import io.lazuli.api.storage.QueueApi;
-import io.lazuli.api.volume.VolumeApi;
 import io.lazuli.api.workflow.WorkflowApi;
 import io.lazuli.service.audit.AuditEntry;
 import io.vertx.core.Future;
@@ -32,7 +31,7 @@ public final class Recorder {
     /** These reads of data are recorded in the same way. */
     private static final Set<Endpoint<?, ?>> READS_OF_DATA = Set.of(
             QueryApi.TABLES, QueryApi.COLUMNS, QueryApi.ROWS, QueryApi.STATEMENTS, QueryApi.RUN, QueryApi.DOWNLOAD,
-            ReportApi.RUN, ReportApi.DOWNLOAD, SessionApi.LIST, OptionApi.LOG, VolumeApi.BROWSE, VolumeApi.DOWNLOAD);
+            ReportApi.RUN, ReportApi.DOWNLOAD, SessionApi.LIST, OptionApi.LOG);
     /** A query that a client has escaped into the path by mistake. */
     private static final Pattern ESCAPED_QUERY = Pattern.compile("(?i)(%3F|[&;]sig(=|%3D)).*");
 

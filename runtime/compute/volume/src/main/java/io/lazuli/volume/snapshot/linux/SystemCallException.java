@@ -1,18 +1,18 @@
 package io.lazuli.volume.snapshot.linux;
 
-import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 
-/** The kernel has refused a call. */
-public final class SystemCallException extends IOException {
+/** The kernel has refused a call. The reason does not name the file. */
+public final class SystemCallException extends FileSystemException {
 
     private static final long serialVersionUID = 1;
 
     private final int errno;
 
     SystemCallException(int errno, String action, byte[] name) {
-        super("cannot " + action + " '" + new String(name, StandardCharsets.UTF_8).replaceAll("\\p{Cc}", "?") + "': "
-                + Libc.strerror(errno));
+        super(new String(name, StandardCharsets.UTF_8).replaceAll("\\p{Cc}", "?"), null,
+                "cannot " + action + ": " + Libc.strerror(errno));
         this.errno = errno;
     }
 
