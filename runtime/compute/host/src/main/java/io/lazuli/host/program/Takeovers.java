@@ -6,6 +6,7 @@ import io.lazuli.host.VolumeMount;
 import io.lazuli.host.WorkDirectories;
 import io.lazuli.host.log.InstanceLog;
 import io.lazuli.host.packages.PackageFiles;
+import io.lazuli.host.sandbox.Sandbox;
 import io.lazuli.kernel.files.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
