@@ -59,9 +59,18 @@ public record CodeSpec(
 
     /** Errors are stored and shown to readers. So this also hides the plain settings that look like secrets. */
     public Mask errorMask() {
-        return mask().and(Mask.of(settings.entrySet().stream()
+        return mask().and(settingsMask());
+    }
+
+    /** The credentials that the cloud gives to every run do not count. */
+    public boolean hasOwnSecrets() {
+        return !grant.secretValues().isEmpty() || !settingsMask().isEmpty();
+    }
+
+    private Mask settingsMask() {
+        return Mask.of(settings.entrySet().stream()
                 .filter(setting -> setting.getValue().length() >= MIN_PASSWORD_CHARS)
-                .filter(setting -> Secrets.isSecret(setting.getKey(), setting.getValue())).map(Map.Entry::getValue).toList()));
+                .filter(setting -> Secrets.isSecret(setting.getKey(), setting.getValue())).map(Map.Entry::getValue).toList());
     }
 
     /** Null for code that needs none. Blocks. */

@@ -113,7 +113,7 @@ public final class UnsavedFiles implements WriteWatch {
                 .map(spec -> watch(copy, code.errorMask(), new WatchedRun(
                         spec.key(), spec.tenancy().project(), spec.tenure(), code.place().workDirectory(), home,
                         Optional.of(code.jars().jar()).filter(jar -> ProgramCommand.needsFiles(spec.options())),
-                        !code.errorMask().isEmpty(),
+                        code.hasOwnSecrets(),
                         spec.options().volumes().mounts().stream().map(VolumeMount::path).toList())))
                 .orElseGet(() -> NONE.watch(code, home));
     }
@@ -219,8 +219,8 @@ public final class UnsavedFiles implements WriteWatch {
         if (ended.run().hasSecrets() && ended.mask().isEmpty()) {
             return "; the names are left out, because they may contain secrets";
         }
-        return ": " + paths.stream().sorted(Comparator.comparing(UnsavedPath::kind)).limit(MAX_NAMED_PATHS).map(UnsavedPath::shown)
-                        .collect(Collectors.joining(", "))
+        return ": " + paths.stream().sorted(Comparator.comparing(UnsavedPath::kind)).limit(MAX_NAMED_PATHS)
+                .map(UnsavedPath::shown).collect(Collectors.joining(", "))
                 + (paths.size() > MAX_NAMED_PATHS ? " and more" : found.complete() ? "" : UNCHECKED);
     }
 

@@ -50,6 +50,7 @@ class VolumeUpkeepTest {
     private final Set<String> packs = new HashSet<>();
     private final Set<String> members = new HashSet<>(Set.of("node-1"));
     private final List<String> walks = new ArrayList<>();
+    private Runnable duringRead = () -> {};
     private NameState name = new NameState(5, Optional.of("red"), Optional.empty());
     private final VolumeDisposal disposal = new VolumeDisposal(catalog, any -> name, clock);
     private final VolumeSweeper sweeper = new VolumeSweeper(disposal, new Inventory(), (store, root) -> walk(root), () -> members);
@@ -102,6 +103,20 @@ class VolumeUpkeepTest {
         assertEquals("delete it with 'lazuli volume delete wiki/web/0/data --snapshot 2'", troubles().getFirst().remedy());
         catalog.update(volume, now -> now.withHistory(now.history().withSnapshots(now.newest().stream().toList())));
         assertEquals(List.of(), troubles());
+    }
+
+    @Test
+    void wrongBytesAreDamageAlsoIfTheirSnapshotIsThinnedOutDuringTheReading() {
+        snapshot("1-a:0:8:" + "0".repeat(32));
+        duringRead = () -> {
+            catalog.update(volume, now -> now.withHistory(now.history().withSnapshots(List.of())));
+            snapshot("1-a");
+        };
+        SnapshotVerifier verifier = new SnapshotVerifier(catalog, new Inventory(), clock);
+        verifier.run();
+        clock.advanceMillis(SnapshotVerifier.SHORT_INTERVAL.toMillis());
+        verifier.run();
+        assertTrue(present().history().damage().contains("checksum"));
     }
 
     @Test
@@ -214,7 +229,10 @@ class VolumeUpkeepTest {
 
         @Override
         public ReadOnlyPacks of(String volumeId, String tag) {
-            return (pack, offset, lengthBytes) -> new byte[lengthBytes];
+            return (pack, offset, lengthBytes) -> {
+                duringRead.run();
+                return new byte[lengthBytes];
+            };
         }
 
         @Override
