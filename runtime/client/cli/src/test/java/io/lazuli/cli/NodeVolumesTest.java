@@ -36,6 +36,13 @@ class NodeVolumesTest {
     }
 
     @Test
+    void aDrainDoesNotWaitForARoleAtZeroToClaimItsVolume() {
+        volume("'state':'in-use','node':'node-1'");
+        admin.on("GET /volumes", () -> volume("'state':'in-use'"));
+        assertSays(0, "is drained", "drain node-1 --timeout 60");
+    }
+
+    @Test
     void aRemovalDrainsTheNodeAndSaysWhyAVolumeStays() {
         volume("'state':'in-use','node':'node-1'");
         admin.answers("GET /instances", 200, """

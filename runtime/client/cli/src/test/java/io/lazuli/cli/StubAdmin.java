@@ -20,6 +20,7 @@ public final class StubAdmin implements AutoCloseable {
     private final HttpServer server;
     private final Map<String, Answer> answers = new ConcurrentHashMap<>();
     private final List<String> requests = new CopyOnWriteArrayList<>();
+    private final Map<String, Runnable> effects = new ConcurrentHashMap<>();
     private volatile String lastAuthorization;
 
     public StubAdmin() {
@@ -36,6 +37,11 @@ public final class StubAdmin implements AutoCloseable {
     public StubAdmin answers(String request, int status, String body) {
         answers.put(request, new Answer(status, body));
         return this;
+    }
+
+    /** The effect runs before the request is answered. */
+    public void on(String request, Runnable effect) {
+        effects.put(request, effect);
     }
 
     public String url() {
@@ -59,6 +65,7 @@ public final class StubAdmin implements AutoCloseable {
         requests.add(request + (body.isEmpty() ? "" : " " + body));
         Answer answer = answers.getOrDefault(request.replaceFirst("[?&]requestId=[-0-9a-f]{36}", ""),
                 new Answer(404, "{\"error\":{\"code\":\"NotFound\",\"message\":\"nothing at " + request + "\"}}"));
+        effects.getOrDefault(request, () -> { }).run();
         byte[] bytes = answer.body().getBytes(StandardCharsets.UTF_8);
         exchange.sendResponseHeaders(answer.status(), bytes.length == 0 ? -1 : bytes.length);
         exchange.getResponseBody().write(bytes);

@@ -37,8 +37,10 @@ record EarlierData(DeploymentState state, List<Volume> volumes) {
                         + "before the update, run " + commands)
                 .or(() -> volumes.stream().filter(volume -> volume.owner().version() == version
                                 && VolumeAdmission.mount(state.roles(), volume).isEmpty()).findFirst()
-                        .map(volume -> "volume " + volume.fullName() + " keeps its files, but nothing uses them until a version "
-                                + "with that volume succeeds"));
+                        .map(volume -> "volume " + volume.fullName() + (volume.newest().isPresent()
+                                ? " keeps its files, but nothing uses them until a version with that volume succeeds"
+                                : " has no snapshot yet. Files that it has not taken over wait on the node for a week, and the "
+                                        + "next deploy with that volume takes them")));
     }
 
     /**

@@ -78,6 +78,14 @@ class VolumeVersionsTest {
     }
 
     @Test
+    void anUndoSaysWhereTheFilesOfANewVolumeAre() throws InvalidPackageException {
+        deploy("web.instances = 1");
+        Volume saved = volume(0, 0).append(Snapshot.of(9, Snapshot.Cause.UPDATE, new SnapshotRoot("", 0, 0), "", ""));
+        assertTrue(new EarlierData(state, List.of(saved)).ofUndone(1).orElseThrow().contains("keeps its files"));
+        assertTrue(new EarlierData(state, List.of(volume(0, 0))).ofUndone(1).orElseThrow().contains("on the node for a week"));
+    }
+
+    @Test
     void aRollbackKeepsVolumesSizesAndTheirJobs() throws InvalidPackageException {
         String earlier = DATA + ", tidy { kind = job, command = [sh] }";
         List<RoleSpec> now = roles(earlier + ", web.volumes.data.size = 20GB, work.volumes.a.path = b, tidy.volumes-of = work");

@@ -9,18 +9,20 @@ import io.lazuli.cli.terminal.Keyboard;
 import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 
-/** Names the files that an update would delete with its programs, and asks a person at a terminal. Scripts go on. */
+/** Names the files that an update would delete with its programs, and gives a person at a terminal time to stop it. */
 final class LossCheck {
 
     /** The cloud waits 3 s for a silent node, and may have to read the package first. */
     private static final Duration TIMEOUT = Duration.ofSeconds(8);
+    private static final Duration GRACE_PERIOD = Duration.ofSeconds(10);
     private static final String INCOMPLETE = "lazuli: warning: not all files of the running programs could be checked; "
             + "an update deletes those outside volumes";
 
     @Option(names = {"-y", "--yes"},
-            description = "Do not ask before files that programs wrote outside volumes are deleted. Only a terminal is asked.")
+            description = "Do not wait before files that programs wrote outside volumes are deleted. Only a terminal waits.")
     private boolean yes;
 
     /** @param digest null if the package stays */
@@ -43,9 +45,22 @@ final class LossCheck {
         if (found.partial()) {
             console.note(INCOMPLETE);
         }
-        if (!found.losses().isEmpty() && !yes
-                && !Keyboard.find().map(person -> person.confirms("Update " + name + " and delete these files?")).orElse(true)) {
-            throw new CliException(name + " was not changed");
+        if (!found.losses().isEmpty()) {
+            try {
+                Thread.sleep(announceWait(Keyboard.find().isPresent(), console::note));
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+                throw new CliException(name + " was not changed");
+            }
         }
+    }
+
+    /** It asks nothing, because a script may have inherited the terminal. */
+    Duration announceWait(boolean onTerminal, Consumer<String> note) {
+        if (yes || !onTerminal) {
+            return Duration.ZERO;
+        }
+        note.accept("Ctrl-C keeps these files. The update goes on in " + GRACE_PERIOD.toSeconds() + " s; --yes skips the wait.");
+        return GRACE_PERIOD;
     }
 }

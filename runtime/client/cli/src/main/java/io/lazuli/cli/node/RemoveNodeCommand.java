@@ -13,7 +13,7 @@ import picocli.CommandLine.Parameters;
 @Destroys
 @Command(name = "remove", description = {
     "Takes a storage node out of the cloud, living or dead: its copies of the data move to the other nodes.",
-    "Any node that holds volumes is drained, which moves them.",
+    "In a cloud with volumes the node is drained, which moves those it holds.",
     "Returns when it holds nothing any more. Interrupt it, and the cloud goes on."})
 public final class RemoveNodeCommand extends CloudCommand {
 

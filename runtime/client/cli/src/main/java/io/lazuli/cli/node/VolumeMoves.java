@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Follows the volumes off a node that is drained or removed. */
 public final class VolumeMoves {
@@ -66,8 +67,12 @@ public final class VolumeMoves {
         List<Summary> all = ofCloud();
         all.stream().filter(this::isOnNode).map(Summary::id).forEach(seenOnNode::add);
         return all.stream().filter(volume -> isOnNode(volume) || (volume.node() == null
-                && (volume.state().equals("moving") || (volume.state().equals("in-use") && seenOnNode.contains(volume.id())))))
-                .toList();
+                && (volume.state().equals("moving") || awaitsItsInstance(volume)))).toList();
+    }
+
+    /** A role that its scale rule has at zero has volumes in use, but no instance that would claim them. */
+    private boolean awaitsItsInstance(Summary volume) {
+        return volume.state().equals("in-use") && seenOnNode.contains(volume.id()) && instancesOf(volume).findAny().isPresent();
     }
 
     /** An address may stand for any node that is away. */
@@ -95,9 +100,12 @@ public final class VolumeMoves {
         if (volume.state().equals("moving")) {
             return new JobClient(admin, console).runOn(node, volume.deployment()).map(run -> "it may wait for the run " + run);
         }
+        return instancesOf(volume).map(DeploymentApi.Instance::lastError).filter(error -> !error.isEmpty()).findFirst();
+    }
+
+    private Stream<DeploymentApi.Instance> instancesOf(Summary volume) {
         return Patience.patiently(() -> admin.call(DeploymentApi.INSTANCES, ListInstances.of(null))).instances().stream()
-                .filter(instance -> volume.fullName().startsWith(instance.deployment() + "/" + instance.shortName() + "/"))
-                .map(DeploymentApi.Instance::lastError).filter(error -> !error.isEmpty()).findFirst();
+                .filter(instance -> volume.fullName().startsWith(instance.deployment() + "/" + instance.shortName() + "/"));
     }
 
     /** A cloud of an earlier version has none. */

@@ -64,6 +64,11 @@ final class CapacityLedger {
             return specs.stream().map(Need::of).toList();
         }
 
+        /** It takes turns with the instance whose volumes it migrates, so it counts as one more copy of that. */
+        static Need ofMigration(InstanceKey run, InstanceKey owner, Resources resources) {
+            return new Need(new CopyId(owner, -1L - run.index()), false, Amount.of(resources), true);
+        }
+
         /** No copy of an instance has this generation, so a run never shares an entry with one. */
         static Need ofRun(InstanceKey run, Resources resources) {
             return new Need(new CopyId(run, -1), true, Amount.of(resources));

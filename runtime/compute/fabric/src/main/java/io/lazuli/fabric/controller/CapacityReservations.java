@@ -127,7 +127,9 @@ final class CapacityReservations {
     }
 
     private static List<Need> needs(JobCoordinators.Claim claim) {
-        return List.of(Need.ofRun(claim.run(), claim.resources()));
+        return List.of(claim.volumeOwner().filter(owner -> claim.migration())
+                .map(owner -> Need.ofMigration(claim.run(), owner, claim.resources()))
+                .orElseGet(() -> Need.ofRun(claim.run(), claim.resources())));
     }
 
     JobCoordinators.Grants grants() {

@@ -36,6 +36,8 @@ final class UpdateEvaluator {
     static final long MAX_UNPLACED_MILLIS = 30_000;
     /** How long a copy may wait for memory or CPU, beside the time in which the copies of the step before stop. */
     static final long MAX_WITHOUT_ROOM_MILLIS = 60_000;
+    /** How long a copy may be Failed because of a volume, such as one that is lost or above its size. */
+    static final long MAX_VOLUME_FAILURE_MILLIS = 5_000;
     /** How long a copy may wait for a node, its package or the end of its predecessor. */
     static final long MAX_UNSTARTED_MILLIS = 900_000;
 
@@ -66,6 +68,7 @@ final class UpdateEvaluator {
         private final Steady state = new Steady();
         /** Whether and where its code runs, and whether it is healthy. */
         private final Steady health = new Steady();
+        private final Steady volumeFailure = new Steady();
         private boolean wasReady;
     }
 
@@ -121,6 +124,11 @@ final class UpdateEvaluator {
                 status -> List.of(observation.node(), status.state(), status.restartCount(), status.sinceMillis())), nowMillis);
         boolean healthy = run.filter(status -> isHealthy(status, stateMillis, update)).isPresent();
         long healthMillis = watch.health.millis(run.map(status -> List.of(observation.node(), healthy)), nowMillis);
+        Optional<InstanceStatus> failed = observation.status().filter(status -> copy.spec().hasVolumes()
+                && observation.reachable() && status.state() == InstanceState.FAILED && !hasRun(status));
+        if (watch.volumeFailure.millis(failed.isPresent(), nowMillis) >= MAX_VOLUME_FAILURE_MILLIS && failed.isPresent()) {
+            return bad(copy, "could not be started", failed.get().lastError());
+        }
         if (healthy) {
             provenRoles.add(roleOf(copy));
         }
@@ -130,7 +138,9 @@ final class UpdateEvaluator {
             long provingMillis = watch.wasReady ? provingMillis(run.get(), update) : 0;
             return healthy ? Verdict.HEALTHY : ofUnproven(copy, run.get(), healthMillis - provingMillis, update.policy());
         }
-        if (observation.node().isEmpty() && healthMillis >= MAX_UNPLACED_MILLIS
+        boolean undoneWithoutHolder =
+                update.stage() == UpdateStage.REVERTING && copy.spec().hasVolumes() && !observation.reachable();
+        if ((observation.node().isEmpty() || undoneWithoutHolder) && healthMillis >= MAX_UNPLACED_MILLIS
                 && (update.stage() == UpdateStage.REVERTING || provenRoles.contains(roleOf(copy)))) {
             return Verdict.UNPLACED;
         }

@@ -62,7 +62,7 @@ final class VolumeSites {
         boolean moving = held.stream().anyMatch(Entry::isMoving)
                 || fleet.volumePlan().changes().stream().anyMatch(change -> held.contains(change.seen()));
         return held.stream().filter(entry -> !present.contains(entry.holder())).findFirst().map(Entry::textOfAway)
-                .or(() -> Optional.of("its volume is moving to another node").filter(text -> moving))
+                .or(() -> Optional.of(VolumeSite.MOVING.obstacle()).filter(text -> moving))
                 .or(() -> Optional.of("its volumes are on different nodes until " + key + " is started")
                         .filter(text -> held.stream().map(Entry::holder).distinct().count() > 1));
     }

@@ -189,7 +189,7 @@ final class JobCoordinator extends EventSourcedBehavior<JobCoordinator.Command, 
         List<JobCoordinators.Claim> claims = state.active().filter(run -> run.resources().isSet())
                 .filter(run -> run.start().isPresent() || run.isStartable(dependencies.clock().epochMillis()))
                 .map(run -> new JobCoordinators.Claim(run.key(view.name()), run.resources(), run.start().map(JobRun.Start::node),
-                        run.volumeOwner(view.name())))
+                        run.volumeOwner(view.name()), run.isMigration()))
                 .toList();
         dependencies.controller().tell(new JobCoordinators.Notice(
                 view.name(), view.deployment().revision(), state.active().map(JobRun::packageDigest).collect(Collectors.toSet()),

@@ -59,7 +59,8 @@ public final class JobCoordinators {
     }
 
     /** A run that needs memory or CPU. @param node empty while it waits for one */
-    public record Claim(InstanceKey run, Resources resources, Optional<NodeId> node, Optional<InstanceKey> volumeOwner) {}
+    public record Claim(
+            InstanceKey run, Resources resources, Optional<NodeId> node, Optional<InstanceKey> volumeOwner, boolean migration) {}
 
     /**
      * The controller's answer to the waiting claims. Only the controller allocates capacity, so two coordinators never get the

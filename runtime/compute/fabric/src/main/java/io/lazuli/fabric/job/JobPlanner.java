@@ -30,6 +30,8 @@ final class JobPlanner {
     static final int MAX_KEPT_RUNS = 200;
     /** Up to {@link #MAX_KEPT_RUNS}, a result is kept at least so long, for whoever waits for it. */
     static final long MIN_KEEP_MILLIS = 300_000;
+    /** How long a migration with volumes may wait for a node, beside its back-off and the stop of their instance. */
+    static final long MAX_PENDING_MIGRATION_MILLIS = 120_000;
     /** How often the end of a growing log is stored. */
     static final long LOG_INTERVAL_MILLIS = 10_000;
 
@@ -83,7 +85,7 @@ final class JobPlanner {
         }
         for (RoleSpec job : RunVolumes.migrationsOf(next)) {
             Optional<JobRun> last = state.newest(run -> view.awaits(run) && run.isOf(job.name())
-                    && run.role().options().volumes().ownerIndex() == job.options().volumes().ownerIndex());
+                    && run.role().options().volumes().ownerIndex() == job.options().volumes().ownerIndex()).map(this::limitWait);
             if (last.isEmpty() && obstacle(job).isEmpty() && state.active().noneMatch(JobRun::isMigration)) {
                 add(job, next.packageDigest(), new RunCause(Trigger.UPDATE, "", List.of(), next.number(), nowMillis, 0), 1);
             }
@@ -98,6 +100,22 @@ final class JobPlanner {
             }
         }
         return Optional.of(new DeploymentRequest.AdvanceUpdate(view.deployment().revision()));
+    }
+
+    /** The instances are down while a migration of their volumes waits. During a move its wait begins again and again. */
+    private JobRun limitWait(JobRun run) {
+        if (run.volumeOwner(view.name()).isEmpty() || !run.is(State.PENDING)) {
+            return run;
+        }
+        if (view.siteOf(run).equals(Optional.of(VolumeSite.MOVING))) {
+            return run.isUnchangedFor(MAX_PENDING_MIGRATION_MILLIS / 2, nowMillis)
+                    ? save(run.with(run.start(), run.result(), run.log(), nowMillis)) : run;
+        }
+        long limitMillis = MAX_PENDING_MIGRATION_MILLIS + view.deployment().current()
+                .role(run.role().options().volumes().ownerRole()).map(RoleSpec::stopTimeoutMillis).orElse(0L);
+        String why = view.shownResult(run).error();
+        return !run.isStartableFor(limitMillis, nowMillis) ? run
+                : stop(run, "it could not be started within " + limitMillis / 1_000 + " s" + (why.isEmpty() ? "" : ": " + why));
     }
 
     /** A stopped deployment has no cursors, so its schedules begin anew when it is started. */

@@ -59,7 +59,11 @@ public record JobRun(
 
     /** Whether it waits for nothing but a node. */
     boolean isStartable(long nowMillis) {
-        return is(RunResult.State.PENDING) && isUnchangedFor(BACKOFF.delayMillis(attempt - 1), nowMillis);
+        return isStartableFor(0, nowMillis);
+    }
+
+    boolean isStartableFor(long millis, long nowMillis) {
+        return is(RunResult.State.PENDING) && isUnchangedFor(BACKOFF.delayMillis(attempt - 1) + millis, nowMillis);
     }
 
     /** Also true if the clock was set back by so much, so that no wait lasts until it has caught up. */

@@ -44,7 +44,7 @@ record JobView(DeploymentState deployment, JobCoordinators.Cloud cloud) {
                 .map(owner -> List.of(open.get(Math.floorMod(owner.toString().hashCode(), open.size())))).orElse(open);
     }
 
-    private Optional<VolumeSite> siteOf(JobRun run) {
+    Optional<VolumeSite> siteOf(JobRun run) {
         return run.volumeOwner(name()).map(cloud.volumeSites()::get);
     }
 

@@ -11,6 +11,8 @@ import java.util.Optional;
  */
 public record VolumeSite(Optional<NodeId> node, String obstacle) {
 
+    public static final VolumeSite MOVING = nowhere("its volume is moving to another node");
+
     public static VolumeSite nowhere(String why) {
         return new VolumeSite(Optional.empty(), why);
     }

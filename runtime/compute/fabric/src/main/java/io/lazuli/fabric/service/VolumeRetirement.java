@@ -10,10 +10,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * Drains a living node that is removed while it holds volumes, because only a drain moves them. Those of a dead node stay there.
+ * Drains a living node that is removed from a cloud with volumes, because only a drain moves its volumes and keeps others away.
+ * Those of a dead node stay there.
  *
  * @param volumes reads all records
  */
@@ -32,15 +35,16 @@ record VolumeRetirement(Supplier<CompletionStage<List<Volume>>> volumes, Hooks.C
 
     @Override
     public CompletionStage<Void> retired(Order order) {
-        return livingHolder(order).thenCompose(holder -> holder.map(id -> drain.setDrained(new NodeId(id), true))
+        return livingIfAny(order, (id, volume) -> true).thenCompose(node -> node.map(id -> drain.setDrained(new NodeId(id), true))
                 .orElseGet(() -> CompletableFuture.completedStage(null)));
     }
 
     @Override
     public CompletionStage<Boolean> retireWithoutStorage(Order order) {
-        return firstOn(order.node()).thenCompose(held -> held.isEmpty() ? CompletableFuture.completedStage(false)
-                : livingHolder(order).thenCompose(holder -> drain.setDrained(
-                        new NodeId(holder.orElseThrow(() -> needed(held.get()))), true)).thenApply(drained -> true));
+        return first(volume -> volume.home().node().equals(order.node()))
+                .thenCompose(held -> held.isEmpty() ? CompletableFuture.completedStage(false)
+                        : livingHolder(order).thenCompose(holder -> drain.setDrained(
+                                new NodeId(holder.orElseThrow(() -> needed(held.get()))), true)).thenApply(drained -> true));
     }
 
     private static ApiException needed(Volume volume) {
@@ -51,15 +55,18 @@ record VolumeRetirement(Supplier<CompletionStage<List<Volume>>> volumes, Hooks.C
 
     /** The id of the node that is to be removed, if it is up and holds a volume. */
     private CompletionStage<Optional<String>> livingHolder(Order order) {
+        return livingIfAny(order, (id, volume) -> volume.home().node().equals(id));
+    }
+
+    private CompletionStage<Optional<String>> livingIfAny(Order order, BiPredicate<String, Volume> matters) {
         return nodes.list().thenCompose(all -> all.stream().filter(node -> !order.replaced() && computes(node))
                 .filter(node -> order.node().equals(node.id()) || order.node().equals(node.endpoints().get("raft"))).findFirst()
-                .map(node -> firstOn(node.id()).thenApply(held -> held.map(volume -> node.id())))
+                .map(node -> first(volume -> matters.test(node.id(), volume)).thenApply(found -> found.map(volume -> node.id())))
                 .orElseGet(() -> CompletableFuture.completedStage(Optional.empty())));
     }
 
-    private CompletionStage<Optional<Volume>> firstOn(String node) {
-        return volumes.get().thenApply(
-                all -> all.stream().filter(volume -> !volume.isDeleted() && volume.home().node().equals(node)).findFirst());
+    private CompletionStage<Optional<Volume>> first(Predicate<Volume> wanted) {
+        return volumes.get().thenApply(all -> all.stream().filter(volume -> !volume.isDeleted()).filter(wanted).findFirst());
     }
 
     private static boolean computes(StatusApi.Node node) {

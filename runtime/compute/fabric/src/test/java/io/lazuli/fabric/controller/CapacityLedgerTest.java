@@ -163,7 +163,7 @@ class CapacityLedgerTest {
     }
 
     private static JobCoordinators.Claim claim(int number, Optional<NodeId> node) {
-        return new JobCoordinators.Claim(Samples.key("shop/job/" + number), new Resources(600, 0), node, Optional.empty());
+        return new JobCoordinators.Claim(Samples.key("shop/job/" + number), new Resources(600, 0), node, Optional.empty(), false);
     }
 
     private JobCoordinators.Grants grants() {

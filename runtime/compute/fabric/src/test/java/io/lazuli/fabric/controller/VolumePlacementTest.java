@@ -222,9 +222,44 @@ class VolumePlacementTest {
         deployOnSecondNode();
         InstanceKey run = Samples.key("wiki/job/1");
         cloud.fleet.claimed("wiki",
-                List.of(new JobCoordinators.Claim(run, new Resources(100, 0), Optional.empty(), Optional.of(WIKI))));
+                List.of(new JobCoordinators.Claim(run, new Resources(100, 0), Optional.empty(), Optional.of(WIKI), false)));
         cloud.tick(1);
         assertEquals(Map.of(run, node(2)), cloud.fleet.forJobs(1, Map.of()).grants().nodes());
+    }
+
+    @Test
+    void onlyAMigrationSharesTheRoomOfItsInstance() {
+        deployOnSecondNode();
+        cloud.update("wiki", Cause.DEPLOY, web(1, 600, "data"), migration());
+        for (boolean migration : List.of(false, true)) {
+            cloud.fleet.claimed("wiki", List.of(new JobCoordinators.Claim(
+                    Samples.key("wiki/release/1"), new Resources(700, 0), Optional.empty(), Optional.of(WIKI), migration)));
+            cloud.tick(6);
+            assertEquals(migration, cloud.fleet.forJobs(1, Map.of()).grants().nodes().containsValue(node(2)));
+        }
+        assertEquals(300, cloud.fleet.room().freeMemoryMib(node(2)));
+    }
+
+    @Test
+    void aVolumeThatFailsItsInstanceHoldsUpNeitherTheUpdateNorItsUndo() {
+        deployOnSecondNode();
+        cloud.update("wiki", Cause.DEPLOY, web(1, 500, "data"));
+        assertEquals(Optional.empty(), judgeFailed(false, UpdateEvaluator.MAX_UNPLACED_MILLIS));
+        DeploymentRequest abort = judgeFailed(true, UpdateEvaluator.MAX_VOLUME_FAILURE_MILLIS).orElseThrow();
+        assertEquals(new DeploymentRequest.AbortUpdate(2, "web/0 could not be started: too large"), abort);
+
+        cloud.ask("wiki", abort);
+        Optional<DeploymentRequest> advance = Optional.of(new DeploymentRequest.AdvanceUpdate(state().revision()));
+        assertEquals(advance, judgeFailed(true, UpdateEvaluator.MAX_UNPLACED_MILLIS));
+        assertEquals(advance, judgeFailed(false, UpdateEvaluator.MAX_UNPLACED_MILLIS));
+    }
+
+    private Optional<DeploymentRequest> judgeFailed(boolean reachable, long afterMillis) {
+        UpdateEvaluator evaluator = new UpdateEvaluator(300_000);
+        CopyObservation seen = new CopyObservation(Optional.of(node(2)), reachable,
+                Optional.of(new InstanceStatus(WIKI, 1, InstanceState.FAILED, 0, 0, "too large", 0)), "");
+        assertEquals(Optional.empty(), evaluator.judge(state(), spec -> seen, 0));
+        return evaluator.judge(state(), spec -> seen, afterMillis);
     }
 
     private void deployOnSecondNode() {

@@ -30,6 +30,7 @@ import io.lazuli.host.VolumeMount;
 import io.lazuli.host.VolumeOptions;
 import io.lazuli.host.VolumeVersion;
 import io.lazuli.kernel.NodeId;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -286,10 +287,7 @@ class JobPlannerTest {
     void aMigrationHasEachInstancesVolumesToItself() {
         deployWithVolumes(Map.of());
         after(HOUR_MILLIS);
-        DeploymentState old = view.deployment();
-        view = new JobView(old.apply(old.decide(new DeploymentRequest.StartUpdate("next", old.revision(),
-                HistoryEntry.Cause.DEPLOY, new VersionSpec("v2", old.roles(), Overrides.NONE), Overrides.NONE,
-                UpdatePolicy.DEFAULT), 10, nowMillis).event().orElseThrow()), view.cloud());
+        startUpdate();
         after(HOUR_MILLIS);
         assertStates(State.STOPPING);
         report(State.STOPPED);
@@ -302,6 +300,29 @@ class JobPlannerTest {
                 .toList());
         assertEquals(Optional.of(new DeploymentRequest.AdvanceUpdate(view.deployment().revision())),
                 new JobPlanner(state, view, nowMillis).plan());
+    }
+
+    @Test
+    void aMigrationThatGetsNoNodeEndsItsUpdateUnlessItsVolumeMoves() {
+        Map<InstanceKey, VolumeSite> sites = new HashMap<>(Map.of(Samples.key("shop/web/0"), VolumeSite.MOVING));
+        deployWithVolumes(sites);
+        startUpdate();
+        after(0);
+        after(HOUR_MILLIS);
+        sites.replaceAll((key, site) -> VolumeSite.nowhere("away"));
+        after(JobPlanner.MAX_PENDING_MIGRATION_MILLIS - 1);
+        assertStates(State.PENDING);
+        after(1);
+        assertEquals(
+                new DeploymentRequest.AbortUpdate(2, "job shop/release/1 failed: it could not be started within 120 s: away"),
+                new JobPlanner(state, view, nowMillis).plan().orElseThrow());
+    }
+
+    private void startUpdate() {
+        DeploymentState old = view.deployment();
+        view = new JobView(old.apply(old.decide(new DeploymentRequest.StartUpdate("next", old.revision(),
+                HistoryEntry.Cause.DEPLOY, new VersionSpec("v2", old.roles(), Overrides.NONE), Overrides.NONE,
+                UpdatePolicy.DEFAULT), 10, nowMillis).event().orElseThrow()), view.cloud());
     }
 
     private void deployWithVolumes(Map<InstanceKey, VolumeSite> sites) {

@@ -29,17 +29,25 @@ class VolumeRetirementTest {
             new VolumeMount("data", "data", 1), new Volume.Owner("default", 0, 1, 1), 0)
             .withHome(VolumeHome.NONE.claimedBy("node-1", "token"));
 
+    private final List<Volume> volumes = new ArrayList<>(List.of(VOLUME));
     private final List<String> drained = new ArrayList<>();
 
     @Test
-    void aRemovalDrainsOnlyTheHolderOfAVolume() {
+    void aRemovalDrainsAlsoANodeThatHoldsNoVolumeYet() {
         VolumeRetirement hook = among("node-1", "node-2");
         assertEquals(Optional.empty(), Blocking.await(hook.refusal(REMOVE)));
         Blocking.await(hook.retired(new Order("node-2", false, false)));
         assertFalse(Blocking.await(hook.retireWithoutStorage(new Order("node-2", false, false))));
         Blocking.await(hook.retired(new Order("node-1:1", false, false)));
         assertTrue(Blocking.await(hook.retireWithoutStorage(REMOVE)));
-        assertEquals(List.of("node-1", "node-1"), drained);
+        assertEquals(List.of("node-2", "node-1", "node-1"), drained);
+    }
+
+    @Test
+    void aCloudWithoutVolumesDrainsNothing() {
+        volumes.clear();
+        Blocking.await(among("node-1", "node-2").retired(REMOVE));
+        assertEquals(List.of(), drained);
     }
 
     @Test
@@ -54,7 +62,7 @@ class VolumeRetirementTest {
     private VolumeRetirement among(String... up) {
         List<StatusApi.Node> nodes = Stream.of(up).map(id ->
                 new StatusApi.Node(id, 1, "up", List.of("compute"), "", 0, Map.of("raft", id + ":1"), List.of(), null)).toList();
-        return new VolumeRetirement(() -> CompletableFuture.completedStage(List.of(VOLUME)),
+        return new VolumeRetirement(() -> CompletableFuture.completedStage(volumes),
                 () -> CompletableFuture.completedStage(nodes), (node, wanted) -> {
                     drained.add(node.value());
                     return CompletableFuture.completedStage(null);

@@ -48,26 +48,39 @@ final class Takeovers {
         this.root = root;
     }
 
-    /** Moves the files of a run whose processes have ended. */
+    /**
+     * Moves the files of a run whose processes have ended. Earlier files that still wait for one of these volumes win, because
+     * their update was undone, and this run began without them.
+     */
     synchronized void keep(InstanceSpec spec, List<VolumeMount> mounts, RunFiles files, Optional<Path> home, InstanceLog log)
             throws IOException {
         Path kept = directoryOf(spec);
-        if (Files.exists(kept)) {
+        boolean earlierWins = Files.isDirectory(kept.resolve(WORK)) && mounts.stream()
+                .map(mount -> kept.resolve(VOLUME + mount.name()).toFile()).anyMatch(note -> note.exists() && note.length() == 0);
+        if (Files.exists(kept) && !earlierWins) {
             log.write("WARNING", "no volume has taken the files of an earlier run" + setAside(kept));
         }
         DurableFiles.createDirectories(kept);
+        Path to = earlierWins ? newAside(kept) : kept;
         if (files.overlay().isPresent()) {
-            Files.createSymbolicLink(kept.resolve(TREE), files.content());
+            Files.createSymbolicLink(to.resolve(TREE), files.content());
         }
         for (VolumeMount mount : mounts) {
-            Files.createFile(kept.resolve(VOLUME + mount.name()));
+            Files.writeString(kept.resolve(VOLUME + mount.name()), "");
         }
-        move(files.directory(), kept.resolve(WORK));
+        move(files.directory(), to.resolve(WORK));
         if (home.isPresent()) {
-            move(home.get(), kept.resolve(HOME));
+            move(home.get(), to.resolve(HOME));
         }
-        DurableFiles.sync(kept);
-        log.write("INFO", "the files of this run wait for its new volumes in host/takeovers/" + kept.getFileName());
+        DurableFiles.sync(to);
+        if (earlierWins) {
+            // Their retention begins again, so that no sweep removes them during this update.
+            Files.setLastModifiedTime(kept, Files.getLastModifiedTime(to));
+            log.write("WARNING", "the new volumes take the files from before an undone update, not those of this run"
+                    + textOfAside(to));
+        } else {
+            log.write("INFO", "the files of this run wait for its new volumes in host/takeovers/" + kept.getFileName());
+        }
     }
 
     /** Returns false if no files wait for this volume. */
@@ -160,8 +173,16 @@ final class Takeovers {
 
     /** Returns the end of a sentence that names the new place. */
     private String setAside(Path kept) throws IOException {
-        Path aside = Files.createTempDirectory(root, kept.getFileName() + ".unused-");
+        Path aside = newAside(kept);
         Files.move(kept, aside, StandardCopyOption.ATOMIC_MOVE);
+        return textOfAside(aside);
+    }
+
+    private Path newAside(Path kept) throws IOException {
+        return Files.createTempDirectory(root, kept.getFileName() + ".unused-");
+    }
+
+    private static String textOfAside(Path aside) {
         return "; the node keeps them for " + RETENTION.toDays() + " days in host/takeovers/" + aside.getFileName();
     }
 

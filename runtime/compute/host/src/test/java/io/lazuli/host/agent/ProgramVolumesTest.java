@@ -24,6 +24,7 @@ import io.lazuli.packing.Packer;
 import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.Needs;
 import io.lazuli.testsupport.Prerequisite;
+import java.io.File;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -147,6 +148,20 @@ class ProgramVolumesTest extends AgentFixture {
         run(":", "data");
         awaitLog(KEY, log -> log.contains("volume 'v-0' exists already"));
         assertFalse(Files.exists(volumes.data("v-0").resolve("private")));
+    }
+
+    @Test
+    void theFilesFromBeforeAnUndoneUpdateGoIntoTheVolumeAtTheNextTry() {
+        run("touch data/real");
+        volumes.obstruct(Obstacle.Kind.WAIT);
+        assign(1, script(":", "data"));
+        awaitLog(KEY, log -> log.contains("wait for its new volumes"));
+        run("touch data/later");
+        volumes.obstruct(null);
+        run("echo has $(ls data)", "data");
+
+        awaitLog(KEY, log -> log.contains("has gone kept real sub\n") && log.contains("not those of this run"));
+        assertTrue(new File(directory.resolve("host/takeovers").toFile().listFiles()[0], "work/data/later").exists());
     }
 
     @Test
