@@ -197,7 +197,7 @@ final class Snapshotter {
         long pausedBefore = users.pausedNanos();
         try {
             Iterator<SnapshotRoot> found = sources.isEmpty() ? Collections.emptyIterator()
-                    : TrackedDirectory.capture(List.copyOf(sources.values()), users, () -> { }).roots().iterator();
+                    : TrackedDirectory.capture(List.copyOf(sources.values()), users).iterator();
             Map<String, SnapshotRoot> roots = new HashMap<>();
             sources.keySet().forEach(id -> roots.put(id, found.next()));
             return new Capture(roots, atMillis, cause, TimeUnit.NANOSECONDS.toMillis(users.pausedNanos() - pausedBefore));

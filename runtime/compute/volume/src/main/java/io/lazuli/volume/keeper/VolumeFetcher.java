@@ -100,7 +100,7 @@ final class VolumeFetcher {
             try {
                 local.close();
                 var source = new TrackedDirectory.Source(local.tracked(), context.packs().of(volume.id(), tag), Optional.empty());
-                SnapshotRoot root = TrackedDirectory.capture(List.of(source), users, () -> { }).roots().getFirst();
+                SnapshotRoot root = TrackedDirectory.capture(List.of(source), users).getFirst();
                 Snapshot kept = Snapshot.of(context.clock().epochMillis(), Cause.STRANDED, root, requestId, "left on " + node);
                 records.update(volume, now -> {
                     if (!now.history().uploads().containsKey(tag)) {

@@ -6,6 +6,7 @@ import io.lazuli.fabric.volume.VolumeOrder;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.RoleKind;
+import io.lazuli.volume.snapshot.Limits;
 import io.lazuli.volume.snapshot.SnapshotDamagedException;
 import io.lazuli.volume.snapshot.SnapshotReader;
 import java.io.IOException;
@@ -52,6 +53,8 @@ final class VolumeKeeper {
     private final Retries retries;
     /** By {@link #measureKey}. */
     private final Map<String, Long> measuredBytes = new HashMap<>();
+    /** The limit that a directory passes, by its token. */
+    private final Map<String, String> passedLimits = new HashMap<>();
     /** Why programs are kept from a volume, by its id. */
     private final Map<String, String> releasing = new HashMap<>();
     private OptionalLong movedNanos = OptionalLong.empty();
@@ -100,7 +103,8 @@ final class VolumeKeeper {
 
     private void publish() {
         List<VolumeView> views = records.all().stream().map(volume -> new VolumeView(volume, records.local(volume),
-                records.status(volume), usedBytes(volume), releasing.getOrDefault(volume.id(), ""))).toList();
+                records.status(volume), usedBytes(volume), passedLimits.getOrDefault(volume.home().token(), ""),
+                releasing.getOrDefault(volume.id(), ""))).toList();
         if (users.publish(views, retries.problem())) {
             onObstacleChange.run();
         }
@@ -209,7 +213,7 @@ final class VolumeKeeper {
     private void verify(Volume volume) throws IOException {
         try {
             if (volume.newest().isPresent() && volume.history().damage().isEmpty()) {
-                new SnapshotReader(context.packs().of(volume.id()), volume.newest().get().root()).verify();
+                new SnapshotReader(context.packs().of(volume.id()), volume.newest().get().root()).verifyInTurn();
             }
         } catch (SnapshotDamagedException e) {
             records.noteDamage(volume, e);
@@ -273,16 +277,33 @@ final class VolumeKeeper {
         }
     }
 
+    /** A volume that cannot be measured keeps its last result, and does not hold up the others. */
     private void measure() throws IOException {
-        measuredBytes.clear();
+        measuredBytes.keySet().retainAll(records.own().stream().map(VolumeKeeper::measureKey).toList());
+        passedLimits.keySet().retainAll(records.own().stream().map(volume -> volume.home().token()).toList());
+        Optional<IOException> failure = Optional.empty();
         for (Volume volume : records.all()) {
-            LocalVolume local = records.local(volume);
-            DirectoryStatus.Kind kind = records.status(volume).kind();
-            if (kind == DirectoryStatus.Kind.OWN && local.state() == Marker.State.DIRTY) {
-                measuredBytes.put(measureKey(volume), local.tracked().measureBytes());
-            } else if (kind == DirectoryStatus.Kind.LOST || !(isWanted(volume) || movesHere(volume))) {
-                local.close();
+            try {
+                measure(volume);
+                passedLimits.remove(volume.home().token());
+            } catch (Limits.ExceededException e) {
+                passedLimits.put(volume.home().token(), e.getMessage());
+            } catch (IOException e) {
+                failure = Optional.of(e);
             }
+        }
+        if (failure.isPresent()) {
+            throw failure.get();
+        }
+    }
+
+    private void measure(Volume volume) throws IOException {
+        LocalVolume local = records.local(volume);
+        DirectoryStatus.Kind kind = records.status(volume).kind();
+        if (kind == DirectoryStatus.Kind.OWN && local.state() == Marker.State.DIRTY) {
+            measuredBytes.put(measureKey(volume), local.tracked().measureBytes());
+        } else if (kind == DirectoryStatus.Kind.LOST || !(isWanted(volume) || movesHere(volume))) {
+            local.close();
         }
     }
 

@@ -136,7 +136,8 @@ final class VolumeUsers implements VolumeWriter {
             }
             long size = now.volume().mount().sizeBytes();
             long limit = first.usedBytes() > size ? first.usedBytes() + size / CLEAN_UP_PARTS : size;
-            if (user.spec.kind() == RoleKind.JOB && now.usedBytes() > limit) {
+            boolean hasPassedLimit = first.passedLimit().isEmpty() && !now.passedLimit().isEmpty();
+            if (user.spec.kind() == RoleKind.JOB && (now.usedBytes() > limit || hasPassedLimit)) {
                 return Optional.of(now.overSize(now.volume().mount()));
             }
         }

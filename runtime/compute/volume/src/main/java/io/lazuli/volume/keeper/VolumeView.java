@@ -11,9 +11,11 @@ import java.util.Optional;
 /**
  * One volume as the programs of a node find it. It decides whether they may run, without I/O.
  *
+ * @param passedLimit the limit that keeps it from being measured and stored; empty if none does
  * @param releasing why the node is about to release it; empty if it is not
  */
-record VolumeView(Volume volume, LocalVolume local, DirectoryStatus status, long usedBytes, String releasing) {
+record VolumeView(Volume volume, LocalVolume local, DirectoryStatus status, long usedBytes, String passedLimit,
+        String releasing) {
 
     private static final double MIB = 1 << 20;
 
@@ -26,7 +28,7 @@ record VolumeView(Volume volume, LocalVolume local, DirectoryStatus status, long
     }
 
     VolumeView fenced() {
-        return new VolumeView(volume, local, status, usedBytes, "has gone on without this node");
+        return new VolumeView(volume, local, status, usedBytes, passedLimit, "has gone on without this node");
     }
 
     /** Whether no program may go on with it. */
@@ -63,7 +65,7 @@ record VolumeView(Volume volume, LocalVolume local, DirectoryStatus status, long
             return found(Obstacle.Kind.WAIT, "gets a snapshot before this version starts");
         }
         // A run may still delete files.
-        return usedBytes > mount.sizeBytes() && spec.kind() != RoleKind.JOB
+        return (usedBytes > mount.sizeBytes() || !passedLimit.isEmpty()) && spec.kind() != RoleKind.JOB
                 ? Optional.of(new Obstacle(Obstacle.Kind.FAIL, overSize(mount))) : Optional.empty();
     }
 
@@ -76,6 +78,10 @@ record VolumeView(Volume volume, LocalVolume local, DirectoryStatus status, long
     }
 
     String overSize(VolumeMount mount) {
+        if (!passedLimit.isEmpty()) {
+            return "volume " + mount.name() + " passes a limit: " + passedLimit + "; delete files with 'lazuli run', or go on"
+                    + " from its newest snapshot with 'lazuli volume failover " + volume.fullName() + "'";
+        }
         return String.format(Locale.ROOT, "volume %s has %.1f MiB, more than its size of %.1f MiB; raise 'size', or restore a"
                 + " snapshot", mount.name(), usedBytes / MIB, mount.sizeBytes() / MIB);
     }

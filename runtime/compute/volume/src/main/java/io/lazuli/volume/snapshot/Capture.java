@@ -23,7 +23,6 @@ final class Capture implements AutoCloseable {
 
     private final List<DirectoryCapture> directories;
     private final VolumeWriter writers;
-    private long pauseNanos;
     private int brokenPauses;
 
     Capture(List<DirectoryCapture> directories, VolumeWriter writers) {
@@ -31,9 +30,11 @@ final class Capture implements AutoCloseable {
         this.writers = writers;
     }
 
-    List<SnapshotRoot> run(Runnable onInstant) throws IOException {
+    @SuppressWarnings("try")
+    List<SnapshotRoot> run() throws IOException {
         // A snapshot after a stop may be the last on this node, so it does not rest on events.
         boolean walks = writers.pids().isEmpty();
+        long estimatedBytes = 0;
         for (DirectoryCapture directory : directories) {
             if (directory.scan(walks)) {
                 inPause(pause -> {
@@ -41,6 +42,15 @@ final class Capture implements AutoCloseable {
                     return true;
                 });
             }
+            estimatedBytes = Math.min(estimatedBytes + directory.estimateBytes(), Limits.MAX_LENGTH_BYTES);
+        }
+        try (TransferLane.Permit unused = TransferLane.forCapture(estimatedBytes, directories.size())) {
+            return readAndStore();
+        }
+    }
+
+    private List<SnapshotRoot> readAndStore() throws IOException {
+        for (DirectoryCapture directory : directories) {
             directory.bind();
         }
         for (int pauses = 1; !tryInstant(pauses > MAX_READS_AHEAD); pauses++) {
@@ -51,16 +61,11 @@ final class Capture implements AutoCloseable {
                 directory.readAhead();
             }
         }
-        onInstant.run();
         List<SnapshotRoot> roots = new ArrayList<>();
         for (DirectoryCapture directory : directories) {
             roots.add(directory.store());
         }
         return List.copyOf(roots);
-    }
-
-    long pauseNanos() {
-        return pauseNanos;
     }
 
     private boolean tryInstant(boolean readsAll) throws IOException {
@@ -82,7 +87,6 @@ final class Capture implements AutoCloseable {
 
     /** Returns whether the work has succeeded and the pause has held. */
     private boolean inPause(PausedWork work) throws IOException {
-        long startNanos = System.nanoTime();
         try (VolumeWriter.Pause pause = writers.pause()) {
             boolean hasSucceeded = work.run(pause);
             directories.forEach(directory -> directory.endPause(pause));
@@ -91,8 +95,6 @@ final class Capture implements AutoCloseable {
                 throw new IOException("the program ran on before its changes were read, in " + MAX_BROKEN_PAUSES + " pauses");
             }
             return hasSucceeded && hasHeld;
-        } finally {
-            pauseNanos += System.nanoTime() - startNanos;
         }
     }
 

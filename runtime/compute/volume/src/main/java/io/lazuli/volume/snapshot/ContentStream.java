@@ -7,7 +7,7 @@ import java.util.Arrays;
 /** Writes stored files to a stream. It fills a window at a time, so that many blocks share a read. */
 final class ContentStream {
 
-    private static final int MAX_WINDOW_BYTES = 16 << 20;
+    private static final int MAX_WINDOW_BYTES = 8 << 20;
 
     private final Chunk.Source source;
     private final BlockFetcher fetcher;

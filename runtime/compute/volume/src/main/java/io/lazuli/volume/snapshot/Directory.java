@@ -1,5 +1,6 @@
 package io.lazuli.volume.snapshot;
 
+import java.io.IOException;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
@@ -21,7 +22,7 @@ final class Directory extends Inode {
     }
 
     /** The name must be free. */
-    void add(byte[] childName, Inode child, HeapShare heap) throws Limits.ExceededException {
+    void add(byte[] childName, Inode child, HeapShare heap) throws IOException {
         children.put(childName, child);
         child.addName(this, childName);
         heap.add(childName, child);

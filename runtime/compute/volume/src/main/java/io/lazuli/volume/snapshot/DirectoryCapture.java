@@ -36,17 +36,26 @@ final class DirectoryCapture implements AutoCloseable {
         this.tree = index.tree;
         this.store = store;
         this.baseRoot = baseRoot.equals(index.damaged) ? Optional.empty() : baseRoot;
+        // What a failed pause has left is mixed with real events by now.
+        tree.hasOwnEvents = false;
     }
 
     /** Returns whether directories that only a pause can enter must be seen before {@link #bind}. */
     boolean scan(boolean walks) throws IOException {
         tree.needsWalk |= walks;
+        tree.doubtLateWrites(FileClock.nowNanos());
         new Scan(tree, false).refresh();
         return index.binding.isEmpty() && baseRoot.isPresent() && !tree.postponed.isEmpty();
     }
 
-    void bind() throws IOException {
+    /** About how much the capture will read. It comes between the scan and {@link #bind}. */
+    long estimateBytes() throws IOException {
         index.loadStamps();
+        long contentBytes = baseRoot.isEmpty() ? tree.lengthBytes() : LiveTree.sumLengths(tree.unreadFiles());
+        return TransferLane.bytesOf(contentBytes, tree.entries());
+    }
+
+    void bind() throws IOException {
         Optional<Binding> known = index.binding.filter(binding -> baseRoot.equals(Optional.of(binding.root())));
         index.binding = Optional.empty();
         try {
@@ -91,6 +100,7 @@ final class DirectoryCapture implements AutoCloseable {
             unread.stream().filter(file -> FileClock.isSettled(file.ctimeNanos, nowNanos))
                     .forEach(file -> file.trust = Inode.Trust.NOTED);
         }
+        tree.expectLateWrites(unread, open, nowNanos);
         unreadBytes = LiveTree.sumLengths(unread) + (long) unread.size() * FILE_COST_BYTES;
         maxUnreadBytes = Math.max(maxUnreadBytes, unreadBytes);
         reader = new FileReader(tree, file -> tree.mayBeMapped(file, open),
@@ -127,6 +137,7 @@ final class DirectoryCapture implements AutoCloseable {
                 && TreeWriter.matches(tree.top, base.get().manifest(), base.get().listings());
         try {
             Binding stored = isUnchanged ? base.get() : write();
+            tree.doubtLateWrites(FileClock.nowNanos());
             index.commit(stored, maxUnreadBytes);
             return stored.root();
         } catch (SnapshotDamagedException e) {

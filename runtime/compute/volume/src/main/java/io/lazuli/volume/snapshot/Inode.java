@@ -3,6 +3,8 @@ package io.lazuli.volume.snapshot;
 import io.lazuli.volume.snapshot.linux.Modes;
 import io.lazuli.volume.snapshot.linux.Stat;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.SequencedSet;
 
 /** A file, link, pipe or directory of a tree in memory. There may be a million, so it has no field to spare. */
 sealed class Inode permits Directory {
@@ -17,17 +19,32 @@ sealed class Inode permits Directory {
         READ
     }
 
-    /** One of an inode's names. They form a list. */
-    static final class Name {
+    /** One of an inode's names. Their order keeps a set fast when hashes collide. */
+    static final class Name implements Comparable<Name> {
 
         final Directory parent;
         final byte[] bytes;
-        private Name next;
+        /** Only the inode's newest name has them. Null if there are none. */
+        private SequencedSet<Name> others;
 
-        private Name(Directory parent, byte[] bytes, Name next) {
+        private Name(Directory parent, byte[] bytes) {
             this.parent = parent;
             this.bytes = bytes;
-            this.next = next;
+        }
+
+        @Override
+        public boolean equals(Object object) {
+            return object instanceof Name other && parent == other.parent && Arrays.equals(bytes, other.bytes);
+        }
+
+        @Override
+        public int hashCode() {
+            return parent.hashCode() ^ Arrays.hashCode(bytes);
+        }
+
+        @Override
+        public int compareTo(Name other) {
+            return Arrays.compare(bytes, other.bytes);
         }
     }
 
@@ -76,7 +93,7 @@ sealed class Inode permits Directory {
     }
 
     boolean hasSeveralNames() {
-        return name != null && name.next != null;
+        return name != null && name.others != null;
     }
 
     boolean isKnownToHold(StoredEntry file) {
@@ -91,21 +108,25 @@ sealed class Inode permits Directory {
     }
 
     void addName(Directory parent, byte[] bytes) {
-        name = new Name(parent, bytes, name);
+        Name added = new Name(parent, bytes);
+        if (name != null) {
+            added.others = name.others == null ? LinkedHashSet.newLinkedHashSet(1) : name.others;
+            added.others.add(name);
+            name.others = null;
+        }
+        name = added;
     }
 
     void removeName(Directory parent, byte[] bytes) {
-        Name before = null;
-        Name found = name;
-        while (found.parent != parent || !Arrays.equals(found.bytes, bytes)) {
-            before = found;
-            found = found.next;
+        SequencedSet<Name> others = name.others;
+        if (others == null) {
+            name = null;
+            return;
         }
-        if (before == null) {
-            name = found.next;
-        } else {
-            before.next = found.next;
+        if (!others.remove(new Name(parent, bytes))) {
+            name = others.removeLast();
         }
+        name.others = others.isEmpty() ? null : others;
     }
 
     /** Makes the next scan examine it. */

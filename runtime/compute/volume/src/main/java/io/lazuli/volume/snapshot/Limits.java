@@ -3,7 +3,7 @@ package io.lazuli.volume.snapshot;
 import java.io.IOException;
 
 /** What a volume may hold. */
-final class Limits {
+public final class Limits {
 
     static final int MAX_ENTRIES = 1_000_000;
     /** The most names in a path. */
@@ -13,8 +13,18 @@ final class Limits {
     /** Of one file, and of all together. */
     static final long MAX_LENGTH_BYTES = 1L << 60;
 
-    /** A tree passes a limit. */
-    static final class ExceededException extends IOException {
+    /** The node has no heap left for a tree that is within its own limits. */
+    static final class CrowdedException extends IOException {
+
+        private static final long serialVersionUID = 1;
+
+        CrowdedException() {
+            super("the volumes of this node have too many files for its heap; delete some, or raise -Xmx in jvm.options");
+        }
+    }
+
+    /** A tree passes a limit of its own, whatever the other trees have. */
+    public static final class ExceededException extends IOException {
 
         private static final long serialVersionUID = 1;
 

@@ -12,9 +12,13 @@ import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 
 /** What the node knows of a volume's directory. It is exact after a scan during which nobody has written. */
 final class LiveTree implements AutoCloseable {
+
+    /** An asynchronous write is taken to have landed so long after its submission. */
+    private static final long MAX_WRITE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     final byte[] path;
     final FileSystemKind kind;
@@ -34,6 +38,7 @@ final class LiveTree implements AutoCloseable {
 
     private final HeapShare heap = new HeapShare();
     private final Deque<Inode> unlinked = new ArrayDeque<>();
+    private final Set<Inode> awaitingWrites = new HashSet<>();
     private long measuredBytes = -1;
 
     LiveTree(Path data) throws IOException {
@@ -42,6 +47,10 @@ final class LiveTree implements AutoCloseable {
             kind = directory.fileSystemKind();
         }
         watches = new Watches(data, kind);
+    }
+
+    void checkHeap() throws IOException {
+        heap.check();
     }
 
     int entries() {
@@ -89,12 +98,24 @@ final class LiveTree implements AutoCloseable {
         }
     }
 
+    /** An asynchronous direct write sets the stamp when it is submitted, and may land after the pause. */
+    void expectLateWrites(List<Inode> files, OpenFiles open, long nowNanos) {
+        files.stream().filter(file -> open.mayBeWrittenLate(file.number) && nowNanos - file.ctimeNanos < MAX_WRITE_NANOS)
+                .forEach(awaitingWrites::add);
+    }
+
+    /** Such files are read again until a reading has begun after their writes have landed. */
+    void doubtLateWrites(long nowNanos) {
+        awaitingWrites.forEach(Inode::doubtContent);
+        awaitingWrites.removeIf(file -> nowNanos - file.ctimeNanos >= MAX_WRITE_NANOS);
+    }
+
     boolean mayBeMapped(Inode file, OpenFiles open) {
         return open.mayBeMapped(file.number) || (kind == FileSystemKind.MEMORY && open.held().contains(file.number));
     }
 
     /** Records what has a name now. Returns null for a directory that seems to lie in itself, as during two moves. */
-    Inode link(Directory parent, byte[] name, Stat stat, byte[] target) throws Limits.ExceededException {
+    Inode link(Directory parent, byte[] name, Stat stat, byte[] target) throws IOException {
         Inode inode = inodes.find(stat, target);
         Inode former = parent.children.get(name);
         if (inode == null) {

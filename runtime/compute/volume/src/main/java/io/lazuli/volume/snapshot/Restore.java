@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Changes a directory into a snapshot: first the names, then the blocks by pack, and last the modes and times. */
 final class Restore {
@@ -46,8 +47,22 @@ final class Restore {
         this.heap = heap;
     }
 
+    @SuppressWarnings("try")
     static void run(Index index, PackStore store, SnapshotRoot root) throws IOException {
         Manifest manifest = Manifest.read(store, root);
+        Set<String> present = index.binding.stream().flatMap(bound -> bound.manifest().packs().values().stream())
+                .map(Pack::name).collect(Collectors.toSet());
+        long missingBytes = manifest.packs().values().stream().filter(pack -> !present.contains(pack.name()))
+                .mapToLong(Pack::liveBytes).sum();
+        try (TransferLane.Permit unused = TransferLane.forRestore(TransferLane.bytesOf(missingBytes, root.entries()))) {
+            run(index, store, root, manifest);
+        } catch (Limits.ExceededException | Limits.CrowdedException e) {
+            index.forgetTree();
+            throw e;
+        }
+    }
+
+    private static void run(Index index, PackStore store, SnapshotRoot root, Manifest manifest) throws IOException {
         Optional<Chunk.Source> known = index.binding.map(bound -> new PageCache(bound.manifest().packs(), index.local));
         index.binding = Optional.empty();
         // Damage in a part that this snapshot does not need must not stop it. Each chunk is checked when it is read.
@@ -68,7 +83,7 @@ final class Restore {
         index.commit(binding, LiveTree.sumLengths(written) + (long) written.size() * BlockMaps.BLOCK_BYTES);
     }
 
-    /** A restore is also the way out for a directory that has passed a limit. */
+    /** A restore is also the way out for a directory that has passed a limit of its own. */
     private static LiveTree scanOrEmpty(Index index) throws IOException {
         try {
             new Scan(index.tree, true).refresh();

@@ -67,6 +67,7 @@ final class Scan {
                 enterTop(NO_VISITOR);
                 tree.forgetUnlinked();
             }
+            tree.checkHeap();
         } catch (IOException | RuntimeException e) {
             tree.needsWalk = true;
             throw e;

@@ -53,24 +53,38 @@ public final class SnapshotReader {
         return page;
     }
 
+    @SuppressWarnings("try")
     public void copyFile(String path, OutputStream out) throws IOException {
         StoredEntry file = resolve(path).filter(entry -> entry.type() == Modes.FILE)
                 .orElseThrow(() -> new NoSuchFileException(path, null, "the snapshot has no such file"));
         ContentStream stream = new ContentStream(source, new BlockFetcher(packs, manifest), out);
-        stream.writeFile(file);
-        stream.flush();
+        try (TransferLane.Permit unused = TransferLane.forClient(file.lengthBytes())) {
+            stream.writeFile(file);
+            stream.flush();
+        }
     }
 
     /** Writes a POSIX tar of what a directory has, or of any other entry alone. The same snapshot gives the same bytes. */
+    @SuppressWarnings("try")
     public void writeTar(String path, OutputStream out) throws IOException {
         StoredEntry top = resolve(path).orElseThrow(() -> new NoSuchFileException(path, null, "the snapshot has no such entry"));
-        new TarExport(source, new ContentStream(source, new BlockFetcher(packs, manifest), out)).write(top);
+        try (TransferLane.Permit unused = TransferLane.forClient(TransferLane.bytesOf(root.lengthBytes(), root.entries()))) {
+            new TarExport(source, new ContentStream(source, new BlockFetcher(packs, manifest), out)).write(top);
+        }
     }
 
     /** The names of all packs that it needs. It reads no content of files. */
     public Set<String> packs() throws IOException {
         load();
         return manifest.packs().values().stream().map(Pack::name).collect(Collectors.toSet());
+    }
+
+    /** As {@link #verify}, for callers of which many may run at once. It takes turns with the node's restores. */
+    @SuppressWarnings("try")
+    public void verifyInTurn() throws IOException {
+        try (TransferLane.Permit unused = TransferLane.forRestore(TransferLane.bytesOf(root.lengthBytes(), root.entries()))) {
+            verify();
+        }
     }
 
     /** Reads all of it. */

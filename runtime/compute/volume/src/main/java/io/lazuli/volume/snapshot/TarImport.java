@@ -20,6 +20,7 @@ public final class TarImport {
     private static final int IMPLIED_DIRECTORY_MODE = Modes.DIRECTORY | 0755;
     private static final int LINK_MODE = Modes.LINK | 0777;
     private static final int MAX_QUOTED_BYTES = 200;
+    private static final int MAX_PATH_BYTES = 64 << 10;
 
     private final Directory top = new Directory(IMPLIED_DIRECTORY_MODE);
     private final HeapShare heap;
@@ -45,10 +46,12 @@ public final class TarImport {
      * @param maxBytes of the result's files
      * @throws IllegalArgumentException with a line for people, if the stream is no whole tar, leads outside, or passes a limit
      */
+    @SuppressWarnings("try")
     public static SnapshotRoot store(PackStore packs, Optional<SnapshotRoot> base, String path, InputStream tar, long maxBytes)
             throws IOException {
         Optional<Manifest> manifest = base.isPresent() ? Optional.of(Manifest.read(packs, base.get())) : Optional.empty();
-        try (PackWriter writer = new PackWriter(packs, manifest, Optional.empty(), Tuning.DEFAULT);
+        try (TransferLane.Permit unused = TransferLane.forClient(maxBytes);
+                PackWriter writer = new PackWriter(packs, manifest, Optional.empty(), Tuning.DEFAULT);
                 HeapShare heap = new HeapShare()) {
             TarImport tree = new TarImport(writer, heap, path, tar, maxBytes);
             Map<Chunk, Chunk> listings = new HashMap<>();
@@ -158,6 +161,7 @@ public final class TarImport {
 
     private List<byte[]> namesOf(byte[] path) throws Limits.ExceededException {
         byte[] whole = Names.join(prefix, path);
+        require(whole.length <= MAX_PATH_BYTES, whole, "is longer than " + MAX_PATH_BYTES + " bytes");
         List<byte[]> names = Names.split(whole);
         require(path.length == 0 || path[0] != '/', path, "leads outside the volume");
         require(names.stream().noneMatch(Descriptor::isDots), whole, "leads outside the volume");

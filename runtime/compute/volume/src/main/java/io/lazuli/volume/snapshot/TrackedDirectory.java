@@ -3,6 +3,7 @@ package io.lazuli.volume.snapshot;
 import io.lazuli.fabric.volume.SnapshotRoot;
 import io.lazuli.host.volume.VolumeWriter;
 import io.lazuli.volume.snapshot.linux.Descriptor;
+import io.lazuli.volume.snapshot.linux.FileClock;
 import io.lazuli.volume.snapshot.linux.Libc;
 import io.lazuli.volume.snapshot.linux.OpenFiles;
 import java.io.IOException;
@@ -28,12 +29,9 @@ public final class TrackedDirectory implements AutoCloseable {
     /** @param base the snapshot whose packs may be used again; empty to store everything. The index may be of another one */
     public record Source(TrackedDirectory directory, PackStore packs, Optional<SnapshotRoot> base) {}
 
-    /** @param roots in the order of the sources. A root equals its base if nothing has changed */
-    public record Captured(List<SnapshotRoot> roots, long pauseNanos) {}
-
     private final Index index;
     private long nextWalkAtNanos = System.nanoTime();
-    private Optional<String> passedLimit = Optional.empty();
+    private Optional<IOException> passedLimit = Optional.empty();
 
     private TrackedDirectory(Index index) {
         this.index = index;
@@ -66,16 +64,16 @@ public final class TrackedDirectory implements AutoCloseable {
     /**
      * Stores the state that all directories have at one instant. Their own disk has at least that state on return.
      *
-     * @param onInstant runs when the directories are no longer read, which may be before all is stored
+     * @return in the order of the sources. A root equals its base if nothing has changed
      */
-    public static Captured capture(List<Source> sources, VolumeWriter writers, Runnable onInstant) throws IOException {
+    public static List<SnapshotRoot> capture(List<Source> sources, VolumeWriter writers) throws IOException {
         sources.forEach(source -> source.directory.index.tree.hasChanged = true);
         try (Capture capture = new Capture(sources.stream()
                 .map(source -> new DirectoryCapture(source.directory.index, source.packs, source.base)).toList(), writers)) {
-            List<SnapshotRoot> roots = capture.run(onInstant);
+            List<SnapshotRoot> roots = capture.run();
             sources.forEach(source -> source.directory.markUnchanged());
-            return new Captured(roots, capture.pauseNanos());
-        } catch (Limits.ExceededException e) {
+            return roots;
+        } catch (Limits.ExceededException | Limits.CrowdedException e) {
             for (Source source : sources) {
                 source.directory.index.forgetTree();
             }
@@ -92,6 +90,7 @@ public final class TrackedDirectory implements AutoCloseable {
         OpenFiles open = OpenFiles.of(writers.pids());
         try {
             tree.suspect(open);
+            tree.doubtLateWrites(FileClock.nowNanos());
             new Scan(tree, false).refresh();
             tree.hasChanged = tree.hasChanged || (!tree.unreadFiles().isEmpty()
                     && !FileReader.areUnchanged(tree, new PageCache(index.binding.get().manifest().packs(), index.local)));
@@ -107,28 +106,35 @@ public final class TrackedDirectory implements AutoCloseable {
     /**
      * The sum of the files' lengths now. It is as cheap, and takes the kernel's waiting events. If those are not enough, the sum
      * of a large tree lags by up to 40 s for each 100,000 entries.
+     *
+     * @throws Limits.ExceededException if the volume passes a limit of its own
      */
     public long measureBytes() throws IOException {
-        LiveTree tree = index.tree;
         boolean isWalkDue = System.nanoTime() - nextWalkAtNanos >= 0;
         if (passedLimit.isPresent() && !isWalkDue) {
-            throw new IOException(passedLimit.get());
+            throw passedLimit.get();
         }
         passedLimit = Optional.empty();
-        tree.takeEvents();
-        if (tree.needsWalk && (isWalkDue || tree.entries() <= index.tuning.maxPauseWalkEntries())) {
-            tree.suspectAll();
-            postponeWalks(tree.entries());
+        boolean isFresh = index.tree.entries() == 0;
+        index.tree.takeEvents();
+        if (index.tree.needsWalk && (isWalkDue || index.tree.entries() <= index.tuning.maxPauseWalkEntries())) {
+            index.tree.suspectAll();
+            postponeWalks(index.tree.entries());
         }
         try {
-            new Scan(tree, false).examineSuspects();
-        } catch (Limits.ExceededException e) {
-            passedLimit = Optional.of(e.getMessage());
-            postponeWalks(Math.max(tree.entries(), Limits.MAX_ENTRIES / 10));
+            new Scan(index.tree, false).examineSuspects();
+        } catch (Limits.ExceededException | Limits.CrowdedException e) {
+            if (!isFresh) {
+                // A scan counts what was deleted until its end, so only a new tree proves it.
+                index.forgetTree();
+                return measureBytes();
+            }
+            passedLimit = Optional.of(e);
+            postponeWalks(Math.max(index.tree.entries(), Limits.MAX_ENTRIES / 10));
             index.forgetTree();
             throw e;
         }
-        return tree.lengthBytes();
+        return index.tree.lengthBytes();
     }
 
     /** Makes the next call walk the whole tree, and so find what raises no event. */

@@ -20,7 +20,9 @@ import io.lazuli.host.VolumeMount;
 import io.lazuli.host.VolumeVersion;
 import io.lazuli.host.WorkDirectories;
 import io.lazuli.host.volume.InstanceVolumes.Obstacle;
+import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.TestSeed;
+import io.lazuli.volume.snapshot.TrackedDirectory;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.nio.file.Files;
@@ -33,6 +35,7 @@ import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -216,6 +219,25 @@ class VolumeKeeperTest {
     }
 
     @Test
+    void beyondALimitTheInstanceFailsUntilARunHasDeletedFiles() throws Exception {
+        KeeperCloud.Program earlier = first.attach(RUN);
+        Files.createDirectories(first.top().resolve("data" + "/d".repeat(257)));
+        first.step();
+        assertFails("levels of directories; delete files with 'lazuli run'");
+        assertTrue(earlier.evicted.contains("levels"));
+        earlier.attachment.close();
+
+        KeeperCloud.Program mending = first.attach(RUN);
+        first.step();
+        assertEquals("", mending.evicted);
+        TrackedDirectory.deleteTree(first.top().resolve("data/d"));
+        mending.attachment.close();
+        first.settle();
+
+        assertEquals("one", first.program.read());
+    }
+
+    @Test
     void aNodeThatWasCutOffOverwritesNothingAndItsWritesAreKept() throws Exception {
         KeeperCloud.Program run = first.attach(RUN);
         cloud.changeHome(VolumeHome::released);
@@ -324,6 +346,7 @@ class VolumeKeeperTest {
     }
 
     @Test
+    @Tag(Area.VOLUMES)
     void withoutAFailoverNoMixOfFaultsLosesAWriteOrLetsTwoProgramsRun() throws Exception {
         Random random = new Random(TestSeed.get());
         List<KeeperCloud.Node> nodes = List.of(first, second, cloud.node("third"));

@@ -108,6 +108,16 @@ class TarImportTest extends VolumeFixture {
     }
 
     @Test
+    void hugeAndGlobalPathsAreRefused() {
+        byte[] huge = archive(List.of(entry("./".repeat(40_000) + "a", TarEntry.FILE, "")));
+        assertTrue(assertThrows(IllegalArgumentException.class, () -> store("", huge)).getMessage().contains("longer than"));
+
+        byte[] global = Arrays.copyOf(TarWriter.header(new TarEntry(Names.unescape("g"), 'g', 0, 0, 9, Names.NONE)), 2048);
+        System.arraycopy("9 path=a\n".getBytes(StandardCharsets.UTF_8), 0, global, 512, 9);
+        assertTrue(assertThrows(IllegalArgumentException.class, () -> store("", global)).getMessage().contains("global"));
+    }
+
+    @Test
     void aCutArchiveIsRefusedAndAChangedOneIsRefusedOrSound() throws IOException {
         Files.createLink(data.resolve("second"), writeFile("d/" + "f".repeat(200), 10));
         capture();

@@ -10,17 +10,18 @@ import io.lazuli.testsupport.Area;
 import io.lazuli.volume.snapshot.linux.Libc;
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.lang.ref.Reference;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -92,6 +93,36 @@ class TrackedDirectoryTest extends VolumeFixture {
             file.writeLong(2);
         }
         assertRoundTrip();
+    }
+
+    @Test
+    @SuppressWarnings("try")
+    void oneReadingDoesNotVouchForAFileWithAsynchronousDirectWrites() throws Exception {
+        OpenOption direct = (OpenOption) Class.forName("com.sun.nio.file.ExtendedOpenOption").getField("DIRECT").get(null);
+        MappedByteBuffer ring;
+        try (FileChannel file = FileChannel.open(Files.write(temp.resolve("[aio]"), new byte[1]))) {
+            ring = file.map(FileChannel.MapMode.READ_ONLY, 0, 1);
+        }
+        try (FileChannel unused = FileChannel.open(writeFile("direct", 400_000), StandardOpenOption.WRITE, direct)) {
+            capture();
+        }
+        assertFalse(tracked.mayHaveChanged(writers));
+        writers.pauses = 0;
+        capture();
+        assertEquals(2, writers.pauses, "it is read ahead again");
+        Reference.reachabilityFence(ring);
+    }
+
+    @Test
+    @SuppressWarnings("try")
+    void longTransfersAndClientsDoNotHoldUpASmallSnapshot() throws IOException {
+        try (TransferLane.Permit unusedRestore = TransferLane.forRestore(Long.MAX_VALUE);
+                TransferLane.Permit unusedCapture = TransferLane.forCapture(Long.MAX_VALUE, 1_000);
+                TransferLane.Permit unusedDownload = TransferLane.forClient(Long.MAX_VALUE);
+                TransferLane.Permit unusedUpload = TransferLane.forClient(Long.MAX_VALUE)) {
+            writeFile("file", 10);
+            assertRoundTrip();
+        }
     }
 
     @Test
@@ -188,11 +219,10 @@ class TrackedDirectoryTest extends VolumeFixture {
     void severalDirectoriesShareOnePause() throws IOException {
         writeFile("file", 1);
         Files.write(copy.resolve("file"), new byte[2]);
-        AtomicInteger instants = new AtomicInteger();
         List<SnapshotRoot> roots = TrackedDirectory.capture(List.of(new TrackedDirectory.Source(tracked, packs, base),
-                new TrackedDirectory.Source(trackedCopy, packs, base)), writers, instants::incrementAndGet).roots();
+                new TrackedDirectory.Source(trackedCopy, packs, base)), writers);
         assertEquals(List.of(1L, 2L), roots.stream().map(SnapshotRoot::lengthBytes).toList());
-        assertEquals(List.of(1, 1), List.of(writers.pauses, instants.get()));
+        assertEquals(1, writers.pauses);
     }
 
     @Test

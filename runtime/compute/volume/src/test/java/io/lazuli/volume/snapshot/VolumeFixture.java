@@ -78,8 +78,7 @@ abstract class VolumeFixture {
     }
 
     SnapshotRoot capture(TrackedDirectory directory) throws IOException {
-        return TrackedDirectory.capture(List.of(new TrackedDirectory.Source(directory, packs, base)), writers, () -> {})
-                .roots().getFirst();
+        return TrackedDirectory.capture(List.of(new TrackedDirectory.Source(directory, packs, base)), writers).getFirst();
     }
 
     /** Returns the bytes that it has stored. */

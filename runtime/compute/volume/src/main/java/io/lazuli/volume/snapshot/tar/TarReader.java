@@ -48,7 +48,7 @@ public final class TarReader {
             require(Field.CHECKSUM.number(header) == Field.checksum(header));
             switch (header[Field.TYPE.offset]) {
                 case 'x' -> parseRecords(readExtension(header), extended);
-                case 'g' -> parseRecords(readExtension(header), global);
+                case 'g' -> parseGlobal(readExtension(header));
                 case 'L' -> extended.put("path", readExtension(header).split("\0", 2)[0]);
                 case 'K' -> extended.put("linkpath", readExtension(header).split("\0", 2)[0]);
                 case 'V' -> readExtension(header);
@@ -92,6 +92,13 @@ public final class TarReader {
         require(lengthBytes >= 0 && lengthBytes <= MAX_EXTENSION_BYTES);
         paddingBytes = Field.paddingBytes(lengthBytes);
         return new String(read((int) lengthBytes), StandardCharsets.ISO_8859_1);
+    }
+
+    private void parseGlobal(String text) {
+        parseRecords(text, global);
+        if (global.containsKey("path") || global.containsKey("linkpath")) {
+            throw new IllegalArgumentException("the tar archive has a global header with a path");
+        }
     }
 
     private static void parseRecords(String text, Map<String, String> values) {
