@@ -12,6 +12,7 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import picocli.CommandLine.Parameters;
 
@@ -79,7 +80,7 @@ abstract class OneVolume extends ServiceCall {
 
     /** The message of such an exception may be a path alone. */
     static String reason(IOException failure) {
-        return failure.getMessage() + switch (failure) {
+        return Objects.toString(failure.getMessage(), "the input ends too early") + switch (failure) {
             case NoSuchFileException missing -> " does not exist";
             case AccessDeniedException denied -> ": permission denied";
             case FileAlreadyExistsException exists -> " exists; --force overwrites files";
