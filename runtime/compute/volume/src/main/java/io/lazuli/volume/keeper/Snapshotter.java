@@ -148,7 +148,7 @@ final class Snapshotter {
         Capture taken = capture(sources, stops != savedStops || unused.size() == before.size() ? Cause.STOP : Cause.PERIODIC);
         commit(before, volume -> {
             Volume saved = taken.addedTo(volume, before.get(volume.id()));
-            return ids.contains(volume.id()) ? then.apply(saved) : saved;
+            return ids.contains(volume.id()) ? withoutTwin(then.apply(saved), volume.history().lastNumber()) : saved;
         });
         unsettled = List.of();
         unsavedSinceMillis = 0;
@@ -158,6 +158,13 @@ final class Snapshotter {
             records.local(volume).changeMarker(marker -> root != null && users.starts() == starts ? marker.clean(root) : marker);
         }
         records.inspectAgain();
+    }
+
+    /** Drops the snapshot of a capture if the same commit has added one with its content and a better cause. */
+    private static Volume withoutTwin(Volume volume, long lastNumberBefore) {
+        boolean labelled = volume.history().lastNumber() > lastNumberBefore + 1;
+        return volume.withHistory(volume.history().withSnapshots(volume.history().snapshots().stream().filter(one -> !labelled
+                || one.number() <= lastNumberBefore || (one.cause() != Cause.PERIODIC && one.cause() != Cause.STOP)).toList()));
     }
 
     private TrackedDirectory.Source sourceOf(Volume volume, boolean afterStop) throws IOException {
