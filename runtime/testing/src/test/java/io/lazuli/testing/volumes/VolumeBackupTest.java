@@ -150,7 +150,8 @@ class VolumeBackupTest {
         stopAfterStarts(3);
         assertHas(NAME + " is nearly full", cloud.run("status").text());
         List<String> alerted = Pattern.compile("lazuli_volume_\\w+")
-                .matcher(Files.readString(Path.of("../../conf/monitoring/alerts.yml"))).results().map(one -> one.group()).toList();
+                .matcher(Files.readString(Path.of("../../conf/monitoring/alerts.yml"))).results()
+                .map(one -> one.group()).toList();
         Await.until("all are there", () -> alerted.stream().allMatch(cloud.http(NODE, "GET", "/metrics", "").body()::contains));
     }
 

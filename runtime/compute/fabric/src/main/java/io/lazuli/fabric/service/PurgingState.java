@@ -17,7 +17,8 @@ import java.util.function.Supplier;
  * the end of its identity and of its shared ports, and the disposal of its volumes, to every removal.
  */
 record PurgingState(StoredState state, StoredProjects projects, ComputeNodes nodes, FormatLevel level,
-        Supplier<ManagedIdentities> identities, Supplier<List<VolumeDisposal>> volumes, Executor blocking) implements StoredState {
+        Supplier<ManagedIdentities> identities, Supplier<List<VolumeDisposal>> volumes, Executor blocking)
+        implements StoredState {
 
     /** The issuer's service starts after the fabric. Until then the stage fails, and the controller tries again. */
     @Override

@@ -28,8 +28,10 @@ final class VolumeItems {
     static Item itemOf(Volume volume, String location) {
         Volume.Owner owner = volume.owner();
         ObjectNode json = TransferJson.object().put("format", FORMAT).put(Item.DEPLOYMENT, volume.instance().deployment())
-                .put(Item.PROJECT, owner.project()).put("path", volume.mount().path()).put("sizeBytes", volume.mount().sizeBytes())
-                .put("createdAt", time(volume.createdAtMillis())).put("deploymentCreatedAt", time(owner.deploymentCreatedAtMillis()))
+                .put(Item.PROJECT, owner.project()).put("path", volume.mount().path())
+                .put("sizeBytes", volume.mount().sizeBytes())
+                .put("createdAt", time(volume.createdAtMillis()))
+                .put("deploymentCreatedAt", time(owner.deploymentCreatedAtMillis()))
                 .put("sequence", volume.history().sequence());
         if (volume.retention().expiresAtMillis() != 0) {
             json.put(EXPIRES_AT, time(volume.retention().expiresAtMillis()));
@@ -58,8 +60,8 @@ final class VolumeItems {
     /** No node holds it. It goes on with the sequence that its packs are tagged with. */
     static Volume restored(Item item, String id, Instant backupTime, long nowMillis) {
         ObjectNode json = item.properties();
-        VolumeMount mount = new VolumeMount(item.name().substring(item.name().lastIndexOf('/') + 1), json.required("path").asText(),
-                json.required("sizeBytes").asLong());
+        VolumeMount mount = new VolumeMount(item.name().substring(item.name().lastIndexOf('/') + 1),
+                json.required("path").asText(), json.required("sizeBytes").asLong());
         Volume.Owner owner = new Volume.Owner(projectOf(item), millis(json, "deploymentCreatedAt"), 0, 0);
         long expiresAtMillis = json.has(EXPIRES_AT) ? millis(json, EXPIRES_AT) - backupTime.toEpochMilli() + nowMillis : 0;
         Volume empty = new Volume(id, instanceOf(item), mount, millis(json, "createdAt"), owner, VolumeHome.NONE,

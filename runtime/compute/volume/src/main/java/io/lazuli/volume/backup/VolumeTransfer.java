@@ -39,7 +39,7 @@ import java.util.stream.Stream;
 
 /**
  * One item for each volume. The packs of its newest snapshot are the entries of a container, so a backup sends each of them once.
- * A restore fills a container under a new id, and writes the record last. A handle is that id, a space and the container's handle.
+ * A restore fills a container under a new id, and writes the record last. A handle is that id and the container's handle.
  */
 public record VolumeTransfer(ContainerItems containers, VolumeCatalog catalog, PackInventory packs, FabricService fabric,
         FormatLevel level, Clock clock) implements ItemTransfer {
@@ -61,7 +61,8 @@ public record VolumeTransfer(ContainerItems containers, VolumeCatalog catalog, P
     public Page<Item> items(FrozenRows rows, String account, String cursor) {
         Map<String, String> locations =
                 all(next -> containers.items(rows, ACCOUNT, next)).collect(Collectors.toMap(Item::name, Item::location));
-        List<Item> items = StoredVolumes.in(rows).all().stream().filter(one -> !one.isDeleted() && one.fullName().compareTo(cursor) > 0)
+        List<Item> items = StoredVolumes.in(rows).all().stream()
+                .filter(one -> !one.isDeleted() && one.fullName().compareTo(cursor) > 0)
                 .sorted(Comparator.comparing(Volume::fullName)).limit(PAGE_VOLUMES)
                 .map(one -> VolumeItems.itemOf(one, locations.getOrDefault(CONTAINER_PREFIX + one.id(), ""))).toList();
         return new Page<>(items, items.size() < PAGE_VOLUMES ? "" : items.getLast().name());
@@ -69,7 +70,8 @@ public record VolumeTransfer(ContainerItems containers, VolumeCatalog catalog, P
 
     static <T> Stream<T> all(Function<String, Page<T>> pages) {
         return Stream.iterate(Optional.of(pages.apply("")), Optional::isPresent,
-                page -> page.filter(Page::hasNext).map(Page::next).map(pages)).flatMap(page -> page.orElseThrow().values().stream());
+                page -> page.filter(Page::hasNext).map(Page::next).map(pages))
+                .flatMap(page -> page.orElseThrow().values().stream());
     }
 
     @Override

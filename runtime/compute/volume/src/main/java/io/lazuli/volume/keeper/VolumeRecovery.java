@@ -109,7 +109,8 @@ public final class VolumeRecovery {
                 : "ITS DIRECTORY IS LOST. 'lazuli volume failover " + volume.fullName() + "' goes on from " + snapshot;
     }
 
-    private boolean copy(SurvivingDirectory best, List<SurvivingDirectory> all, Optional<SnapshotRoot> newest) throws IOException {
+    private boolean copy(SurvivingDirectory best, List<SurvivingDirectory> all, Optional<SnapshotRoot> newest)
+            throws IOException {
         all.forEach(one -> report.add((one.equals(best) ? "  kept    " : "  unused  ") + one.top()));
         Optional<String> failure = target.isPresent() ? best.copyTo(target.get().resolve(DIRECTORY), newest) : Optional.empty();
         failure.ifPresent(cause -> report.add("  ONLY A PART WAS COPIED: " + cause));

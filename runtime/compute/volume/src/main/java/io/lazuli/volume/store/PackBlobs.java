@@ -127,7 +127,8 @@ public final class PackBlobs implements PackInventory {
         }
 
         private void write(String pack, byte[] bytes, int lengthBytes) {
-            NewContent content = blobs.upload(container, pack, lengthBytes, new ByteArrayInputStream(bytes, 0, lengthBytes)::read);
+            NewContent content =
+                    blobs.upload(container, pack, lengthBytes, new ByteArrayInputStream(bytes, 0, lengthBytes)::read);
             blobs.put(container, pack, content, Map.of(), BlobConditions.NONE);
         }
 

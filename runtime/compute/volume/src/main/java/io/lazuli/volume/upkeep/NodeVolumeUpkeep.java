@@ -56,8 +56,8 @@ public final class NodeVolumeUpkeep implements Service {
         VolumeSweeper sweeper =
                 new VolumeSweeper(disposal, packs, (store, root) -> new SnapshotReader(store, root).packs(), () -> members(node));
         node.repeat(new Periodic.OnLeader("volume-sweeper", SWEEP_INTERVAL, FormatLevel.VOLUMES, sweeper::run, sweeper::resign));
-        node.repeat(new Periodic.OnLeader(
-                "volume-verifier", VERIFIER_INTERVAL, FormatLevel.VOLUMES, new SnapshotVerifier(catalog, packs, node.clock())::run));
+        node.repeat(new Periodic.OnLeader("volume-verifier", VERIFIER_INTERVAL, FormatLevel.VOLUMES,
+                new SnapshotVerifier(catalog, packs, node.clock())::run));
         VolumeMeter meter = new VolumeMeter(node.require(UsageSink.class));
         node.repeat(new Periodic.OnLeader("volume-meter", METER_INTERVAL, FormatLevel.VOLUMES,
                 () -> meter.count(catalog.all(), node.machineClock().nanos()), meter::resign));

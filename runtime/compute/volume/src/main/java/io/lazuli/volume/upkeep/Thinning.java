@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Chooses the snapshots that stay. One stays if it was the volume's state at a point of a grid that gets wider with age. So its age
- * counts from when the next one replaced it, and the first change after a quiet month can be undone. Pure.
+ * Chooses the snapshots that stay. One stays if it was the volume's state at a point of a grid that gets wider with age. So its
+ * age counts from when the next one replaced it, and the first change after a quiet month can be undone. Pure.
  *
  * @param settledMillis as of {@link io.lazuli.kernel.Clock}, so also {@code steadySinceMillis}
  */

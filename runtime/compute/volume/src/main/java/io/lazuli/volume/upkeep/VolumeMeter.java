@@ -32,7 +32,8 @@ final class VolumeMeter {
         for (Volume volume : volumes) {
             long byteSeconds = Math.min(seconds, MAX_GAP_SECONDS) * volume.history().storedBytes();
             if (!volume.isDeleted() && byteSeconds > 0) {
-                usage.add(new UsageKey(Owner.deployment(volume.instance().deployment()), Meter.STORAGE, RESOURCE, ""), byteSeconds);
+                usage.add(new UsageKey(Owner.deployment(volume.instance().deployment()), Meter.STORAGE, RESOURCE, ""),
+                        byteSeconds);
             }
         }
     }

@@ -55,7 +55,8 @@ final class VolumeSweeper {
 
     void run() {
         List<Volume> volumes = catalog.all();
-        collectors.keySet().retainAll(volumes.stream().filter(one -> !one.isDeleted()).map(Volume::id).collect(Collectors.toSet()));
+        collectors.keySet()
+                .retainAll(volumes.stream().filter(one -> !one.isDeleted()).map(Volume::id).collect(Collectors.toSet()));
         volumes.forEach(volume -> attempt(volume.fullName(), () -> sweep(volume)));
         volumes.stream().map(volume -> volume.instance().deployment()).distinct()
                 .forEach(deployment -> attempt(deployment, () -> disposal.follow(deployment, false)));
@@ -114,7 +115,8 @@ final class VolumeSweeper {
         Set<String> present = members.get();
         long settledMillis = clock.settledMillis();
         Predicate<Volume> isOver = one -> one.id().equals(volume.id()) && (one.home().directories().isEmpty()
-                || (one.retention().expiresAtMillis() <= settledMillis && Collections.disjoint(one.home().directories(), present)));
+                || (one.retention().expiresAtMillis() <= settledMillis
+                        && Collections.disjoint(one.home().directories(), present)));
         catalog.update(volume.instance(), all -> all.stream().filter(isOver.negate()).toList());
     }
 

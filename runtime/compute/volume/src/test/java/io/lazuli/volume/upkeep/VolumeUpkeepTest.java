@@ -53,7 +53,8 @@ class VolumeUpkeepTest {
     private Runnable duringRead = () -> {};
     private NameState name = new NameState(5, Optional.of("red"), Optional.empty());
     private final VolumeDisposal disposal = new VolumeDisposal(catalog, any -> name, clock);
-    private final VolumeSweeper sweeper = new VolumeSweeper(disposal, new Inventory(), (store, root) -> walk(root), () -> members);
+    private final VolumeSweeper sweeper =
+            new VolumeSweeper(disposal, new Inventory(), (store, root) -> walk(root), () -> members);
 
     VolumeUpkeepTest() {
         catalog.update("wiki", none -> List.of(volume.withHome(VolumeHome.NONE.claimedBy("node-1", "token"))
@@ -207,7 +208,8 @@ class VolumeUpkeepTest {
     }
 
     private void snapshot(String reference) {
-        catalog.update(volume, now -> now.append(Snapshot.of(clock.epochMillis(), Snapshot.Cause.MANUAL, root(reference), "", "")));
+        catalog.update(volume,
+                now -> now.append(Snapshot.of(clock.epochMillis(), Snapshot.Cause.MANUAL, root(reference), "", "")));
     }
 
     private static SnapshotRoot root(String reference) {

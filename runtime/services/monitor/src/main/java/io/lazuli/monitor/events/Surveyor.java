@@ -68,7 +68,8 @@ final class Surveyor {
     /** The same for the troubles of volumes. */
     CompletableFuture<Optional<List<TroubleApi.Trouble>>> volumes() {
         return troubles.stream().filter(source -> source.what().equals(Hooks.TroubleSource.VOLUMES)).findAny()
-                .map(source -> inTime(source.reader().get())).orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
+                .map(source -> inTime(source.reader().get()))
+                .orElseGet(() -> CompletableFuture.completedFuture(Optional.empty()));
     }
 
     /** Oldest first; none if no answer comes. */

@@ -15,8 +15,8 @@ final class VolumeEvents {
     private VolumeEvents() {}
 
     /**
-     * A trouble keeps its first words, because ages and sizes change. Only the deployments of the picture have a known project, so
-     * the volumes of others have no events.
+     * A trouble keeps its first words, because ages and sizes change. Only the deployments of the picture have a known project,
+     * so the volumes of others have no events.
      */
     static Map<String, Failure> picture(Map<String, Failure> before, List<Trouble> seen, Set<String> deployments) {
         Map<String, Failure> all = new HashMap<>();
