@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -94,14 +93,10 @@ public interface FabricService {
     UpdateService updates();
 
     /** What the volumes of a name follow. */
-    default CompletionStage<VolumeDisposal.NameState> nameState(String name) {
-        return CompletableFuture.failedStage(new UnsupportedOperationException("this fabric has no volumes"));
-    }
+    CompletionStage<VolumeDisposal.NameState> nameState(String name);
 
     /** The volumes of a name, and the disposal that a removal would apply. One that is under way yields only to a purge. */
-    default CompletionStage<VolumeDisposal.Forecast> volumesAtRemoval(String name, StoredState.Disposal wanted) {
-        return CompletableFuture.completedStage(new VolumeDisposal.Forecast(List.of(), wanted));
-    }
+    CompletionStage<VolumeDisposal.Forecast> volumesAtRemoval(String name, StoredState.Disposal wanted);
 
     JobService jobs();
 

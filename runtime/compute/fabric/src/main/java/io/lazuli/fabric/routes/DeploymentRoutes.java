@@ -48,10 +48,20 @@ import java.util.function.Function;
  * @param urls where clients reach a role, its default address first
  */
 public record DeploymentRoutes(
-        FabricService fabric, Function<WebRoleInfo, List<String>> urls, NodeUses uses, BlobFeeds blobFeeds) {
+        FabricService fabric, Function<WebRoleInfo, List<String>> urls, NodeUses uses, BlobFeeds blobFeeds,
+        VolumeForecasts forecasts) {
+
+    /** Tells what a removal would do with the volumes of a name. */
+    public interface VolumeForecasts {
+
+        VolumeForecasts NONE =
+                (fabric, name, wanted) -> CompletableFuture.completedStage(new VolumeDisposal.Forecast(List.of(), wanted));
+
+        CompletionStage<VolumeDisposal.Forecast> of(FabricService fabric, String name, Disposal wanted);
+    }
 
     public DeploymentRoutes(FabricService fabric, Function<WebRoleInfo, List<String>> urls) {
-        this(fabric, urls, NodeUses.none(), BlobFeeds.NONE);
+        this(fabric, urls, NodeUses.none(), BlobFeeds.NONE, VolumeForecasts.NONE);
     }
 
     public void addTo(Routes routes) {
@@ -72,7 +82,7 @@ public record DeploymentRoutes(
         routes.serve(DeploymentApi.RESTART_ROLES, this::restartRoles);
         routes.serve(DeploymentApi.STATE,
                 (request, call) -> fabric.on(call).hasStoredState(request.name()).thenCombine(
-                        fabric.on(call).volumesAtRemoval(request.name(), Disposal.KEEP),
+                        forecasts.of(fabric.on(call), request.name(), Disposal.KEEP),
                         (stored, found) -> new DeploymentApi.State(stored, found.volumes().isEmpty() ? null : found.volumes())));
         routes.serve(DeploymentApi.LOG, this::log);
         routes.serve(DeploymentApi.INSTANCES, (request, call) -> fabric.on(call)
@@ -90,7 +100,7 @@ public record DeploymentRoutes(
             default -> throw ApiException.invalid("'state' must be keep, delete, delete-all or purge");
         };
         call.note("state " + request.state());
-        return fabric.on(call).volumesAtRemoval(request.name(), disposal).thenCompose(volumes ->
+        return forecasts.of(fabric.on(call), request.name(), disposal).thenCompose(volumes ->
                 fabric.on(call).remove(request.name(), disposal).thenApply(fate -> new DeploymentApi.Removal(
                         fate == StoredState.Fate.NONE ? null : ApiJson.word(fate).replace('_', '-'),
                         volumes.volumes().isEmpty() ? null : removed(volumes))));

@@ -142,7 +142,8 @@ public final class NodeFabric implements Service {
         node.health(storeServes -> Hooks.HealthCheck.probe("roles", fabric.deployments()));
         node.routes(routes -> {
             WebUrls urls = node.require(WebUrls.class);
-            new DeploymentRoutes(fabric, urls::of, NodeUses.of(node.system()), blobFeeds).addTo(routes);
+            new DeploymentRoutes(fabric, urls::of, NodeUses.of(node.system()), blobFeeds, FabricService::volumesAtRemoval)
+                    .addTo(routes);
             new UpdateRoutes(fabric, packages, urls::of).addTo(routes);
             new PackageRoutes(packages, fabric).addTo(routes);
             new JobRoutes(fabric).addTo(routes);
