@@ -33,7 +33,6 @@ import io.lazuli.fabric.deployment.VolumeDeclarations;
 import io.lazuli.fabric.job.ClusterJobService;
 import io.lazuli.fabric.project.ProjectRegistry;
 import io.lazuli.fabric.volume.Volume;
-import io.lazuli.fabric.volume.VolumeDisposal;
 import io.lazuli.host.ExitCall;
 import io.lazuli.host.FilledDisk;
 import io.lazuli.host.InstanceKey;
@@ -321,16 +320,16 @@ final class ClusterFabricService implements FabricService {
     }
 
     @Override
-    public CompletionStage<VolumeDisposal.NameState> nameState(String name) {
+    public CompletionStage<NameState> nameState(String name) {
         return answering(name, () -> actors.askDeployment(asking.deadlineNanos(), name, new DeploymentRequest.Get())
-                .thenApply(state -> new VolumeDisposal.NameState(state.revision(), state.tenure().project(),
+                .thenApply(state -> new NameState(state.revision(), state.tenure().project(),
                         Optional.of(state.createdAtMillis()).filter(any -> state.phase() == DeploymentState.Phase.ACTIVE))));
     }
 
     @Override
-    public CompletionStage<VolumeDisposal.Forecast> volumesAtRemoval(String name, Disposal wanted) {
+    public CompletionStage<VolumeForecast> volumesAtRemoval(String name, Disposal wanted) {
         return answering(name, () -> actors.askDeployment(asking.deadlineNanos(), name, new DeploymentRequest.Get())
-                .thenApplyAsync(state -> new VolumeDisposal.Forecast(volumeNames(name),
+                .thenApplyAsync(state -> new VolumeForecast(volumeNames(name),
                         state.phase() == DeploymentState.Phase.REMOVING && wanted != Disposal.PURGE ? state.disposal() : wanted),
                         blocking));
     }

@@ -2,7 +2,6 @@ package io.lazuli.fabric.api;
 
 import io.lazuli.api.Call;
 import io.lazuli.api.Resource;
-import io.lazuli.fabric.volume.VolumeDisposal;
 import io.lazuli.host.ExitCall;
 import io.lazuli.host.Exposure;
 import io.lazuli.host.FilledDisk;
@@ -92,11 +91,22 @@ public interface FabricService {
 
     UpdateService updates();
 
+    /**
+     * What the one writer of a deployment's name knows now.
+     *
+     * @param project empty if the name is free
+     * @param createdAtMillis empty unless the name has a deployment that is not being removed
+     */
+    record NameState(long revision, Optional<String> project, Optional<Long> createdAtMillis) {}
+
+    /** @param volumes their full names */
+    record VolumeForecast(List<String> volumes, StoredState.Disposal disposal) {}
+
     /** What the volumes of a name follow. */
-    CompletionStage<VolumeDisposal.NameState> nameState(String name);
+    CompletionStage<NameState> nameState(String name);
 
     /** The volumes of a name, and the disposal that a removal would apply. One that is under way yields only to a purge. */
-    CompletionStage<VolumeDisposal.Forecast> volumesAtRemoval(String name, StoredState.Disposal wanted);
+    CompletionStage<VolumeForecast> volumesAtRemoval(String name, StoredState.Disposal wanted);
 
     JobService jobs();
 

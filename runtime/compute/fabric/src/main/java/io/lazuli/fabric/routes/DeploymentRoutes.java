@@ -18,11 +18,11 @@ import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricService.DeploymentInfo;
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
 import io.lazuli.fabric.api.FabricService.RoleInfo;
+import io.lazuli.fabric.api.FabricService.VolumeForecast;
 import io.lazuli.fabric.api.NodeUses;
 import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.api.StoredState.Disposal;
 import io.lazuli.fabric.api.UpdateService;
-import io.lazuli.fabric.volume.VolumeDisposal;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.NetworkOptions;
 import io.lazuli.host.NodeUse;
@@ -55,9 +55,9 @@ public record DeploymentRoutes(
     public interface VolumeForecasts {
 
         VolumeForecasts NONE =
-                (fabric, name, wanted) -> CompletableFuture.completedStage(new VolumeDisposal.Forecast(List.of(), wanted));
+                (fabric, name, wanted) -> CompletableFuture.completedStage(new VolumeForecast(List.of(), wanted));
 
-        CompletionStage<VolumeDisposal.Forecast> of(FabricService fabric, String name, Disposal wanted);
+        CompletionStage<VolumeForecast> of(FabricService fabric, String name, Disposal wanted);
     }
 
     public DeploymentRoutes(FabricService fabric, Function<WebRoleInfo, List<String>> urls) {
@@ -106,7 +106,7 @@ public record DeploymentRoutes(
                         volumes.volumes().isEmpty() ? null : removed(volumes))));
     }
 
-    private static DeploymentApi.RemovedVolumes removed(VolumeDisposal.Forecast forecast) {
+    private static DeploymentApi.RemovedVolumes removed(VolumeForecast forecast) {
         return new DeploymentApi.RemovedVolumes(forecast.volumes(), switch (forecast.disposal()) {
             case KEEP, REPLACE -> "kept";
             case DELETE, DELETE_ALL -> "expiring";

@@ -1,6 +1,7 @@
 package io.lazuli.fabric.volume;
 
 import io.lazuli.fabric.api.FabricService;
+import io.lazuli.fabric.api.FabricService.NameState;
 import io.lazuli.fabric.api.StoredState.Disposal;
 import io.lazuli.kernel.Blocking;
 import io.lazuli.kernel.Clock;
@@ -14,17 +15,6 @@ import java.util.function.Function;
 public record VolumeDisposal(VolumeCatalog catalog, Function<String, NameState> names, Clock clock) {
 
     public static final Duration RETENTION = Duration.ofDays(7);
-
-    /**
-     * What the one writer of a deployment's name knows now.
-     *
-     * @param project empty if the name is free
-     * @param createdAtMillis empty unless the name has a deployment that is not being removed
-     */
-    public record NameState(long revision, Optional<String> project, Optional<Long> createdAtMillis) {}
-
-    /** @param volumes their full names */
-    public record Forecast(List<String> volumes, Disposal disposal) {}
 
     public static VolumeDisposal of(VolumeCatalog catalog, FabricService fabric, Clock clock) {
         return new VolumeDisposal(catalog, name -> Blocking.await(fabric.nameState(name)), clock);

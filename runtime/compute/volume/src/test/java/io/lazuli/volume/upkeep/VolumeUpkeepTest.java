@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.lazuli.api.monitor.TroubleApi.Trouble;
+import io.lazuli.fabric.api.FabricService.NameState;
 import io.lazuli.fabric.api.StoredState.Disposal;
 import io.lazuli.fabric.volume.Snapshot;
 import io.lazuli.fabric.volume.SnapshotRoot;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeCatalog;
 import io.lazuli.fabric.volume.VolumeDisposal;
-import io.lazuli.fabric.volume.VolumeDisposal.NameState;
 import io.lazuli.fabric.volume.VolumeHistory;
 import io.lazuli.fabric.volume.VolumeHome;
 import io.lazuli.fabric.volume.VolumeOrder;
