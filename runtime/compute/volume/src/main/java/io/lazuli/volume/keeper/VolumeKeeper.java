@@ -38,6 +38,7 @@ final class VolumeKeeper {
     private static final int MAX_SALVAGE_FAILURES = 5;
     /** For so long after a move the node takes its assignment for outdated, and does not claim the volume back. */
     private static final long HAND_OVER_NANOS = TimeUnit.SECONDS.toNanos(30);
+    private static final long MAX_ORDER_AGE_MILLIS = TimeUnit.MINUTES.toMillis(1);
     /** The use is reported when it has changed by one part in so many of the size, and with each snapshot. */
     private static final int USE_PARTS = 10;
 
@@ -51,6 +52,7 @@ final class VolumeKeeper {
     private final Snapshotter snapshotter;
     private final VolumeFetcher fetcher;
     private final Retries retries;
+    private final long startedNanos;
     /** By {@link #measureKey}. */
     private final Map<String, Long> measuredBytes = new HashMap<>();
     /** The limit that a directory passes, by its token. */
@@ -62,6 +64,7 @@ final class VolumeKeeper {
     VolumeKeeper(KeeperContext context, InstanceKey instance, VolumeUsers users, Runnable onObstacleChange) {
         this.context = context;
         this.users = users;
+        this.startedNanos = context.clock().nanos();
         this.onObstacleChange = onObstacleChange;
         this.records = new VolumeRecords(context, instance);
         this.snapshotter = new Snapshotter(context, records, users);
@@ -171,6 +174,8 @@ final class VolumeKeeper {
 
     /** A snapshot beforehand shortens the stop, and spares it if snapshots fail. */
     private void release() throws IOException {
+        own(this::hasStaleOrder).forEach(
+                volume -> records.update(volume, now -> hasStaleOrder(now) ? now.withOrder(Optional.empty()) : now));
         Optional<Release> move = move();
         Optional<Release> due = restore().or(this::rollback).or(() -> move);
         Set<String> ids = due.stream().flatMap(one -> one.volumes().stream()).map(Volume::id).collect(Collectors.toSet());
@@ -188,6 +193,12 @@ final class VolumeKeeper {
                 reopen();
             }
         }
+    }
+
+    /** Nobody expects a restore any more that was ordered long before the node came back. */
+    private boolean hasStaleOrder(Volume volume) {
+        return volume.order().filter(order -> order.atMillis() < context.clock().epochMillis()
+                - TimeUnit.NANOSECONDS.toMillis(context.clock().nanos() - startedNanos) - MAX_ORDER_AGE_MILLIS).isPresent();
     }
 
     /** No program may start while a release with an unknown outcome can still arrive. */

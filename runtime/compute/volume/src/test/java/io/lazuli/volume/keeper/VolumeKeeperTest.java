@@ -79,8 +79,8 @@ class VolumeKeeperTest {
     }
 
     private void orderRestoreOfSeed() {
-        cloud.catalog.update(cloud.volume(), volume -> volume.withOrder(
-                Optional.of(new VolumeOrder("id", 0, Optional.of(volume.history().snapshots().getFirst().root()), ""))));
+        cloud.catalog.update(cloud.volume(), volume -> volume.withOrder(Optional.of(
+                new VolumeOrder("id", cloud.epochMillis(), Optional.of(volume.history().snapshots().getFirst().root()), ""))));
     }
 
     @Test
@@ -321,6 +321,17 @@ class VolumeKeeperTest {
         first.settle();
         assertEquals("seed", first.program.read());
         assertEquals(2_001, cloud.snapshots(Cause.BEFORE_RESTORE).getFirst().root().lengthBytes());
+    }
+
+    @Test
+    void aRestoreDoesNotStrikeAfterItsNodeWasAway() throws Exception {
+        orderRestoreOfSeed();
+        cloud.advance(Duration.ofHours(1));
+        first.crash();
+        first.settle();
+
+        assertEquals("one", first.program.read());
+        assertEquals(Optional.empty(), cloud.volume().order());
     }
 
     @Test
