@@ -24,6 +24,7 @@ public final class Area {
     public static final String ROLES = "roles";
     public static final String SDKS = "sdks";
     public static final String SITE = "site";
+    public static final String SNAPSHOTS = "snapshots";
     public static final String SPREAD = "spread";
     public static final String MACHINES = "machines";
     public static final String UPGRADES = "upgrades";

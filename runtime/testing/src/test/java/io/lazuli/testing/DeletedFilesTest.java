@@ -15,7 +15,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the commands say of files that a program has written outside volumes. */
-@Tag(Area.VOLUMES)
+@Tag(Area.SNAPSHOTS)
 @EnabledOnOs(OS.LINUX)
 class DeletedFilesTest {
 

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** {@code lazuli volume} on one node. The program adds a line to a file at each start. */
-@Tag(Area.VOLUMES)
+@Tag(Area.SNAPSHOTS)
 @EnabledOnOs(OS.LINUX)
 class VolumeCommandsTest {
 

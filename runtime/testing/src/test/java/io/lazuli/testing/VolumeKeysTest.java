@@ -27,7 +27,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** How volumes get into a version, through the command line. Most deployments are stopped, so that their updates are quick. */
-@Tag(Area.VOLUMES)
+@Tag(Area.SNAPSHOTS)
 class VolumeKeysTest {
 
     @AutoClose

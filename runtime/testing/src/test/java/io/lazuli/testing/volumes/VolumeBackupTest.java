@@ -44,7 +44,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** A volume in backups, removals and a recovery. Its program adds an x at each start. Each test goes on from the one before. */
 @EnabledOnOs(OS.LINUX)
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
-@Tag(Area.VOLUMES)
+@Tag(Area.SNAPSHOTS)
 class VolumeBackupTest {
 
     private static final String NODE = "node-1";

@@ -7,8 +7,8 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /**
- * The records of all volumes. It is linearizable, and every node has it. Reads and changes block, and fail as the store does. They
- * include deleted volumes. Below the format level {@code VOLUMES} there are none, and the store is not asked.
+ * The records of all volumes. It is linearizable, and every node has it. Reads and changes block, and fail as the store does.
+ * They include deleted volumes. Below the format level {@code VOLUMES} there are none, and the store is not asked.
  */
 public interface VolumeCatalog {
 

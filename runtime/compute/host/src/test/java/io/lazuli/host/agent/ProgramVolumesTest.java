@@ -47,7 +47,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs with volumes below a node agent. A large package runs in an overlay. */
-@Tag(Area.VOLUMES)
+@Tag(Area.SNAPSHOTS)
 @EnabledOnOs(OS.LINUX)
 @Needs(Prerequisite.BUBBLEWRAP)
 class ProgramVolumesTest extends AgentFixture {

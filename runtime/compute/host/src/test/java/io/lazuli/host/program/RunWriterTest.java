@@ -22,7 +22,7 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Pauses and ends real processes. */
-@Tag(Area.VOLUMES)
+@Tag(Area.SNAPSHOTS)
 @EnabledOnOs(OS.LINUX)
 @Timeout(120)
 class RunWriterTest {

@@ -70,16 +70,16 @@ public final class NodeVolumes implements Service {
     private static VolumePacks countedPacks(ServiceContext node) {
         VolumePacks packs = node.require(VolumePacks.class);
         LongAdder bytes = new LongAdder();
-        node.metrics("volume-uploads", samples -> samples.counter(
-                "lazuli.volume.uploaded.bytes", "What this node's snapshots have stored, before replication", bytes.doubleValue()));
+        node.metrics("volume-uploads", samples -> samples.counter("lazuli.volume.uploaded.bytes",
+                "What this node's snapshots have stored, before replication", bytes.doubleValue()));
         return (id, tag) -> new CountedPacks(packs.of(id, tag), bytes);
     }
 
     /** Below the format level the catalog looks empty, so nothing may be created in it. */
     private static boolean isLiving(ServiceContext node, InstanceSpec spec) {
-        return node.formatLevel().hasReached(FormatLevel.VOLUMES)
-                && Blocking.await(node.require(LivingDeployments.class).find(spec.key().deployment())).equals(
-                        Optional.of(new LivingDeployments.Deployment(spec.tenancy().project(), spec.deploymentCreatedAtMillis())));
+        var wanted = new LivingDeployments.Deployment(spec.tenancy().project(), spec.deploymentCreatedAtMillis());
+        return node.formatLevel().hasReached(FormatLevel.VOLUMES) && Optional.of(wanted).equals(
+                Blocking.await(node.require(LivingDeployments.class).find(spec.key().deployment())));
     }
 
     private void survey(ServiceContext node, VolumeKeepers keepers) {

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * The reconciler of one instance's volumes on a node. Each pass compares their records, their directories and the programs that
- * need them, and does what is missing. So a crash at any point leaves only work for the next pass. One thread at a time; it blocks.
+ * need them, and does what is missing. So a crash at any point leaves only work for the next pass. For one thread; it blocks.
  */
 final class VolumeKeeper {
 

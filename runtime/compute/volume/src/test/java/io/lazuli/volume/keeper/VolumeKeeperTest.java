@@ -357,7 +357,7 @@ class VolumeKeeperTest {
     }
 
     @Test
-    @Tag(Area.VOLUMES)
+    @Tag(Area.SNAPSHOTS)
     void withoutAFailoverNoMixOfFaultsLosesAWriteOrLetsTwoProgramsRun() throws Exception {
         Random random = new Random(TestSeed.get());
         List<KeeperCloud.Node> nodes = List.of(first, second, cloud.node("third"));

@@ -23,7 +23,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 
 @EnabledOnOs(OS.LINUX)
-@Tag(Area.VOLUMES)
+@Tag(Area.SNAPSHOTS)
 class RandomChangesTest extends VolumeFixture {
 
     private static final int ROUNDS = LongForm.choose(40, 400);

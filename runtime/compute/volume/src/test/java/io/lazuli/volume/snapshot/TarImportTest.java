@@ -43,7 +43,7 @@ class TarImportTest extends VolumeFixture {
     }
 
     @Test
-    @Tag(Area.VOLUMES)
+    @Tag(Area.SNAPSHOTS)
     void gnuTarReadsExportsAndWritesImports() throws Exception {
         changeAtRandom(200);
         // GNU tar finds no hard links of pipes.

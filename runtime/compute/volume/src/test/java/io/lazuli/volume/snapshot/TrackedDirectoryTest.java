@@ -282,7 +282,7 @@ class TrackedDirectoryTest extends VolumeFixture {
     }
 
     @Test
-    @Tag(Area.VOLUMES)
+    @Tag(Area.SNAPSHOTS)
     void aTreeThatIsTooDeepIsRefusedAndARestoreRemovesIt() throws IOException {
         Path deepest = Files.createDirectories(data.resolve("d/".repeat(Limits.MAX_DEPTH)));
         SnapshotRoot root = capture();

@@ -74,7 +74,7 @@ class ConsoleIT {
 
     @Nested
     @EnabledOnOs(OS.LINUX)
-    @Tag(Area.VOLUMES)
+    @Tag(Area.SNAPSHOTS)
     class Volumes extends VolumeTests {}
 
     @Nested
