@@ -125,6 +125,8 @@ final class VolumeLoad {
             call("rate/" + rate);
             long startNanos = System.nanoTime();
             double pause = median(PAUSES, () -> {
+                // This keeps it in the page cache.
+                readSeconds();
                 Thread.sleep(LOAD_TIME);
                 return snapshot().pauseMillis() / 1e3;
             });

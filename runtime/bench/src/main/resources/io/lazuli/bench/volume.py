@@ -36,7 +36,8 @@ def change(percent):
     db.execute("begin")
     for row in chosen:
         update(row)
-    db.executescript("commit; pragma wal_checkpoint(truncate)")
+    db.commit()
+    db.executescript("pragma wal_checkpoint(truncate)")
     return len(chosen) * PAGE
 
 
