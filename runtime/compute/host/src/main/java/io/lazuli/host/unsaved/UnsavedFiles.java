@@ -202,8 +202,8 @@ public final class UnsavedFiles implements WriteWatch {
                 LOG.warn("The files of {} are deleted without an event: {}", run.key(), e.toString());
             } finally {
                 run.workDirectories().forEach(WorkDirectories::letGo);
-                lastSearches.remove(reported);
                 reported.complete(null);
+                lastSearches.removeIf(CompletableFuture::isDone);
                 directories.sweep();
             }
         });
