@@ -14,6 +14,8 @@ import { errorState } from './ui/states.js';
 const OWNER_WAITS_MILLIS = 700;
 const OTHERS_WAIT_MILLIS = 5000;
 const ACCESS_POLL_MILLIS = 30_000;
+const SESSION_POLL_MILLIS = 5000;
+const MAX_SESSION_POLLS = 60;
 
 const app = document.getElementById('app');
 let shell;
@@ -43,6 +45,19 @@ function showSignIn(reason) {
   app.querySelector('input').focus();
 }
 
+/** A node refuses a good session while it cannot check it, as in a slow start. So the view returns if the session does. */
+async function showSignInUntilSessionReturns() {
+  showSignIn('Your session has ended. Sign in to go on.');
+  const page = app.firstChild;
+  for (let polls = 0; polls < MAX_SESSION_POLLS; polls++) {
+    await new Promise(done => setTimeout(done, SESSION_POLL_MILLIS));
+    if (!page.isConnected) return;
+    await api.get('/session')
+      .then(({ signInRequired, signedIn }) => signInRequired && signedIn && page.isConnected && showConsole())
+      .catch(error => console.debug('The session cannot be checked.', error));
+  }
+}
+
 async function signOut() {
   await api.delete('/session').catch(async error => {
     if (error.code !== 'SignOutNotStored') throw error;
@@ -66,8 +81,7 @@ async function start() {
 }
 
 addEventListener('hashchange', () => location.hash.startsWith('#link=') && location.reload());
-addEventListener('lazuli:signed-out', () => shell?.element.isConnected
-  && showSignIn('Your session has ended. Sign in to go on.'));
+addEventListener('lazuli:signed-out', () => shell?.element.isConnected && showSignInUntilSessionReturns());
 addEventListener('lazuli:access', ({ detail }) => {
   if (!detail.rebuild || !shell?.element.isConnected) return;
   setLive(mayAnywhere('reader'));

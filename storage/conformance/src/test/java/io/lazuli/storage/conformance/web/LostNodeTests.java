@@ -4,6 +4,7 @@ import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertTha
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.Route;
 import org.junit.jupiter.api.Test;
 
 /** The node that serves the page is killed. */
@@ -29,5 +30,18 @@ abstract class LostNodeTests extends ConsoleTests {
         cloud.up();
         assertThat(banner).isEmpty();
         assertThat(page.locator(".cloud-state")).not().containsText("No connection");
+    }
+
+    @Test
+    void theViewReturnsWhenAStartingNodeCanCheckTheSessionAgain() {
+        open("/manual/jobs");
+        assertThat(heading()).hasText("Jobs");
+        page.route("**/api/v1/**", route -> route.fulfill(new Route.FulfillOptions().setStatus(401).setBody("{}")));
+        open("/volumes");
+        assertThat(page.getByText("Your session has ended")).isVisible();
+
+        page.unrouteAll();
+
+        assertThat(heading()).hasText("Volumes");
     }
 }
