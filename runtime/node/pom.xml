@@ -38,6 +38,7 @@
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-fleet</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-network</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-volume</artifactId></dependency>
+    <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-image</artifactId></dependency>
     <dependency><groupId>net.java.dev.jna</groupId><artifactId>jna</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-entity</artifactId></dependency>
     <dependency><groupId>io.lazuli</groupId><artifactId>lazuli-workflow-link</artifactId></dependency>

@@ -13,6 +13,7 @@ public final class Area {
     public static final String ACCESS = "access";
     public static final String COMMANDS = "commands";
     public static final String CONSOLE = "console";
+    public static final String CONTAINERS = "containers";
     public static final String DATABASES = "databases";
     public static final String DOCUMENTS = "documents";
     public static final String NETWORKS = "networks";
@@ -26,6 +27,7 @@ public final class Area {
     public static final String SITE = "site";
     public static final String SNAPSHOTS = "snapshots";
     public static final String SPREAD = "spread";
+    public static final String IMAGES = "images";
     public static final String MACHINES = "machines";
     public static final String UPGRADES = "upgrades";
     public static final String STORAGE = "storage";

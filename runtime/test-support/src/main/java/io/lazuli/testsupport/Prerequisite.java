@@ -14,6 +14,7 @@ public enum Prerequisite {
     BIRTH_TIMES("Keep temporary files on a file system with birth times, such as ext4, XFS or APFS.",
             "f=$(mktemp); born=$(stat -c %W \"$f\" || stat -f %B \"$f\"); rm \"$f\"; test \"$born\" -gt 0"),
     BUBBLEWRAP("Install the package bubblewrap, and allow user namespaces.", "bwrap --unshare-user --ro-bind / / true"),
+    BUSYBOX("Install the package busybox-static.", "test -x /bin/busybox && ! ldd /bin/busybox"),
     CERTUTIL("Install the package libnss3-tools.", "command -v certutil"),
     /** Only a node's own attempt shows whether it may make cgroups, so a test also calls {@link #abort}. */
     CGROUPS("Run as root on Linux, or in a cgroup that is delegated to the user.", "test -d /sys/fs/cgroup"),
@@ -27,12 +28,15 @@ public enum Prerequisite {
     HUB("Install the packages iproute2, nftables and slirp4netns, and allow user namespaces and /dev/net/tun.",
             "PATH=$PATH:/usr/sbin; command -v slirp4netns && test -w /dev/net/tun"
                     + " && unshare -rn sh -c 'ip link && nft list tables'"),
+    IMAGE_TOOLS("Install the packages buildah, skopeo and docker-registry.",
+            "command -v buildah && command -v skopeo && command -v docker-registry"),
     LITMUS("Install the package litmus.", "command -v litmus"),
     LOOP_DEVICES("Run as root on a Linux with loop devices, and install the packages e2fsprogs and python3.",
             "command -v mkfs.ext4 && command -v python3 && unshare --mount true && test -w \"$(losetup --find)\""),
     MOUNTS("Run as root on Linux, to mount file systems.", "unshare --mount mount -t tmpfs tmpfs /tmp"),
     NAMESPACES("Run as root on Linux, to make namespaces, and install the package iproute2.",
             "unshare --net --pid --mount-proc --fork ip link"),
+    NGINX("Install the package nginx-light.", "test -x /usr/sbin/nginx"),
     NODE_JS("Install the packages nodejs and npm.", "command -v node && command -v npm"),
     OPENSSL("Install the package openssl.", "command -v openssl"),
     OVERLAYS("Run as root on a Linux with the overlay file system.",
@@ -50,6 +54,7 @@ public enum Prerequisite {
     REDIS("Install the package redis-server.", "command -v redis-server && command -v redis-cli"),
     SS("Install the package iproute2.", "command -v ss"),
     SYSTEMD_ANALYZE("Install the package systemd.", "command -v systemd-analyze"),
+    UIDMAP("Install the package uidmap.", "command -v newuidmap && command -v newgidmap"),
     USER_NAMESPACES("Allow user namespaces on Linux.", "unshare --user --map-root-user --mount true"),
     XZ("Install the package xz-utils.", "command -v xz");
 

@@ -27,7 +27,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 public final class FormatLevel {
 
     /** What this version of Lazuli can take part in. */
-    public static final FormatRange UNDERSTOOD = new FormatRange(2, 25);
+    public static final FormatRange UNDERSTOOD = new FormatRange(2, 26);
     /** Of data beside which no level is kept. */
     public static final int FIRST = 2;
     /**
@@ -114,6 +114,9 @@ public final class FormatLevel {
 
     /** From here on programs may have volumes, and any role may stop before its successor starts. */
     public static final int VOLUMES = 25;
+
+    /** From here on roles may be container images, and snapshots may keep the owners of files. */
+    public static final int IMAGES = 26;
 
     private final AtomicInteger current = new AtomicInteger(UNDERSTOOD.lowest());
 

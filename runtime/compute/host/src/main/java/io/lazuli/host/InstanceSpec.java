@@ -84,6 +84,16 @@ public record InstanceSpec(
                 memoryMib, options, roleGeneration, tenancy, secrets, tenure, deploymentCreatedAtMillis, roleSecret, other);
     }
 
+    /** An image has a sandbox in any project. */
+    public boolean needsSandbox() {
+        return tenancy.sandbox() || needsNetwork();
+    }
+
+    /** An image has its own network in any project. */
+    public boolean needsNetwork() {
+        return tenancy.network() || options.hasImage();
+    }
+
     public boolean hasVolumes() {
         return options.volumes().hasMounts();
     }

@@ -6,7 +6,8 @@ import java.util.List;
 /**
  * What a package can say of a role from the format level {@code WEB_ROLES} on.
  *
- * @param command the program and its arguments, with isolation {@code process}; else empty
+ * @param command the program and its arguments, with isolation {@code process}; else empty. For an image it replaces
+ *     the image's command, unless it is empty
  * @param healthPath what a web instance is asked for; empty if it is healthy while its port accepts connections
  * @param startTimeoutMillis how long a run may take to become Ready; 0 for the node's default
  * @param heartbeatTimeoutMillis how long a Ready instance may go without a heartbeat; 0 if it need not give any
@@ -22,7 +23,7 @@ public record RoleOptions(
         List<String> command, String healthPath, long startTimeoutMillis, long heartbeatTimeoutMillis, List<Route> routes,
         boolean ownHeap, int maxUnavailable, int beforeUpdate, JobOptions job, QueueOptions queue, EntityOptions entity,
         int maxSteps, WebOptions web, Sizing sizing, List<DatabaseRef> databases, IdentityOptions identity,
-        boolean holdsOnException, NetworkOptions network, VolumeOptions volumes) {
+        boolean holdsOnException, NetworkOptions network, VolumeOptions volumes, ImageOptions image) {
 
     /** Of all roles of a package that uses none of this. Nodes of earlier versions can run those. */
     public static final RoleOptions NONE = new RoleOptions(List.of(), "", 0, 0, List.of(), false);
@@ -40,6 +41,7 @@ public record RoleOptions(
         identity = identity == null ? IdentityOptions.NONE : identity;
         network = network == null ? NetworkOptions.NONE : network;
         volumes = volumes == null ? VolumeOptions.NONE : volumes;
+        image = image == null ? ImageOptions.NONE : image;
     }
 
     public RoleOptions(
@@ -47,7 +49,7 @@ public record RoleOptions(
             boolean ownHeap, int maxUnavailable, int beforeUpdate, JobOptions job) {
         this(command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate, job,
                 QueueOptions.NONE, EntityOptions.DEFAULT, 0, WebOptions.NONE, Sizing.NONE, List.of(), IdentityOptions.NONE,
-                false, NetworkOptions.NONE, VolumeOptions.NONE);
+                false, NetworkOptions.NONE, VolumeOptions.NONE, ImageOptions.NONE);
     }
 
     public RoleOptions(
@@ -64,79 +66,89 @@ public record RoleOptions(
     public RoleOptions withRoutes(List<Route> others) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, others, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network, volumes);
+                job, queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network, volumes, image);
     }
 
     public RoleOptions withOwnHeap() {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, true, maxUnavailable, beforeUpdate, job,
-                queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network, volumes);
+                queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network, volumes, image);
     }
 
     public RoleOptions withBeforeUpdate(int position) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, position, job,
-                queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network, volumes);
+                queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network, volumes, image);
     }
 
     public RoleOptions withQueue(QueueOptions other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, other, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network, volumes);
+                job, other, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network, volumes, image);
     }
 
     public RoleOptions withEntity(EntityOptions other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, other, maxSteps, web, sizing, databases, identity, holdsOnException, network, volumes);
+                job, queue, other, maxSteps, web, sizing, databases, identity, holdsOnException, network, volumes, image);
     }
 
     public RoleOptions withMaxSteps(int steps) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, steps, web, sizing, databases, identity, holdsOnException, network, volumes);
+                job, queue, entity, steps, web, sizing, databases, identity, holdsOnException, network, volumes, image);
     }
 
     public RoleOptions withWeb(WebOptions other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, other, sizing, databases, identity, holdsOnException, network, volumes);
+                job, queue, entity, maxSteps, other, sizing, databases, identity, holdsOnException, network, volumes, image);
     }
 
     public RoleOptions withSizing(Sizing other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, other, databases, identity, holdsOnException, network, volumes);
+                job, queue, entity, maxSteps, web, other, databases, identity, holdsOnException, network, volumes, image);
     }
 
     public RoleOptions withDatabases(List<DatabaseRef> others) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, sizing, others, identity, holdsOnException, network, volumes);
+                job, queue, entity, maxSteps, web, sizing, others, identity, holdsOnException, network, volumes, image);
     }
 
     public RoleOptions withIdentity(IdentityOptions other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, sizing, databases, other, holdsOnException, network, volumes);
+                job, queue, entity, maxSteps, web, sizing, databases, other, holdsOnException, network, volumes, image);
     }
 
     public RoleOptions withHoldOnException(boolean holds) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, sizing, databases, identity, holds, network, volumes);
+                job, queue, entity, maxSteps, web, sizing, databases, identity, holds, network, volumes, image);
     }
 
     public RoleOptions withNetwork(NetworkOptions other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, other, volumes);
+                job, queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, other, volumes, image);
     }
 
     public RoleOptions withVolumes(VolumeOptions other) {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
-                job, queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network, other);
+                job, queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network, other, image);
+    }
+
+    public RoleOptions withImage(ImageOptions other) {
+        return new RoleOptions(
+                command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
+                job, queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network, volumes, other);
+    }
+
+    public boolean hasImage() {
+        return !image.digest().isEmpty();
     }
 
     public boolean hasSignIn() {

@@ -325,7 +325,8 @@ final class DurableFormat {
                 field(json, "ownHeap").asBoolean(), json.path("maxUnavailable").asInt(), json.path("beforeUpdate").asInt(),
                 JobFormat.options(json), QueueFormat.options(json), EntityFormat.options(json), json.path("maxSteps").asInt(),
                 WebFormat.options(json), SizingFormat.options(json), UpdateFormat.databases(json), IdentityFormat.options(json),
-                json.path("holdsOnException").asBoolean(), NetworkFormat.options(json), VolumeFormat.options(json));
+                json.path("holdsOnException").asBoolean(), NetworkFormat.options(json), VolumeFormat.options(json),
+                io.lazuli.host.ImageOptions.NONE);
     }
 
     private static Map<String, Integer> counts(JsonNode object) {

@@ -7,6 +7,9 @@ import io.lazuli.host.EntityOptions;
 import io.lazuli.host.Exposure;
 import io.lazuli.host.GatewayDemand;
 import io.lazuli.host.IdentityOptions;
+import io.lazuli.host.ImageHealth;
+import io.lazuli.host.ImageOptions;
+import io.lazuli.host.ImageProcess;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
@@ -92,6 +95,9 @@ public final class HostWireCatalog implements WireCatalog {
                 .message(2195, VolumeMount.class)
                 .message(2196, VolumeOptions.class)
                 .message(2197, VolumeVersion.class)
+                .message(2166, ImageOptions.class)
+                .message(2167, ImageProcess.class)
+                .message(2168, ImageHealth.class)
                 .message(2180, Sizing.class)
                 .message(2181, ScaleRule.class)
                 .message(2182, Resources.class)

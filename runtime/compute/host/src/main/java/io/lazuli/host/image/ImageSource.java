@@ -1,0 +1,20 @@
+package io.lazuli.host.image;
+
+import io.lazuli.packing.image.Blob;
+import io.lazuli.packing.image.PlatformImage;
+import java.io.IOException;
+import java.io.OutputStream;
+
+/** Where a compute node gets the images that the cloud stores. Methods block. Any thread. */
+public interface ImageSource {
+
+    /**
+     * The image for this node's processor.
+     *
+     * @throws java.nio.file.NoSuchFileException with the reason, if the cloud has none
+     */
+    PlatformImage resolve(String digest) throws IOException;
+
+    /** Writes the bytes of a layer. The caller verifies them. */
+    void fetch(Blob layer, OutputStream target) throws IOException;
+}
