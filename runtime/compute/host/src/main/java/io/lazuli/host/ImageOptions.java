@@ -7,7 +7,8 @@ import java.util.Map;
  * What a package can say of a role from the format level {@code IMAGES} on.
  *
  * @param reference the image as the user has named it
- * @param digest of its index or manifest, with {@code sha256:}; empty for a role without an image
+ * @param digest to which the reference was resolved, with {@code sha256:}; empty for a role without an image
+ * @param manifests the digests of the stored manifests, by their architectures such as {@code amd64}. They decide what runs
  * @param webPort on which a web role listens inside; 0 for other kinds
  * @param files the paths in the package that are mounted read-only, by their absolute paths inside
  * @param anyPort whether the roles of its deployment reach all its TCP ports
@@ -15,20 +16,21 @@ import java.util.Map;
  * @param dependsOn the roles that must be Ready, and the jobs that must have succeeded, before it starts
  */
 public record ImageOptions(
-        String reference, String digest, int webPort, ImageProcess process, ImageHealth health, Map<String, String> files,
-        boolean anyPort, List<String> aliases, List<String> dependsOn) {
+        String reference, String digest, Map<String, String> manifests, int webPort, ImageProcess process, ImageHealth health,
+        Map<String, String> files, boolean anyPort, List<String> aliases, List<String> dependsOn) {
 
-    public static final ImageOptions NONE = of("", "", 0);
+    public static final ImageOptions NONE = of("", "", Map.of(), 0);
 
     public ImageOptions {
+        manifests = Map.copyOf(manifests);
         files = Map.copyOf(files);
         aliases = List.copyOf(aliases);
         dependsOn = List.copyOf(dependsOn);
     }
 
     /** The image as it is, without overrides. */
-    public static ImageOptions of(String reference, String digest, int webPort) {
-        return new ImageOptions(
-                reference, digest, webPort, ImageProcess.OF_IMAGE, ImageHealth.OF_IMAGE, Map.of(), false, List.of(), List.of());
+    public static ImageOptions of(String reference, String digest, Map<String, String> manifests, int webPort) {
+        return new ImageOptions(reference, digest, manifests, webPort, ImageProcess.OF_IMAGE, ImageHealth.OF_IMAGE, Map.of(),
+                false, List.of(), List.of());
     }
 }

@@ -9,11 +9,11 @@ import java.io.OutputStream;
 public interface ImageSource {
 
     /**
-     * The image for this node's processor.
+     * Reads a manifest and its configuration.
      *
      * @throws java.nio.file.NoSuchFileException with the reason, if the cloud has none
      */
-    PlatformImage resolve(String digest) throws IOException;
+    PlatformImage resolve(String manifestDigest) throws IOException;
 
     /** Writes the bytes of a layer. The caller verifies them. */
     void fetch(Blob layer, OutputStream target) throws IOException;
