@@ -105,6 +105,11 @@ final class SandboxLink implements NetworkNamespace {
     }
 
     @Override
+    public List<String> imagePrefix() throws IOException {
+        return namespace.imagePrefix();
+    }
+
+    @Override
     public String resolverConfiguration() {
         return hub.reach().resolver().inside(hub.plan.hub(), caller.deployment());
     }

@@ -1,5 +1,6 @@
 package io.lazuli.host.network;
 
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
@@ -12,6 +13,14 @@ public interface NetworkNamespace extends AutoCloseable {
      * @param mount words of the same kind that mount the code's files, or none
      */
     List<String> prefix(List<String> mount);
+
+    /**
+     * The words that run the command after them inside, as root of the {@link io.lazuli.host.ids.IdSpace}. That has all
+     * capabilities over this network, so the image's code must run in a user namespace below. They make no further process.
+     *
+     * @throws IOException if there is no such space
+     */
+    List<String> imagePrefix() throws IOException;
 
     /** The text of its {@code /etc/resolv.conf}. */
     String resolverConfiguration();

@@ -2,6 +2,7 @@ package io.lazuli.network.hub;
 
 import com.sun.jna.LastErrorException;
 import com.sun.jna.Native;
+import io.lazuli.host.ids.IdSpace;
 import io.lazuli.network.hub.HubMessage.Verb;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -41,6 +42,8 @@ public final class HubProcess implements AutoCloseable {
 
     final Programs programs;
     final Libc libc;
+    /** The hub's user namespace lies below it, so that the runs of images can enter their networks from there. */
+    final IdSpace ids = IdSpace.get();
     private final Process process;
     private final DataOutputStream requests;
     private final ExecutorService writer =
@@ -53,8 +56,11 @@ public final class HubProcess implements AutoCloseable {
     public HubProcess(Programs programs) throws IOException {
         this.programs = programs;
         this.libc = Libc.load();
-        ProcessBuilder builder = new ProcessBuilder(programs.setsid(), programs.unshare(), "--map-current-user", "--keep-caps",
-                "--net", Path.of(System.getProperty("java.home"), "bin", "java").toString());
+        ProcessBuilder builder = new ProcessBuilder(programs.setsid());
+        builder.command().addAll(ids.exists() ? ids.enter() : List.of());
+        builder.command().addAll(List.of(programs.unshare(), "--map-user=" + Integer.toUnsignedString(libc.geteuid()),
+                "--map-group=" + Integer.toUnsignedString(libc.getegid()), "--keep-caps", "--net",
+                Path.of(System.getProperty("java.home"), "bin", "java").toString()));
         builder.command().addAll(JVM_OPTIONS);
         builder.command().addAll(List.of("-Djna.tmpdir=" + System.getProperty("jna.tmpdir"),
                 "-cp", jarOf(HubMain.class) + File.pathSeparator + jarOf(Native.class), HubMain.class.getName()));

@@ -45,4 +45,6 @@ public interface Libc extends Library {
     int close(int descriptor);
 
     int geteuid();
+
+    int getegid();
 }

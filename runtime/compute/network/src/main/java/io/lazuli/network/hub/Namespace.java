@@ -44,6 +44,11 @@ public final class Namespace implements AutoCloseable {
         return (hub.libc.geteuid() == 0 ? Stream.of(mount, enter) : Stream.of(enter, mount)).flatMap(List::stream).toList();
     }
 
+    /** As {@link io.lazuli.host.network.NetworkNamespace#imagePrefix}. */
+    public List<String> imagePrefix() throws IOException {
+        return hub.ids.enter("--net=" + path());
+    }
+
     /** @param settings as {@code PATH=VALUE}, with paths below {@code /proc/sys/net} */
     public void sysctl(List<String> settings) throws IOException {
         hub.await(ask(Verb.SYSCTL, settings));
