@@ -5,7 +5,7 @@ public final class PackingException extends Exception {
 
     private final boolean tooLarge;
 
-    PackingException(String message) {
+    public PackingException(String message) {
         this(message, false);
     }
 

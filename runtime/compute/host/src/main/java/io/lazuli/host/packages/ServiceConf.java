@@ -3,15 +3,7 @@ package io.lazuli.host.packages;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
-import com.typesafe.config.ConfigIncludeContext;
-import com.typesafe.config.ConfigIncluder;
-import com.typesafe.config.ConfigIncluderClasspath;
-import com.typesafe.config.ConfigIncluderFile;
-import com.typesafe.config.ConfigIncluderURL;
 import com.typesafe.config.ConfigObject;
-import com.typesafe.config.ConfigParseOptions;
-import com.typesafe.config.ConfigResolveOptions;
-import com.typesafe.config.ConfigSyntax;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
@@ -23,9 +15,7 @@ import io.lazuli.host.WebOptions;
 import io.lazuli.host.packages.InvalidPackageException.Code;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.SettingsReader;
-import io.lazuli.kernel.config.ConfigFile;
-import java.io.File;
-import java.net.URL;
+import io.lazuli.packing.ServiceConfText;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -95,9 +85,7 @@ final class ServiceConf {
     static PackageManifest parse(String text, DefaultCode defaultCode, Map<String, Map<String, String>> keys)
             throws InvalidPackageException {
         try {
-            ConfigObject root = ConfigFile.parse(text, ConfigParseOptions.defaults()
-                            .setSyntax(ConfigSyntax.CONF).setOriginDescription(PATH).setIncluder(new NoIncludes()))
-                    .resolve(ConfigResolveOptions.noSystem()).root();
+            ConfigObject root = ServiceConfText.parse(text, PATH);
             refuseClashes(text);
             PackageManifest packaged = manifest(root, defaultCode, Map.of());
             packaged.checkRoles(
@@ -322,39 +310,5 @@ final class ServiceConf {
 
     private static String oneLine(String message) {
         return message == null ? "cannot be read" : message.replaceAll("\\s+", " ");
-    }
-
-    /** A package's text must not make the node read files or addresses. */
-    private static final class NoIncludes
-            implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderURL, ConfigIncluderClasspath {
-
-        @Override
-        public ConfigIncluder withFallback(ConfigIncluder fallback) {
-            return this;
-        }
-
-        @Override
-        public ConfigObject include(ConfigIncludeContext context, String what) {
-            throw refused(what);
-        }
-
-        @Override
-        public ConfigObject includeFile(ConfigIncludeContext context, File what) {
-            throw refused(what);
-        }
-
-        @Override
-        public ConfigObject includeURL(ConfigIncludeContext context, URL what) {
-            throw refused(what);
-        }
-
-        @Override
-        public ConfigObject includeResources(ConfigIncludeContext context, String what) {
-            throw refused(what);
-        }
-
-        private static ConfigException refused(Object what) {
-            return new ConfigException.Generic("include is not allowed: '" + what + "'");
-        }
     }
 }

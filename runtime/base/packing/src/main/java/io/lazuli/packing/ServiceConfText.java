@@ -1,0 +1,75 @@
+package io.lazuli.packing;
+
+import com.typesafe.config.ConfigException;
+import com.typesafe.config.ConfigIncludeContext;
+import com.typesafe.config.ConfigIncluder;
+import com.typesafe.config.ConfigIncluderClasspath;
+import com.typesafe.config.ConfigIncluderFile;
+import com.typesafe.config.ConfigIncluderURL;
+import com.typesafe.config.ConfigObject;
+import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigResolveOptions;
+import com.typesafe.config.ConfigSyntax;
+import com.typesafe.config.parser.ConfigDocumentFactory;
+import io.lazuli.kernel.config.ConfigFile;
+import java.io.File;
+import java.net.URL;
+
+/** The text of a {@code service.conf}. It comes from a stranger, so it sees no files, variables or system properties. */
+public final class ServiceConfText {
+
+    private ServiceConfText() {}
+
+    /** @throws ConfigException whose message begins with {@code origin} */
+    public static ConfigObject parse(String text, String origin) {
+        return ConfigFile.parse(text, ConfigParseOptions.defaults()
+                        .setSyntax(ConfigSyntax.CONF).setOriginDescription(origin).setIncluder(new NoIncludes()))
+                .resolve(ConfigResolveOptions.noSystem()).root();
+    }
+
+    /** Sets a key at the top of a valid text. The value is in HOCON. */
+    public static String with(String text, String key, String value) {
+        boolean inBraces = text.lines().map(String::strip)
+                .filter(line -> !line.isEmpty() && !line.startsWith("#") && !line.startsWith("//"))
+                .limit(1).anyMatch(line -> line.startsWith("{"));
+        if (inBraces) {
+            return ConfigDocumentFactory.parseString(text).withValueText(key, value).render();
+        }
+        // Without the null, HOCON would merge the value with an earlier one.
+        return text + "\n" + (text.contains(key) ? key + " = null\n" : "") + key + " = " + value + "\n";
+    }
+
+    /** A package's text must not make the node read files or addresses. */
+    private static final class NoIncludes
+            implements ConfigIncluder, ConfigIncluderFile, ConfigIncluderURL, ConfigIncluderClasspath {
+
+        @Override
+        public ConfigIncluder withFallback(ConfigIncluder fallback) {
+            return this;
+        }
+
+        @Override
+        public ConfigObject include(ConfigIncludeContext context, String what) {
+            throw refused(what);
+        }
+
+        @Override
+        public ConfigObject includeFile(ConfigIncludeContext context, File what) {
+            throw refused(what);
+        }
+
+        @Override
+        public ConfigObject includeURL(ConfigIncludeContext context, URL what) {
+            throw refused(what);
+        }
+
+        @Override
+        public ConfigObject includeResources(ConfigIncludeContext context, String what) {
+            throw refused(what);
+        }
+
+        private static ConfigException refused(Object what) {
+            return new ConfigException.Generic("include is not allowed: '" + what + "'");
+        }
+    }
+}
