@@ -1,0 +1,2 @@
+/** The formats of container images: references, manifests, configurations and archives. */
+package io.lazuli.packing.image;
