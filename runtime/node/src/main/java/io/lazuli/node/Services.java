@@ -40,6 +40,7 @@ import io.lazuli.monitor.NodeDiagnosis;
 import io.lazuli.monitor.charts.NodeCharts;
 import io.lazuli.monitor.events.NodeEvents;
 import io.lazuli.monitor.metrics.NodeMonitoring;
+import io.lazuli.network.NodeEgress;
 import io.lazuli.network.NodeNetworks;
 import io.lazuli.service.Service;
 import io.lazuli.storage.service.NodeAccounts;
@@ -111,6 +112,7 @@ public final class Services {
                 new NodeAuthority(),
                 new NodeEvents(),
                 new NodeCharts(),
+                new NodeEgress(),
                 new NodeNetworks(),
                 new NodeVolumes(),
                 new NodeUnsavedFiles(),

@@ -5,6 +5,7 @@ import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.host.NetworkOptions;
 import io.lazuli.host.PublicPort;
+import io.lazuli.host.RoleOptions;
 import io.lazuli.host.Tenancy;
 import io.lazuli.host.packages.NetworkConf;
 import io.lazuli.service.network.PortRange;
@@ -19,12 +20,18 @@ final class NetworkAdmission {
     /** On the shared network, other code could bypass what these keys promise. */
     static void requireNetwork(List<RoleSpec> roles, Tenancy tenancy) {
         roles.stream().filter(role -> role.needsNetwork() && !tenancy.network()).findFirst().ifPresent(role -> {
-            NetworkOptions network = role.options().network();
-            String key = network.hasPorts() ? NetworkConf.PORTS
-                    : network.isPrivate() ? NetworkConf.PRIVATE : NetworkConf.CLIENT_NETWORKS;
+            String key = keyOfNetwork(role.options());
             throw lacksNetwork("role '" + role.name() + "' has the key '" + key + "', which needs a project with its own network",
                     tenancy.project());
         });
+    }
+
+    private static String keyOfNetwork(RoleOptions options) {
+        NetworkOptions network = options.network();
+        if (network.equals(NetworkOptions.NONE)) {
+            return options.image().anyPort() ? "any-port" : "aliases";
+        }
+        return network.hasPorts() ? NetworkConf.PORTS : network.isPrivate() ? NetworkConf.PRIVATE : NetworkConf.CLIENT_NETWORKS;
     }
 
     static FabricException lacksNetwork(String need, String project) {

@@ -7,6 +7,7 @@ import io.lazuli.host.NetworkOptions;
 import io.lazuli.kernel.Failures;
 import io.lazuli.net.listen.ChannelListener;
 import io.lazuli.net.listen.LoopbackPort;
+import io.lazuli.service.network.PortRange;
 import io.lazuli.service.network.PortTunnels;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
@@ -66,7 +67,10 @@ record GatewayTunnels(VertxInternal vertx, SharedState shared, PrivatePorts port
             named.putIfAbsent("http", NetworkOptions.HTTP_PORT);
         }
         int port = target.port().matches("[0-9]{1,5}") ? Integer.parseInt(target.port()) : named.getOrDefault(target.port(), 0);
-        if (!PrivatePorts.hasPort(role, port)) {
+        if (exposure.anyPort() && !PortRange.ALL.contains(port)) {
+            throw new IOException(name + " has no port " + target.port() + "; name a number within " + PortRange.ALL);
+        }
+        if (!exposure.anyPort() && !PrivatePorts.hasPort(role, port)) {
             throw new IOException(name + " has no port " + target.port() + "; it has " + named.entrySet().stream()
                     .map(each -> each.getKey() + " (" + each.getValue() + ")").collect(Collectors.joining(", ")));
         }

@@ -52,7 +52,7 @@ final class InstanceDialer {
     /**
      * Begins one attempt.
      *
-     * @param port that of the instance for its HTTP, or one that it declares
+     * @param port as in {@link SandboxConnector#connect}
      * @param attach adds the last handlers, if a channel could be made
      * @param ended is run later on the loop. The attempt has succeeded if the channel is active then
      */
@@ -75,10 +75,12 @@ final class InstanceDialer {
                     ? RelayCall.toSandbox(
                             relays.get().tls(), relay, instance.key().deployment(), instance.port(), port, timeoutNanos)
                     : new RelayCall(relays.get().tls(), relay, port, timeoutNanos);
-            return call.after(dial(relay.host(), relay.port(), channel -> {
-                call.addTo(channel);
-                attach.accept(channel);
-            }));
+            return through(relay, call, attach);
+        }
+        if (instance.relay().isPresent() && !instance.relay().node().equals(shared.location.node())) {
+            HostPort relay = HostPort.parse(instance.relay().address());
+            return through(relay, RelayCall.plain(
+                    instance.relay().key(), relay, instance.key().deployment(), instance.port(), port, timeoutNanos), attach);
         }
         if (!ownNetwork) {
             return dial(relays.isPresent() ? LoopbackPort.HOST : instance.host(), port, attach);
@@ -91,6 +93,13 @@ final class InstanceDialer {
                 attach.accept(connected.getNow());
             }
         });
+    }
+
+    private Future<?> through(HostPort relay, RelayCall call, Consumer<Channel> attach) {
+        return call.after(dial(relay.host(), relay.port(), channel -> {
+            call.addTo(channel);
+            attach.accept(channel);
+        }));
     }
 
     ChannelFuture dial(String host, int port, Consumer<Channel> attach) {

@@ -31,6 +31,8 @@ final class PortConnection implements BufferedConnection {
     private static final long LOST_GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
     /** For the turn of one attempt, and its end. */
     private static final long MAX_DIAL_WAIT_NANOS = TimeUnit.SECONDS.toNanos(60);
+    /** After so long a connection to any port also goes to a starting instance, which may wait for it to become Ready. */
+    private static final long READY_WAIT_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private enum State { NEW, WAITING, CONNECTING, JOINED, ENDED }
 
@@ -97,6 +99,10 @@ final class PortConnection implements BufferedConnection {
         ServedRole role = table.role(route.role()).only(listed -> portOf(listed, table).isPresent());
         countIn(role.demand(), nowNanos);
         upstream = attempts.acquire(role, null, nowNanos);
+        if (upstream == null && role.ready().isEmpty() && route instanceof PortRoute.AnyPort any
+                && (any.fromStarting() || attempts.waitedNanos(nowNanos) >= READY_WAIT_NANOS)) {
+            upstream = attempts.acquireStarting(table.starting(role));
+        }
         if (upstream != null) {
             connect(upstream.listed(), table);
         } else if (attempts.waitedNanos(nowNanos) >= maxWaitNanos(role, nowNanos)) {
@@ -117,7 +123,9 @@ final class PortConnection implements BufferedConnection {
 
     private long maxWaitNanos(ServedRole role, long nowNanos) {
         if (role.demand() == null) {
-            return role.waitNanos(loop.times.instanceWaitNanos(), nowNanos);
+            long maxNanos = loop.times.instanceWaitNanos();
+            return route instanceof PortRoute.AnyPort && role.isWarmingUp(maxNanos, nowNanos) ? maxNanos
+                    : role.waitNanos(maxNanos, nowNanos);
         }
         return shared.majority || role.expectsInstance() ? role.holdNanos(shared.settings.hold().timeoutNanos(), nowNanos) : 0;
     }

@@ -20,14 +20,19 @@ public interface PrivateGateway {
      *
      * @param roleGeneration tells whether it belongs to a staged version; {@link #NEVER_STAGED} for all but web roles
      * @param address stands for it in headers, logs and limits
+     * @param imageOnly whether it has its own network only because it is an image
      */
-    record Caller(String project, String deployment, String role, long roleGeneration, InetAddress address) {
+    record Caller(String project, String deployment, String role, long roleGeneration, InetAddress address, boolean imageOnly) {
 
         public static final long NEVER_STAGED = -1;
 
+        public Caller(String project, String deployment, String role, long roleGeneration, InetAddress address) {
+            this(project, deployment, role, roleGeneration, address, false);
+        }
+
         public static Caller of(InstanceSpec spec, InetAddress address) {
             return new Caller(spec.tenancy().project(), spec.key().deployment(), spec.key().role(),
-                    spec.kind() == RoleKind.WEB ? spec.roleGeneration() : NEVER_STAGED, address);
+                    spec.kind() == RoleKind.WEB ? spec.roleGeneration() : NEVER_STAGED, address, !spec.tenancy().network());
         }
 
         /** The user of a tunnel, who may have a browser. */
@@ -53,6 +58,9 @@ public interface PrivateGateway {
 
     /** The role as this caller would reach it, whether it may or not. It is empty if no such role listens. */
     Optional<Exposure> find(Caller caller, String deployment, String role);
+
+    /** The role that has this alias, which is in lower case. */
+    Optional<String> roleOfAlias(String deployment, String alias);
 
     /** Serves a connection to a private name. The caller's right to reach the target has been checked. */
     void accept(Channel channel, Caller caller, Target target);

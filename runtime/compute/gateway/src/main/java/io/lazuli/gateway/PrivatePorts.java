@@ -46,6 +46,11 @@ public final class PrivatePorts {
                 : table.find(deployment, role);
     }
 
+    /** See {@link PrivateGateway#roleOfAlias}. */
+    public Optional<String> roleOfAlias(String deployment, String alias) {
+        return shared.table.roleOfAlias(deployment, alias);
+    }
+
     /** For a connection to a private name; see {@link PrivateGateway}. */
     public void accept(Channel channel, PrivateGateway.Caller caller, PrivateGateway.Target target) {
         register(channel, () -> serve(channel, caller, target));
@@ -74,12 +79,14 @@ public final class PrivatePorts {
         Function<RouteTable, Optional<ServedRole>> lookUp = table -> find(table, caller, target.deployment(), target.role())
                 .filter(role -> role.info().exposure().hasOwnNetwork())
                 .filter(role -> role.info().exposure().project().equals(target.project()));
-        Optional<ServedRole> role = lookUp.apply(shared.table).filter(found -> hasPort(found, target.port()));
-        if (role.isEmpty()) {
+        Optional<ServedRole> role = lookUp.apply(shared.table);
+        boolean anyPort = role.filter(found -> reachesAnyPort(caller, found, target.port())).isPresent();
+        if (role.isEmpty() || !(anyPort || hasPort(role.get(), target.port()))) {
             return refuse(channel, target.deployment() + "/" + target.role() + " has no port " + target.port());
         }
-        PortRoute route = new PortRoute.Private(role.get().info(), target.index(), target.port());
-        if (isHttp(role.get(), target.port())) {
+        PortRoute.Private declared = new PortRoute.Private(role.get().info(), target.index(), target.port());
+        PortRoute route = anyPort ? new PortRoute.AnyPort(declared, isStarting(caller)) : declared;
+        if (!anyPort && isHttp(role.get(), target.port())) {
             return serveHttp(channel, caller, route.key(),
                     new PrivateClient(target.project(), caller, Optional.of(lookUp), target.index()));
         }
@@ -90,6 +97,20 @@ public final class PrivatePorts {
             }
             return connection.begin(channel.newSucceededFuture());
         });
+    }
+
+    /** Port 80 of a web role stays the gateway's HTTP for a tunnel, and while an instance without the key serves. */
+    private static boolean reachesAnyPort(PrivateGateway.Caller caller, ServedRole role, int port) {
+        Exposure exposure = role.info().exposure();
+        if (!exposure.anyPort() || !exposure.project().equals(caller.project())) {
+            return false;
+        }
+        return caller.isOperator() ? !isHttp(role, port) : caller.deployment().equals(role.info().deployment())
+                && (!isHttp(role, port) || role.instances().stream().allMatch(instance -> instance.exposure().anyPort()));
+    }
+
+    private boolean isStarting(PrivateGateway.Caller caller) {
+        return find(shared.table, caller, caller.deployment(), caller.role()).filter(own -> own.ready().isEmpty()).isPresent();
     }
 
     /** During an update the ports of both versions count. */

@@ -162,11 +162,16 @@ public record RoleOptions(
 
     /** Whether gateways bring its instances requests or connections. */
     public boolean listens(RoleKind kind) {
-        return servesHttp(kind) || network.hasPorts();
+        return servesHttp(kind) || hasTcpPorts(kind);
+    }
+
+    /** Whether it declares ports, or offers all to its deployment. */
+    public boolean hasTcpPorts(RoleKind kind) {
+        return network.hasPorts() || (image.anyPort() && kind != RoleKind.JOB);
     }
 
     /** Whether an instance serves until its successor is Ready. */
     public boolean overlaps(RoleKind kind) {
-        return (kind.overlaps() || network.hasPorts()) && !volumes.forbidsOverlap();
+        return (kind.overlaps() || hasTcpPorts(kind)) && !volumes.forbidsOverlap();
     }
 }

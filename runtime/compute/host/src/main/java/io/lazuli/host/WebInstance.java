@@ -16,11 +16,21 @@ package io.lazuli.host;
  */
 public record WebInstance(
         InstanceKey key, String host, int port, InstanceState state, String lastError, long roleGeneration,
-        boolean cookieAffinity, boolean rawTarget, boolean handler, boolean site, SignInRule signIn, Exposure exposure) {
+        boolean cookieAffinity, boolean rawTarget, boolean handler, boolean site, SignInRule signIn, Exposure exposure,
+        RelayAccess relay) {
 
     public WebInstance {
         signIn = SignInRule.orOff(signIn);
         exposure = Exposure.orShared(exposure);
+        // Older nodes send none.
+        relay = relay == null ? RelayAccess.NONE : relay;
+    }
+
+    public WebInstance(
+            InstanceKey key, String host, int port, InstanceState state, String lastError, long roleGeneration,
+            boolean cookieAffinity, boolean rawTarget, boolean handler, boolean site, SignInRule signIn, Exposure exposure) {
+        this(key, host, port, state, lastError, roleGeneration, cookieAffinity, rawTarget, handler, site, signIn, exposure,
+                RelayAccess.NONE);
     }
 
     /** On the shared network. */
@@ -49,5 +59,11 @@ public record WebInstance(
 
     public WebInstance(InstanceKey key, String host, int port, InstanceState state, String lastError) {
         this(key, host, port, state, lastError, 0);
+    }
+
+    /** An instance on the shared network stays as it is, because gateways reach it directly. */
+    public WebInstance behind(RelayAccess ofNode) {
+        return !exposure.hasOwnNetwork() ? this : new WebInstance(key, host, port, state, lastError, roleGeneration,
+                cookieAffinity, rawTarget, handler, site, signIn, exposure, ofNode);
     }
 }

@@ -29,6 +29,7 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -57,13 +58,22 @@ final class Dispatcher extends ChannelInboundHandlerAdapter {
     }
 
     Resolution resolve(Caller caller, String text) {
-        Optional<PrivateName> name =
-                PrivateName.parse(text, caller.deployment()).filter(parsed -> ownerOf(caller, parsed).isPresent());
+        Optional<PrivateName> name = PrivateName.parse(text, caller.deployment())
+                .filter(parsed -> ownerOf(caller, parsed).isPresent()).or(() -> byAlias(caller, text));
         if (name.isEmpty()) {
             return hub.reach().resolveOther(caller, text);
         }
         return namesOf(caller).addressOf(name.get()).<Resolution>map(address -> new Resolution.Found(List.of(address)))
                 .orElse(Resolution.Other.FAILED);
+    }
+
+    /** Resolvers ask with or without the search domain. */
+    private Optional<PrivateName> byAlias(Caller caller, String text) {
+        String domain = "." + PrivateName.domainOf(caller.deployment());
+        String alias = text.endsWith(domain) ? text.substring(0, text.length() - domain.length()) : text;
+        return node.gateway().get().roleOfAlias(caller.deployment(), alias)
+                .map(role -> new PrivateName(caller.deployment(), role, OptionalInt.empty()))
+                .filter(name -> ownerOf(caller, name).isPresent());
     }
 
     /** Forgets the names that none of these can use any more. */

@@ -105,10 +105,12 @@ final class Hub implements AutoCloseable {
             own.ip(scripts.hub(address), address instanceof Inet6Address ? "-6" : "-4");
             bind(own.newListener(address instanceof Inet6Address), dispatcher, address, AddressPlan.LISTENER_PORT);
         }
-        bind(own.newDatagramChannel(), NameServer.ofDatagrams(sender -> linkAt(sender).map(link -> link.nameServer)), plan.hub(),
-                AddressPlan.DNS_PORT);
+        for (InetAddress address : List.of(plan.hub(), AddressPlan.DOCKER_DNS)) {
+            bind(own.newDatagramChannel(), NameServer.ofDatagrams(sender -> linkAt(sender).map(link -> link.nameServer)),
+                    address, AddressPlan.DNS_PORT);
+        }
         // The kernel may lack what only a sandbox needs.
-        newNamespace(lastNumber).close();
+        newNamespace(lastNumber, false).close();
         keepUplink();
     }
 
@@ -120,12 +122,12 @@ final class Hub implements AutoCloseable {
         channel.bind(new InetSocketAddress(address, port)).syncUninterruptibly();
     }
 
-    private Namespace newNamespace(int number) throws IOException {
+    private Namespace newNamespace(int number, boolean image) throws IOException {
         Namespace namespace = process.newNamespace();
         try {
             namespace.sysctl(scripts.sandboxSettings());
             process.own().ip(scripts.link(number, namespace.path(), random));
-            namespace.ip(scripts.sandbox(number));
+            namespace.ip(image ? scripts.image(number) : scripts.sandbox(number));
             return namespace;
         } catch (IOException e) {
             namespace.close();
@@ -140,7 +142,7 @@ final class Hub implements AutoCloseable {
                 .map(step -> (lastNumber + step) % AddressPlan.MAX_SANDBOXES)
                 .filter(number -> linkAt(plan.sandbox(number)).isEmpty()).findFirst()
                 .orElseThrow(() -> new IOException("this node has " + AddressPlan.MAX_SANDBOXES + " networks already"));
-        SandboxLink link = new SandboxLink(this, lastNumber, newNamespace(lastNumber), spec, services);
+        SandboxLink link = new SandboxLink(this, lastNumber, newNamespace(lastNumber, spec.options().hasImage()), spec, services);
         linksByAddress.put(plan.sandbox(link.number), link);
         linksByAddress.put(plan.sandbox6(link.number), link);
         try {
@@ -158,14 +160,14 @@ final class Hub implements AutoCloseable {
         List<Ruleset.Member> members = new ArrayList<>();
         for (SandboxLink link : links()) {
             try {
-                link.setServed(reach.served(link.caller.project(), link.services));
+                link.setServed(reach.served(link.caller, link.services));
             } catch (IOException e) {
                 // Its routes are not known any more, so its code starts again.
                 remove(link);
                 throw e;
             }
             link.cutForbiddenConnections();
-            members.add(new Ruleset.Member(link.number, link.served(), reach.of(link.caller.project())));
+            members.add(new Ruleset.Member(link.number, link.served(), reach.of(link.caller)));
         }
         Ruleset next = Ruleset.of(members, reach.closed());
         try {

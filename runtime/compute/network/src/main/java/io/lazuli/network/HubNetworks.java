@@ -1,6 +1,8 @@
 package io.lazuli.network;
 
+import io.lazuli.gateway.service.ImageRelay;
 import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.RelayAccess;
 import io.lazuli.host.network.NetworkNamespace;
 import io.lazuli.host.network.SandboxNetworks;
 import io.lazuli.kernel.Blocking;
@@ -36,6 +38,7 @@ final class HubNetworks implements SandboxNetworks, AutoCloseable {
     private final ServiceContext node;
     private final Surroundings surroundings;
     private final NodeEndpoints endpoints;
+    private final ImageRelay relay;
     private final ReachReader reader;
     private volatile Optional<Hub> hub = Optional.empty();
     private volatile String problem = "";
@@ -45,10 +48,11 @@ final class HubNetworks implements SandboxNetworks, AutoCloseable {
     /** Guarded by this object. */
     private CompletableFuture<String> trial = CompletableFuture.completedFuture("");
 
-    HubNetworks(ServiceContext node, Surroundings surroundings, NodeEndpoints endpoints) {
+    HubNetworks(ServiceContext node, Surroundings surroundings, NodeEndpoints endpoints, ImageRelay relay) {
         this.node = node;
         this.surroundings = surroundings;
         this.endpoints = endpoints;
+        this.relay = relay;
         this.reader = new ReachReader(node);
     }
 
@@ -165,7 +169,12 @@ final class HubNetworks implements SandboxNetworks, AutoCloseable {
 
     @Override
     public NetworkNamespace open(InstanceSpec spec, Set<HostPort> services) throws IOException {
-        if (!reader.knows(spec.tenancy().project())) {
+        if (spec.tenancy().network()) {
+            endpoints.requireTls();
+        } else if (spec.listens() && relay.open()) {
+            listener.run();
+        }
+        if (!reader.knows(spec.tenancy())) {
             reader.readPolicy();
         } else if (requireHub().links().isEmpty()) {
             readPolicyOrKeepIt();
@@ -173,6 +182,11 @@ final class HubNetworks implements SandboxNetworks, AutoCloseable {
         Set<HostPort> all = Stream.concat(services.stream(), endpoints.ofAllCode()).collect(Collectors.toSet());
         reader.addServices(all);
         return requireHub().open(spec, all, reader::newest);
+    }
+
+    @Override
+    public RelayAccess relay() {
+        return relay.access();
     }
 
     @Override

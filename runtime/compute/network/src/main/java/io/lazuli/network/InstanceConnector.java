@@ -48,6 +48,14 @@ final class InstanceConnector implements SandboxConnector {
                 instancePort, port, CONNECT_TIMEOUT_MILLIS);
     }
 
+    /** The same for a relay without TLS, which must not lead into the network of a project. */
+    SandboxConnector toImages() {
+        return (loop, deployment, instancePort, port) -> {
+            SandboxLink link = byInstancePort.get(instancePort);
+            return (link != null && link.caller.imageOnly() ? this : NONE).connect(loop, deployment, instancePort, port);
+        };
+    }
+
     /** The same for a health check. */
     Future<Channel> probe(EventLoop loop, int instancePort, int port, int timeoutMillis) {
         return connectFrom(plan.probe(), byInstancePort.get(instancePort), loop, instancePort, port, timeoutMillis);
@@ -55,20 +63,26 @@ final class InstanceConnector implements SandboxConnector {
 
     private Future<Channel> connectFrom(
             InetAddress source, SandboxLink link, EventLoop loop, int instancePort, int port, int timeoutMillis) {
-        if (link == null || (port != instancePort && !link.declares(port))) {
+        if (link == null || (port != instancePort && !link.declares(port) && !link.options.image().anyPort())) {
             return loop.newFailedFuture(new ConnectException("no such instance runs on this node"));
         }
         Promise<Channel> result = loop.newPromise();
         Future<?> timeout = loop.schedule(() -> result.tryFailure(new SocketTimeoutException("connect timed out")),
                 timeoutMillis, TimeUnit.MILLISECONDS);
         result.addListener(done -> timeout.cancel(false));
-        if (port == instancePort) {
+        if (port == instancePort && !link.options.hasImage()) {
             new Attempt(link, loop, LOOPBACK, port, result).at(List.of(LOOPBACK));
         } else {
-            // A server may listen only on $HOST, which is loopback.
-            new Attempt(link, loop, source, port, result).at(List.of(plan.sandbox(link.number), LOOPBACK));
+            int inside = port == instancePort ? link.options.image().webPort() : port == OWN_NUMBER ? instancePort : port;
+            new Attempt(link, loop, source, inside, result).at(addressesOf(link, inside));
         }
         return result;
+    }
+
+    /** A server may listen only on $HOST, which is loopback. An image relies on the privacy of its other ports there. */
+    private List<InetAddress> addressesOf(SandboxLink link, int port) {
+        boolean alsoLoopback = !link.options.hasImage() || link.declares(port) || port == link.options.image().webPort();
+        return alsoLoopback ? List.of(plan.sandbox(link.number), LOOPBACK) : List.of(plan.sandbox(link.number));
     }
 
     private record Attempt(SandboxLink link, EventLoop loop, InetAddress source, int port, Promise<Channel> result) {

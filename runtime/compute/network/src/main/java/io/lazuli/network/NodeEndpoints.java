@@ -42,9 +42,6 @@ record NodeEndpoints(ServiceContext node) {
 
     /** Fails with a message for people if the node's settings would break a promise of such networks. It blocks. */
     void requireSafe(Surroundings surroundings) throws IOException {
-        if (!TlsSettings.isBetweenNodes(node.config()) && new ClusterMembers(node.system()).addresses().size() > 1) {
-            throw new IOException("several nodes need TLS between them");
-        }
         InetAddress own = InetAddress.getAllByName(node.place().host())[0];
         if (own instanceof Inet6Address && own.isLoopbackAddress()) {
             throw new IOException("a sandbox cannot reach a node at ::1; set lazuli.node.host = 127.0.0.1");
@@ -53,6 +50,13 @@ record NodeEndpoints(ServiceContext node) {
         if (!marksCalls && surroundings.isTrustedProxy(own)) {
             throw new IOException("its roles call the cloud from " + own.getHostAddress()
                     + ", which is a trusted proxy; take that address out of all settings trusted-proxies");
+        }
+    }
+
+    /** For the code of a project with its own network. */
+    void requireTls() throws IOException {
+        if (!TlsSettings.isBetweenNodes(node.config()) && new ClusterMembers(node.system()).addresses().size() > 1) {
+            throw new IOException("its project has its own network, so several nodes need TLS between them");
         }
     }
 }

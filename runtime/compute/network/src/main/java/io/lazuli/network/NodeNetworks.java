@@ -2,6 +2,7 @@ package io.lazuli.network;
 
 import com.typesafe.config.Config;
 import io.lazuli.gateway.PrivateGateway;
+import io.lazuli.gateway.service.ImageRelay;
 import io.lazuli.host.network.SandboxNetworks;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.net.client.SandboxEgress;
@@ -15,7 +16,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.LongAdder;
 
-/** The networks of a compute node's sandboxes. It has no process until a project needs one. */
+/** The networks of a compute node's sandboxes. It has no process until a project or an image needs one. */
 public final class NodeNetworks implements Service {
 
     private static final Duration RECONCILE_INTERVAL = Duration.ofSeconds(2);
@@ -37,12 +38,13 @@ public final class NodeNetworks implements Service {
         Surroundings surroundings = new Surroundings(settings, () -> node.require(PrivateGateway.class),
                 endpoints.gatewayInside(), new InstanceConnector(settings.range()),
                 node.require(ClientPorts.class).descriptors(), new LongAdder(), node.machineClock());
-        HubNetworks networks = node.own(new HubNetworks(node, surroundings, endpoints));
+        ImageRelay relay = node.own(new ImageRelay(node, surroundings.connector().toImages()));
+        HubNetworks networks = node.own(new HubNetworks(node, surroundings, endpoints, relay));
         node.provide(SandboxNetworks.class, networks);
         node.provide(SandboxConnector.class, surroundings.connector());
         node.provide(SandboxEgress.class, sandbox -> networks.hub().flatMap(hub -> hub.links().stream()
                 .filter(link -> link.caller.address().equals(sandbox)).findAny()
-                .flatMap(link -> hub.reach().egressOf(link.caller.project()))));
+                .flatMap(link -> hub.reach().egressOf(link.caller))));
         node.repeat(new Periodic.OnEveryNode("network-rules", RECONCILE_INTERVAL, networks::reconcile));
         node.metrics("networks", samples -> {
             List<SandboxLink> links = networks.hub().map(Hub::links).orElse(List.of());

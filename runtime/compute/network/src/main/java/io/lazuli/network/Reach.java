@@ -34,8 +34,13 @@ record Reach(NetworkPolicy policy, Set<InetAddress> nodes, Set<InetAddress> own,
         ResolverFile resolver) {
 
     /** Code of a project that has just lost its network runs on for a moment. It gains nothing by that. */
-    ProjectNetwork of(String project) {
-        return policy.projects().getOrDefault(project, ProjectNetwork.OFFLINE);
+    ProjectNetwork of(Caller caller) {
+        return caller.imageOnly() || policy.projects().containsKey(caller.project()) ? of(caller.project())
+                : ProjectNetwork.OFFLINE;
+    }
+
+    private ProjectNetwork of(String project) {
+        return policy.find(project).orElse(ProjectNetwork.OFFLINE);
     }
 
     List<Destination> closed() {
@@ -45,27 +50,35 @@ record Reach(NetworkPolicy policy, Set<InetAddress> nodes, Set<InetAddress> own,
     }
 
     /** Where the node passes a sandbox's connections on: to these services, and to what is opened on its own loopback. */
-    Set<InetSocketAddress> served(String project, Set<HostPort> services) {
+    Set<InetSocketAddress> served(Caller caller, Set<HostPort> services) {
         return Stream.concat(
                 services.stream().flatMap(service -> addressesOf(service.host()).stream()
                         .map(address -> new InetSocketAddress(address, service.port()))),
-                of(project).opened().stream().map(one -> new InetSocketAddress(one.addresses().addressAt(0), one.ports().first()))
+                of(caller).opened().stream().map(one -> new InetSocketAddress(one.addresses().addressAt(0), one.ports().first()))
                         .filter(opened -> opened.getAddress().isLoopbackAddress()))
                 .collect(Collectors.toUnmodifiableSet());
     }
 
-    /** Where the project's code may connect beyond the cloud. It is empty for one that is offline. */
-    Optional<Predicate<InetSocketAddress>> egressOf(String project) {
-        return isOffline(project) ? Optional.empty() : Optional.of(destination -> {
-            Predicate<List<Destination>> hasIt = listed -> listed.stream().anyMatch(one -> one.contains(destination));
-            // Such a call would come from loopback, so it is refused even where an owner has opened the port.
-            return !isOfThisMachine(destination.getAddress()) && (hasIt.test(of(project).opened()) || (!hasIt.test(closed())
-                    && !destination.getAddress().isLinkLocalAddress() && of(project).egress().map(hasIt::test).orElse(true)));
-        });
+    /** Where the code may connect beyond the cloud. It is empty if that is offline. */
+    Optional<Predicate<InetSocketAddress>> egressOf(Caller caller) {
+        ProjectNetwork rules = of(caller);
+        return rules.isOffline() ? Optional.empty() : Optional.of(destination -> refusal(rules, destination).isEmpty());
     }
 
-    private boolean isOffline(String project) {
-        return of(project).egress().filter(List::isEmpty).isPresent();
+    /** Why the node must not connect there for code with these rules, in words that follow the address. */
+    Optional<String> refusal(ProjectNetwork rules, InetSocketAddress destination) {
+        Predicate<List<Destination>> hasIt = listed -> listed.stream().anyMatch(one -> one.contains(destination));
+        // Such a call would come from loopback, so it is refused even where an owner has opened the port.
+        if (isOfThisMachine(destination.getAddress())) {
+            return Optional.of("belongs to the node's own machine");
+        }
+        if (hasIt.test(rules.opened())) {
+            return Optional.empty();
+        }
+        if (hasIt.test(closed()) || destination.getAddress().isLinkLocalAddress()) {
+            return Optional.of("is closed");
+        }
+        return rules.egress().filter(hasIt.negate()).map(listed -> "is beyond the project's egress");
     }
 
     boolean isOfThisMachine(InetAddress address) {
@@ -91,7 +104,7 @@ record Reach(NetworkPolicy policy, Set<InetAddress> nodes, Set<InetAddress> own,
         if (!addressesOf(name).isEmpty()) {
             return new Resolution.Found(addressesOf(name));
         }
-        return isOffline(caller.project()) ? Resolution.Other.UNKNOWN : Resolution.Other.FORWARDED;
+        return of(caller).isOffline() ? Resolution.Other.UNKNOWN : Resolution.Other.FORWARDED;
     }
 
     private List<InetAddress> addressesOf(String host) {

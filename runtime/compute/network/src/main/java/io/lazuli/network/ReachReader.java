@@ -1,6 +1,7 @@
 package io.lazuli.network;
 
 import io.lazuli.api.monitor.StatusApi;
+import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.Failures;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.MachineAddresses;
@@ -34,6 +35,7 @@ final class ReachReader {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReachReader.class);
     private static final long POLICY_TIMEOUT_SECONDS = 5;
+    private static final long NODE_LIST_TIMEOUT_SECONDS = 20;
     private static final Duration NODE_LIST_INTERVAL = Duration.ofMinutes(1);
 
     private final ServiceContext node;
@@ -46,6 +48,7 @@ final class ReachReader {
     private final AtomicReference<Map.Entry<Long, NetworkPolicy>> policy =
             new AtomicReference<>(Map.entry(0L, NetworkPolicy.INITIAL));
     private volatile long nodeListDueNanos;
+    private volatile boolean nodesListed;
 
     ReachReader(ServiceContext node) {
         this.node = node;
@@ -65,8 +68,24 @@ final class ReachReader {
         }
     }
 
-    boolean knows(String project) {
-        return policy.get().getValue().projects().containsKey(project);
+    boolean knows(Tenancy tenancy) {
+        NetworkPolicy known = policy.get().getValue();
+        return (tenancy.network() ? known.projects() : known.imageRules()).containsKey(tenancy.project());
+    }
+
+    /** Reads all parts anew. It fails without the rules, or if the nodes that are down have never been listed. */
+    Reach readAll() throws IOException {
+        readPolicy();
+        if (!nodesListed) {
+            try {
+                learn(node.require(Hooks.CloudNodes.class).list().toCompletableFuture().copy()
+                        .orTimeout(NODE_LIST_TIMEOUT_SECONDS, TimeUnit.SECONDS).join());
+            } catch (CompletionException e) {
+                throw new IOException("the addresses of the nodes cannot be read: " + Failures.cause(e), e);
+            }
+        }
+        readAddresses();
+        return newest();
     }
 
     /** Looks up those of these hosts that are new. */
@@ -98,6 +117,7 @@ final class ReachReader {
                 .map(endpoint -> endpoint.replaceAll("^\\w+://|:[0-9]+(/.*)?$", "")).distinct().toList()));
         hostsByNode.keySet().retainAll(Stream.concat(all.stream().map(StatusApi.Node::id), members.addresses().keySet().stream())
                 .collect(Collectors.toSet()));
+        nodesListed = true;
     }
 
     private Stream<String> nodeHosts() {

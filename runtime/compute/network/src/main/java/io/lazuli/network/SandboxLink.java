@@ -2,6 +2,7 @@ package io.lazuli.network;
 
 import io.lazuli.gateway.PrivateGateway.Caller;
 import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.RoleOptions;
 import io.lazuli.host.network.NetworkNamespace;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.net.listen.SandboxClients;
@@ -14,7 +15,6 @@ import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetSocketAddress;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
@@ -31,13 +31,13 @@ final class SandboxLink implements NetworkNamespace {
     final int number;
     final Caller caller;
     final Set<HostPort> services;
+    final RoleOptions options;
     final Namespace namespace;
     final NameServer nameServer;
     /** Each with the condition under which it may go on. */
     final Map<Channel, BooleanSupplier> connections = new ConcurrentHashMap<>();
 
     private final Hub hub;
-    private final Collection<Integer> declaredPorts;
     private final CompletableFuture<Void> lost = new CompletableFuture<>();
     private volatile Set<InetSocketAddress> served = Set.of();
     private volatile OptionalLong closedAtNanos = OptionalLong.empty();
@@ -47,7 +47,7 @@ final class SandboxLink implements NetworkNamespace {
         this.number = number;
         this.namespace = namespace;
         this.services = services;
-        this.declaredPorts = spec.options().network().ports().values();
+        this.options = spec.options();
         this.caller = Caller.of(spec, SandboxClients.shownOf(number));
         this.nameServer = new NameServer(name -> hub.dispatcher.resolve(caller, name), () -> hub.reach().resolver().servers(),
                 () -> !hub.descriptors.isNearlySpent());
@@ -68,13 +68,14 @@ final class SandboxLink implements NetworkNamespace {
         }
     }
 
-    private static Set<InetSocketAddress> onLoopback(Set<InetSocketAddress> destinations) {
+    /** An image keeps its web port, because its health check calls that on loopback. */
+    private Set<InetSocketAddress> onLoopback(Set<InetSocketAddress> destinations) {
         return destinations.stream().filter(one -> one.getAddress() instanceof Inet4Address ipv4 && ipv4.isLoopbackAddress())
-                .collect(Collectors.toSet());
+                .filter(one -> one.getPort() != options.image().webPort()).collect(Collectors.toSet());
     }
 
     boolean declares(int port) {
-        return declaredPorts.contains(port);
+        return options.network().ports().containsValue(port);
     }
 
     void cutForbiddenConnections() {

@@ -175,8 +175,9 @@ class HubTest {
     }
 
     private Reach reach() {
-        return new Reach(new NetworkPolicy(List.of(), List.of(), projects), Set.of(), Set.copyOf(MachineAddresses.own()),
-                Map.of("127.0.0.1", List.of(NetUtil.LOCALHOST4)), new ResolverFile(List.of(), List.of(), List.of()));
+        return new Reach(new NetworkPolicy(List.of(), List.of(), projects, Map.of()), Set.of(),
+                Set.copyOf(MachineAddresses.own()), Map.of("127.0.0.1", List.of(NetUtil.LOCALHOST4)),
+                new ResolverFile(List.of(), List.of(), List.of()));
     }
 
     private void change(String project, List<Destination> opened, List<ProjectNetwork.SharedPort> shared) throws IOException {
@@ -236,6 +237,11 @@ class HubTest {
         public Optional<Exposure> find(Caller caller, String deployment, String role) {
             return Optional.of(new Exposure("a", false, NetworkOptions.NONE))
                     .filter(any -> deployment.equals("of-a") && role.equals("redis"));
+        }
+
+        @Override
+        public Optional<String> roleOfAlias(String deployment, String alias) {
+            return Optional.of("redis").filter(any -> deployment.equals("of-a") && alias.equals("my_cache.local"));
         }
 
         @Override

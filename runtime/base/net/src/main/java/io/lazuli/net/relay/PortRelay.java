@@ -1,12 +1,15 @@
 package io.lazuli.net.relay;
 
 import io.lazuli.kernel.HostPort;
+import io.lazuli.net.listen.Acceptor;
 import io.lazuli.net.listen.ChannelListener;
+import io.lazuli.net.listen.HandshakeSlots;
 import io.lazuli.net.listen.KeepAlive;
 import io.lazuli.net.listen.LoopbackPort;
 import io.lazuli.net.listen.PeerAcceptor;
 import io.lazuli.net.listen.RefusalLog;
 import io.lazuli.net.listen.TlsChannels;
+import io.lazuli.net.tls.NetLimits;
 import io.lazuli.net.tls.NodeTls;
 import io.netty.bootstrap.Bootstrap;
 import io.netty.buffer.ByteBuf;
@@ -22,6 +25,9 @@ import io.vertx.core.internal.VertxInternal;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.util.Arrays;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -33,20 +39,26 @@ import java.util.function.IntPredicate;
  * bytes on in both directions. So a request leaves a caller only for a server that is there.
  *
  * <p>For a server in a sandbox's own network the caller sends port 0, the two ports of {@link SandboxConnector#connect},
- * and the name of the deployment, padded with zeros.
+ * and the name of the deployment, padded with zeros. A relay without TLS takes only this form, followed by its key.
  */
 public final class PortRelay {
 
+    public static final int KEY_BYTES = 32;
     static final byte REACHED = 1;
     static final int SANDBOX = 0;
     static final int SANDBOX_PREAMBLE_BYTES = 128;
 
     /** Far more than all callers of a cloud open to one node; each takes two file descriptors. */
     private static final int MAX_CONNECTIONS = 16_384;
+    /** Of connections that have not shown the key yet. */
+    private static final int MAX_KEY_CHECKS = 1_024;
     private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
 
     private final VertxInternal vertx;
-    private final PeerAcceptor acceptor;
+    private final Acceptor acceptor;
+    /** Empty with TLS. */
+    private final byte[] key;
+    private final HandshakeSlots keyChecks;
     private final IntPredicate isOfServers;
     private final SandboxConnector sandboxes;
     private final long portTimeoutMillis;
@@ -65,14 +77,30 @@ public final class PortRelay {
     /** Also leads into sandboxes, for which {@code vertx} must have the epoll transport. */
     public PortRelay(
             String name, Vertx vertx, NodeTls tls, HostPort bound, IntPredicate isOfServers, SandboxConnector sandboxes) {
+        this(name, vertx, new PeerAcceptor(name, tls), "", tls.limits(), bound, isOfServers, sandboxes);
+    }
+
+    private PortRelay(String name, Vertx vertx, Acceptor acceptor, String key, NetLimits limits, HostPort bound,
+            IntPredicate isOfServers, SandboxConnector sandboxes) {
         this.sandboxes = sandboxes;
         this.vertx = (VertxInternal) vertx;
-        this.acceptor = new PeerAcceptor(name, tls);
+        this.acceptor = acceptor;
+        this.key = key.getBytes(StandardCharsets.US_ASCII);
+        this.keyChecks = new HandshakeSlots(MAX_KEY_CHECKS);
         this.log = new RefusalLog(name);
         this.isOfServers = isOfServers;
-        this.portTimeoutMillis = 2 * tls.limits().handshakeTimeoutMillis();
+        this.portTimeoutMillis = 2 * limits.handshakeTimeoutMillis();
         this.listener =
                 new ChannelListener(this.vertx, "the relay to " + name, bound.host(), bound.port(), false, this::accept);
+    }
+
+    /** A relay without TLS, which leads only into sandboxes. The key has {@link #KEY_BYTES} characters of ASCII. */
+    public static PortRelay plain(
+            String name, Vertx vertx, String key, NetLimits limits, HostPort bound, SandboxConnector sandboxes) {
+        if (key.length() != KEY_BYTES) {
+            throw new IllegalArgumentException("a relay's key has " + KEY_BYTES + " characters");
+        }
+        return new PortRelay(name, vertx, Channel::isActive, key, limits, bound, port -> true, sandboxes);
     }
 
     public CompletionStage<Void> listen() {
@@ -102,13 +130,18 @@ public final class PortRelay {
     private final class PortReader extends ChannelInboundHandlerAdapter {
 
         private ScheduledFuture<?> timeout;
-        private final ByteBuffer preamble = ByteBuffer.allocate(SANDBOX_PREAMBLE_BYTES);
+        private final ByteBuffer preamble = ByteBuffer.allocate(SANDBOX_PREAMBLE_BYTES + key.length);
+        private Optional<HandshakeSlots.Slot> keyCheck = Optional.empty();
 
         @Override
         public void handlerAdded(ChannelHandlerContext context) {
             timeout = context.executor()
                     .schedule(() -> TlsChannels.abort(context.channel()), portTimeoutMillis, TimeUnit.MILLISECONDS);
             context.channel().closeFuture().addListener(closed -> timeout.cancel(false));
+            if (key.length > 0 && context.channel().remoteAddress() instanceof InetSocketAddress remote) {
+                keyCheck = Optional.of(keyChecks.take(remote.getAddress(), () -> TlsChannels.abort(context.channel())));
+                context.channel().closeFuture().addListener(closed -> keyCheck.ifPresent(HandshakeSlots.Slot::close));
+            }
         }
 
         @Override
@@ -123,7 +156,11 @@ public final class PortRelay {
             if (early || (isComplete() && !isOfServers.test(portAt(inSandbox ? 1 : 0)))) {
                 log.refused(context.channel().remoteAddress(), "it asks for no port of a server");
                 TlsChannels.abort(context.channel());
+            } else if (isComplete() && !hasKey()) {
+                log.refused(context.channel().remoteAddress(), "it lacks the key");
+                TlsChannels.abort(context.channel());
             } else if (isComplete() && inSandbox) {
+                keyCheck.ifPresent(HandshakeSlots.Slot::close);
                 connectToSandbox(context, portAt(1), portAt(2));
             } else if (isComplete()) {
                 connect(context, portAt(0));
@@ -132,6 +169,11 @@ public final class PortRelay {
 
         private boolean isComplete() {
             return !preamble.hasRemaining() || (preamble.position() == Short.BYTES && portAt(0) != SANDBOX);
+        }
+
+        /** The short form has no room for one, so it passes only with TLS. */
+        private boolean hasKey() {
+            return MessageDigest.isEqual(key, Arrays.copyOfRange(preamble.array(), SANDBOX_PREAMBLE_BYTES, preamble.capacity()));
         }
 
         private int portAt(int index) {
@@ -146,7 +188,8 @@ public final class PortRelay {
 
         private void connectToSandbox(ChannelHandlerContext context, int instancePort, int port) {
             Channel caller = context.channel();
-            String deployment = StandardCharsets.US_ASCII.decode(preamble.duplicate().position(3 * Short.BYTES)).toString();
+            String deployment = StandardCharsets.US_ASCII
+                    .decode(preamble.duplicate().limit(SANDBOX_PREAMBLE_BYTES).position(3 * Short.BYTES)).toString();
             Future<Channel> connected = sandboxes.connect(caller.eventLoop(), deployment.replace("\0", ""), instancePort, port);
             connected.addListener(done -> {
                 timeout.cancel(false);

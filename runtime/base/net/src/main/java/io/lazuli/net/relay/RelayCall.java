@@ -16,6 +16,7 @@ import io.netty.util.concurrent.ScheduledFuture;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +26,7 @@ public final class RelayCall extends ChannelInboundHandlerAdapter {
 
     private static final Logger LOG = LoggerFactory.getLogger(RelayCall.class);
 
-    private final NodeTls tls;
+    private final Optional<NodeTls> tls;
     private final HostPort relay;
     private final byte[] preamble;
     private final boolean halfCloses;
@@ -34,10 +35,10 @@ public final class RelayCall extends ChannelInboundHandlerAdapter {
 
     /** @param timeoutNanos from the connection until the relay has reached the server */
     public RelayCall(NodeTls tls, HostPort relay, int serverPort, long timeoutNanos) {
-        this(tls, relay, timeoutNanos, false, ByteBuffer.allocate(Short.BYTES).putShort((short) serverPort).array());
+        this(Optional.of(tls), relay, timeoutNanos, false, ByteBuffer.allocate(Short.BYTES).putShort((short) serverPort).array());
     }
 
-    private RelayCall(NodeTls tls, HostPort relay, long timeoutNanos, boolean halfCloses, byte[] preamble) {
+    private RelayCall(Optional<NodeTls> tls, HostPort relay, long timeoutNanos, boolean halfCloses, byte[] preamble) {
         this.tls = tls;
         this.relay = relay;
         this.preamble = preamble;
@@ -48,14 +49,25 @@ public final class RelayCall extends ChannelInboundHandlerAdapter {
     /** The ports are those of {@link SandboxConnector#connect}. A call to a declared port needs a {@link StreamEnd}. */
     public static RelayCall toSandbox(
             NodeTls tls, HostPort relay, String deployment, int instancePort, int port, long timeoutNanos) {
-        return new RelayCall(tls, relay, timeoutNanos, port != instancePort,
-                ByteBuffer.allocate(PortRelay.SANDBOX_PREAMBLE_BYTES)
+        return new RelayCall(
+                Optional.of(tls), relay, timeoutNanos, port != instancePort, preamble(deployment, instancePort, port, ""));
+    }
+
+    /** The same through a {@link PortRelay#plain} relay. */
+    public static RelayCall plain(String key, HostPort relay, String deployment, int instancePort, int port, long timeoutNanos) {
+        return new RelayCall(
+                Optional.empty(), relay, timeoutNanos, port != instancePort, preamble(deployment, instancePort, port, key));
+    }
+
+    private static byte[] preamble(String deployment, int instancePort, int port, String key) {
+        return ByteBuffer.allocate(PortRelay.SANDBOX_PREAMBLE_BYTES + key.length())
                 .putShort((short) PortRelay.SANDBOX).putShort((short) instancePort).putShort((short) port)
-                .put(deployment.getBytes(StandardCharsets.US_ASCII)).array());
+                .put(deployment.getBytes(StandardCharsets.US_ASCII))
+                .put(PortRelay.SANDBOX_PREAMBLE_BYTES, key.getBytes(StandardCharsets.US_ASCII)).array();
     }
 
     public void addTo(Channel channel) {
-        PeerAcceptor.secureOutgoing(channel, tls, relay);
+        tls.ifPresent(own -> PeerAcceptor.secureOutgoing(channel, own, relay));
         channel.pipeline().addLast(this);
     }
 

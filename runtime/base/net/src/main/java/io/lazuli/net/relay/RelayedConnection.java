@@ -20,6 +20,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Passes bytes between a peer node and a local program, at the pace of the slower one. Both channels are on one event loop. The
  * peer learns how the program has ended: TLS's closing alert stands for a regular end, and its absence for a reset.
+ * Without TLS a reset is passed on as one.
  */
 public final class RelayedConnection {
 
@@ -90,7 +91,9 @@ public final class RelayedConnection {
     private void endTowardsPeer() {
         peer.config().setAutoRead(true);
         peer.writeAndFlush(Unpooled.EMPTY_BUFFER).addListener(written -> {
-            if (programFailed) {
+            if (programFailed && !TlsChannels.isSecure(peer)) {
+                StreamEnd.reset(peer);
+            } else if (programFailed) {
                 ((DuplexChannel) peer).shutdownOutput();
             } else {
                 TlsChannels.shutdownOutput(peer);

@@ -75,7 +75,7 @@ final class Balance {
         if (spec.options().sizing().pinned()) {
             return Optional.of("it has 'rebalance = false'");
         }
-        if (spec.options().network().hasPorts()) {
+        if (spec.options().hasTcpPorts(spec.kind())) {
             return Optional.of("a move would end the connections to its ports");
         }
         if (web.storedSessions()) {

@@ -32,8 +32,11 @@ final class Exposures {
         Stream<PublicPort> added = next.options().published().stream()
                 .filter(port -> kept.stream().noneMatch(known -> known.port() == port.port()));
         NetworkOptions limits = (old.http() ? old : next).options();
-        return new Exposure(next.project(), old.http() || next.http(), new NetworkOptions(
-                ports, Stream.concat(kept.stream(), added).toList(), limits.isPrivate(), limits.clientNetworks()));
+        String project = (next.hasOwnNetwork() ? next : old).project();
+        return new Exposure(project, old.http() || next.http(), new NetworkOptions(
+                ports, Stream.concat(kept.stream(), added).toList(), limits.isPrivate(), limits.clientNetworks()),
+                old.anyPort() || next.anyPort(),
+                Stream.concat(old.aliases().stream(), next.aliases().stream()).distinct().toList());
     }
 
     /**
@@ -47,7 +50,8 @@ final class Exposures {
                 .or(() -> strictest(production)).orElse(own);
         boolean keepsOwn = model.clientNetworks().isEmpty() || (staged.entities() && !own.clientNetworks().isEmpty());
         return new Exposure(staged.exposure().project(), true, new NetworkOptions(
-                own.ports(), List.of(), own.isPrivate() || model.isPrivate(), (keepsOwn ? own : model).clientNetworks()));
+                own.ports(), List.of(), own.isPrivate() || model.isPrivate(), (keepsOwn ? own : model).clientNetworks()),
+                staged.exposure().anyPort(), staged.exposure().aliases());
     }
 
     /** Of different lists of client networks none is the strictest, so they count as private. */

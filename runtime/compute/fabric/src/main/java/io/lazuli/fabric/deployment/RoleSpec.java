@@ -77,9 +77,10 @@ public record RoleSpec(
                 options.withDatabases(databases), secrets);
     }
 
-    /** Whether it has a key that only a project with its own network can honour. */
+    /** Whether it has a key that only a project with its own network can honour. An image brings its own. */
     public boolean needsNetwork() {
-        return !options.network().equals(NetworkOptions.NONE);
+        return !options.hasImage() && (!options.network().equals(NetworkOptions.NONE) || options.image().anyPort()
+                || !options.image().aliases().isEmpty());
     }
 
     /** The volumes that each of its instances has. A job has none of its own. */

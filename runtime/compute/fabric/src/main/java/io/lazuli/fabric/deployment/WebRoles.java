@@ -39,7 +39,7 @@ public final class WebRoles {
         List<WebRoleInfo> current = of(state, state.current()).toList();
         List<WebRoleInfo> other = state.allVersions().skip(1).flatMap(next -> of(state, next)).toList();
         if (state.migrating().isPresent()) {
-            return current;
+            return merged(current, namedEarly(state.migrating().get(), current, other));
         }
         return state.update().map(update -> switch (update.cause()) {
             case DEPLOY, SET, ROLLBACK -> merged(current, other);
@@ -48,6 +48,13 @@ public final class WebRoles {
             case SWAP -> swapping(current, other, update.stage() == UpdateStage.REVERTING).stream()
                     .map(WebRoleInfo::withoutCommands).toList();
         }).orElseGet(() -> beside(current, other));
+    }
+
+    /** The dependencies of a migration start before it, and may look up any new role at their start. */
+    private static List<WebRoleInfo> namedEarly(Version next, List<WebRoleInfo> current, List<WebRoleInfo> target) {
+        boolean hasDependencies = next.roles().stream().anyMatch(role -> !role.options().image().dependsOn().isEmpty());
+        return target.stream().filter(role -> hasDependencies || role.exposure().anyPort())
+                .filter(role -> current.stream().noneMatch(old -> old.role().equals(role.role()))).toList();
     }
 
     /** Roles with HTTP change places at once. The others are replaced step by step, as in any update. */

@@ -15,6 +15,7 @@ import io.lazuli.service.network.ProjectNetwork.SharedPort;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -98,8 +99,9 @@ public record ProjectTable(SortedMap<String, ProjectEntry> entries, CloudNetwork
     }
 
     public NetworkPolicy networkPolicy() {
-        return new NetworkPolicy(network.publicPorts(), network.closed(), listed().stream().filter(ProjectEntry::network)
-                .collect(Collectors.toMap(ProjectEntry::name, ProjectEntry::rules)));
+        Map<Boolean, Map<String, ProjectNetwork>> byOwnNetwork = listed().stream().collect(
+                Collectors.partitioningBy(ProjectEntry::network, Collectors.toMap(ProjectEntry::name, ProjectEntry::rules)));
+        return new NetworkPolicy(network.publicPorts(), network.closed(), byOwnNetwork.get(true), byOwnNetwork.get(false));
     }
 
     /** Whether storing it needs the format level {@code NETWORKS}. */

@@ -14,6 +14,7 @@ import io.lazuli.service.network.ProjectNetwork;
 import io.lazuli.service.network.ProjectNetwork.SharedPort;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -28,7 +29,9 @@ class ProjectTableTest {
         ProjectTable table = ProjectTable.INITIAL.added(ProjectEntry.open("blue", "blue", true, Quotas.NONE, 1));
 
         assertFalse(table.hasNetworkSettings() || table.text().contains("network"));
-        assertEquals(NetworkPolicy.INITIAL, ProjectTable.of(Optional.of(table.text())).networkPolicy());
+        assertEquals(new NetworkPolicy(List.of(), List.of(), Map.of(),
+                        Map.of("default", ProjectNetwork.DEFAULT, "blue", ProjectNetwork.DEFAULT)),
+                ProjectTable.of(Optional.of(table.text())).networkPolicy());
     }
 
     @Test

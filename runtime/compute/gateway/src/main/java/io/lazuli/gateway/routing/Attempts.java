@@ -39,6 +39,16 @@ public final class Attempts {
         return chosen;
     }
 
+    /** Takes one of these starting instances after {@link #acquire} has found none, which also ends their backoff. */
+    public Upstream acquireStarting(List<Upstream> starting) {
+        for (Upstream candidate : starting) {
+            if (!failed.contains(candidate) && candidate.acquireStarting()) {
+                return candidate;
+            }
+        }
+        return null;
+    }
+
     private Upstream choose(ServedRole role, Affinity affinity, long nowNanos) {
         Upstream own = affinity == null ? null : affinity.choose(role, failed);
         return own != null ? own : role.leastLoaded(failed, nowNanos);

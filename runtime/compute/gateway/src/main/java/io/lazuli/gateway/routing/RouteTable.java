@@ -65,6 +65,7 @@ public final class RouteTable {
     private final Map<String, List<Entry>> entriesByHost = new HashMap<>();
     /** Also those that are no longer listed, while they have requests. */
     private final Map<Upstream.Id, Upstream> upstreams = new HashMap<>();
+    private final Map<String, String> rolesByAlias = new HashMap<>();
     private final Map<Integer, Published> published = new HashMap<>();
     private final Map<List<String>, List<AddressRange>> parsedNetworks = new ConcurrentHashMap<>();
 
@@ -90,6 +91,8 @@ public final class RouteTable {
             List<Upstream> ready = preferred(info, own).filter(instance -> instance.port() > 0)
                     .map(instance -> next.upstreams.get(Upstream.Id.of(instance))).filter(Upstream::ready).distinct().toList();
             next.roles.put(name(info), role(info).update(info, own, ready, nowNanos));
+            info.exposure().aliases().forEach(
+                    alias -> next.rolesByAlias.putIfAbsent(name(info.deployment(), alias.toLowerCase(Locale.ROOT)), info.role()));
             if (info.staged()) {
                 info.roleGenerations().forEach(
                         generation -> next.stagedCallers.add(info.deployment() + RoleNetwork.CALLER_MARK + generation));
@@ -194,6 +197,17 @@ public final class RouteTable {
         return Optional.ofNullable(roles.get(name(deployment, role) + STAGED))
                 .filter(staged -> stagedCallers.contains(deployment + RoleNetwork.CALLER_MARK + callerGeneration))
                 .or(() -> find(deployment, role));
+    }
+
+    /** The alias is in lower case. */
+    public Optional<String> roleOfAlias(String deployment, String alias) {
+        return Optional.ofNullable(rolesByAlias.get(name(deployment, alias)));
+    }
+
+    /** The instances of a role whose code runs, but which are not Ready yet. */
+    public List<Upstream> starting(ServedRole role) {
+        return role.instances().stream().filter(instance -> instance.state() == InstanceState.STARTING && instance.port() > 0)
+                .map(instance -> upstreams.get(Upstream.Id.of(instance))).toList();
     }
 
     /** By their numbers. Staged versions have none. */

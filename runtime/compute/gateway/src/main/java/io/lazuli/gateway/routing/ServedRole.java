@@ -113,6 +113,12 @@ public record ServedRole(
         return crashed || !ready.isEmpty() ? Math.min(maxNanos, FAULT_WAIT_NANOS) : maxNanos;
     }
 
+    /** Whether its instances have a node but no report yet, or are so new that they may not have opened all their ports. */
+    public boolean isWarmingUp(long warmUpNanos, long nowNanos) {
+        return instances.isEmpty() ? info.problem().isEmpty()
+                : !crashed && ready.stream().anyMatch(upstream -> !upstream.readyFor(warmUpNanos, nowNanos));
+    }
+
     private boolean serves() {
         return !ready.isEmpty() || has(InstanceState.STOPPING);
     }

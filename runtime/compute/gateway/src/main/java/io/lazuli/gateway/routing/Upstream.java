@@ -45,6 +45,7 @@ public final class Upstream {
     private volatile WebInstance listed;
     private volatile Availability availability = Availability.DRAINING;
     private volatile long withdrawnAtNanos;
+    private volatile long readyAtNanos;
     private volatile long lostAtNanos;
     private volatile long avoidedUntilNanos;
     private CompletableFuture<Void> idle;
@@ -84,6 +85,10 @@ public final class Upstream {
         return availability == Availability.READY;
     }
 
+    boolean readyFor(long nanos, long nowNanos) {
+        return ready() && nowNanos - readyAtNanos >= nanos;
+    }
+
     public boolean withdrawnFor(long nanos, long nowNanos) {
         return !ready() && nowNanos - withdrawnAtNanos >= nanos;
     }
@@ -104,6 +109,8 @@ public final class Upstream {
     void stand(Availability next, long nowNanos) {
         if (ready()) {
             withdrawnAtNanos = nowNanos;
+        } else {
+            readyAtNanos = nowNanos;
         }
         if (availability != Availability.LOST) {
             lostAtNanos = nowNanos;
@@ -116,6 +123,16 @@ public final class Upstream {
     boolean acquire() {
         requests.incrementAndGet();
         if (ready()) {
+            return true;
+        }
+        release();
+        return false;
+    }
+
+    /** The same for an instance that is not Ready yet. */
+    boolean acquireStarting() {
+        requests.incrementAndGet();
+        if (listed.state() == InstanceState.STARTING && availability != Availability.LOST) {
             return true;
         }
         release();

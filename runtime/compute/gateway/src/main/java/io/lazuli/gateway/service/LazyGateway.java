@@ -52,6 +52,11 @@ final class LazyGateway implements PrivateGateway, AutoCloseable {
     }
 
     @Override
+    public Optional<String> roleOfAlias(String deployment, String alias) {
+        return running().flatMap(running -> running.gateway().privatePorts().roleOfAlias(deployment, alias));
+    }
+
+    @Override
     public void accept(Channel channel, Caller caller, Target target) {
         whenInformed(channel, ports -> ports.accept(channel, caller, target));
     }

@@ -4,6 +4,7 @@ import io.lazuli.gateway.routing.RouteTable;
 import io.lazuli.host.PublicPort;
 import io.lazuli.host.WebInstance;
 import io.lazuli.host.WebRoleInfo;
+import io.lazuli.net.relay.SandboxConnector;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import java.net.InetSocketAddress;
@@ -37,8 +38,44 @@ public sealed interface PortRoute {
 
         @Override
         public Optional<Integer> portOf(WebInstance instance, RouteTable table) {
-            return Optional.of(port).filter(instance.exposure().options().ports()::containsValue).filter(
-                    declared -> isOfProject(instance, role) && (index.isEmpty() || index.getAsInt() == instance.key().index()));
+            return Optional.of(port).filter(instance.exposure().options().ports()::containsValue).filter(any -> isFor(instance));
+        }
+
+        private boolean isFor(WebInstance instance) {
+            return isOfProject(instance, role) && (index.isEmpty() || index.getAsInt() == instance.key().index());
+        }
+
+        @Override
+        public ByteBuf headerFor(WebInstance instance) {
+            return Unpooled.EMPTY_BUFFER;
+        }
+    }
+
+    /**
+     * From the own deployment or a tunnel to a role with {@code any-port}.
+     *
+     * @param fromStarting whether the caller's role has no Ready instance. It may need this connection to become Ready
+     */
+    record AnyPort(Private declared, boolean fromStarting) implements PortRoute {
+
+        /** All undeclared ports count as one, so that callers cannot multiply the counters. */
+        private static final String UNDECLARED = "any";
+
+        @Override
+        public WebRoleInfo role() {
+            return declared.role();
+        }
+
+        @Override
+        public PortCounters.Key key() {
+            return role().exposure().options().ports().containsValue(declared.port()) ? declared.key()
+                    : new PortCounters.Key(role().deployment(), role().role(), UNDECLARED, false);
+        }
+
+        @Override
+        public Optional<Integer> portOf(WebInstance instance, RouteTable table) {
+            return !instance.exposure().anyPort() || !declared.isFor(instance) ? declared.portOf(instance, table)
+                    : Optional.of(declared.port() == instance.port() ? SandboxConnector.OWN_NUMBER : declared.port());
         }
 
         @Override

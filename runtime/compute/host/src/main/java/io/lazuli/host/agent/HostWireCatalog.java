@@ -22,6 +22,7 @@ import io.lazuli.host.NodeReport;
 import io.lazuli.host.NodeUse;
 import io.lazuli.host.ProgramSearch;
 import io.lazuli.host.PublicPort;
+import io.lazuli.host.RelayAccess;
 import io.lazuli.host.Resources;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
@@ -98,6 +99,7 @@ public final class HostWireCatalog implements WireCatalog {
                 .message(2166, ImageOptions.class)
                 .message(2167, ImageProcess.class)
                 .message(2168, ImageHealth.class)
+                .message(2179, RelayAccess.class)
                 .message(2180, Sizing.class)
                 .message(2181, ScaleRule.class)
                 .message(2182, Resources.class)

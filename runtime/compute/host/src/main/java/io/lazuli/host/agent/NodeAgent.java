@@ -293,7 +293,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
                 instanceSurroundings.hostNames().learn(catalog);
                 services.learn(catalog.callableRoles(), (digest, name) -> instanceSurroundings.packages().open(digest)
                         .thenApplyAsync(jars -> RoleClassLoader.finds(jars, name), blocking));
-                if (assign.instances().stream().anyMatch(spec -> spec.tenancy().network())) {
+                if (assign.instances().stream().anyMatch(InstanceSpec::needsNetwork)
+                        || catalog.roles().stream().anyMatch(role -> role.exposure().anyPort())) {
                     // Code may look up a private name as its first step, and clients cache that a name is unknown.
                     publish();
                 }
@@ -420,7 +421,8 @@ public final class NodeAgent extends AbstractBehavior<Command> {
         Stream<WebInstance> waiting = notStarted()
                 .filter(spec -> spec.listens() && spec.options().volumes().forbidsOverlap() && !diskHolds.isHeld(spec))
                 .map(spec -> volumeHolds.published(spec, host));
-        publisher.tell(new WebPublisher.Publish(catalog, Stream.concat(started, waiting).toList()));
+        publisher.tell(new WebPublisher.Publish(
+                catalog, Stream.concat(started, waiting).map(instance -> instance.behind(networks.relay())).toList()));
     }
 
     private Stream<InstanceSpec> notStarted() {

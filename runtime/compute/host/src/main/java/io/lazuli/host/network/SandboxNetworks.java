@@ -1,6 +1,7 @@
 package io.lazuli.host.network;
 
 import io.lazuli.host.InstanceSpec;
+import io.lazuli.host.RelayAccess;
 import io.lazuli.host.network.NetworkNamespace;
 import io.lazuli.host.network.NoNetworks;
 import io.lazuli.kernel.HostPort;
@@ -19,7 +20,7 @@ public interface SandboxNetworks {
     /** Why code that needs its own network could not start. It is empty before any has tried. */
     String problem();
 
-    /** Replaces the listener that is run when {@link #problem} has changed. */
+    /** Replaces the listener that is run when {@link #problem} or {@link #relay} has changed. */
     void onChange(Runnable listener);
 
     /** Gives the reason why this node cannot make a network, or an empty text. */
@@ -47,4 +48,9 @@ public interface SandboxNetworks {
      * @param port {@code instancePort} for its HTTP, or one that it declares
      */
     Socket probe(int instancePort, int port, int timeoutMillis) throws IOException;
+
+    /** How nodes without TLS reach the images of this one. */
+    default RelayAccess relay() {
+        return RelayAccess.NONE;
+    }
 }

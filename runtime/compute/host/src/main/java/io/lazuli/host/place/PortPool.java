@@ -18,7 +18,7 @@ import java.util.random.RandomGenerator;
  * to listen. So a node reserves a port by holding the UDP port of that number on loopback. That needs no shared file and ends
  * with the node's process. Safe for use by several threads.
  */
-final class PortPool {
+public final class PortPool {
 
     private final PortSettings settings;
     private final Executor afterRest;
@@ -28,14 +28,14 @@ final class PortPool {
      * @param random where in the range to begin, so that a restarted node is unlikely to use its former ports
      * @param afterRest runs a task when no gateway can know the former owner of a port any more
      */
-    PortPool(PortSettings settings, RandomGenerator random, Executor afterRest) {
+    public PortPool(PortSettings settings, RandomGenerator random, Executor afterRest) {
         this.settings = settings;
         this.afterRest = afterRest;
         this.next = random.nextInt(settings.first(), settings.last() + 1);
     }
 
     /** Blocks. @return the reservation of its local port */
-    synchronized DatagramSocket reserve() {
+    public synchronized DatagramSocket reserve() {
         try {
             for (int tried = 0; tried <= settings.last() - settings.first(); tried++) {
                 int port = next;

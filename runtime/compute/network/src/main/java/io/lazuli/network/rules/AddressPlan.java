@@ -18,6 +18,8 @@ public record AddressPlan(AddressRange range, boolean ipv6) {
     /** Of the hub's listener for all that the node serves. */
     public static final int LISTENER_PORT = 1_053;
     public static final int DNS_PORT = 53;
+    /** Docker's name server, which the configuration of many images names. */
+    public static final InetAddress DOCKER_DNS = AddressRange.address("127.0.0.11").orElseThrow();
     public static final AddressRange RANGE_6 = AddressRange.parse("fd6c:617a:756c::/64").orElseThrow();
 
     private static final int HUB = 257;

@@ -70,6 +70,12 @@ public record RouteScripts(AddressPlan plan) {
                 ipv6("address add " + plan.sandbox6(number).getHostAddress() + " dev eth0 nodad", "route add ::/0 dev eth0"));
     }
 
+    /** An image also reaches the hub's name server at Docker's address, by UDP. */
+    public List<String> image(int number) {
+        return join(sandbox(number), List.of("rule add pref 50 to " + AddressPlan.DOCKER_DNS.getHostAddress()
+                + " ipproto 17 dport " + AddressPlan.DNS_PORT + " lookup 100"));
+    }
+
     /** Replaces the ports of a sandbox's loopback that lead to the hub. Its code can still listen on them. */
     public static List<String> steer(Set<InetSocketAddress> before, Set<InetSocketAddress> after) {
         return Stream.concat(rules("add", after, before), rules("del", before, after)).toList();

@@ -64,6 +64,7 @@ public record Ruleset(SequencedMap<String, List<String>> chains, List<String> se
                 ip daddr $NAMES goto to_node
                 ip daddr $HUB tcp dport 53 goto to_node
                 ip daddr $HUB notrack accept
+                ip daddr $DOCKER_DNS udp dport 53 notrack accept
                 iifname vmap @services
               }
               chain input {
@@ -71,7 +72,7 @@ public record Ruleset(SequencedMap<String, List<String>> chains, List<String> se
                 meta mark 1 accept
                 iifname "$UPLINK" icmpv6 type { nd-neighbor-solicit, nd-neighbor-advert } accept
                 iifname "$UPLINK" drop
-                ip daddr $HUB udp dport 53 accept
+                ip daddr { $HUB, $DOCKER_DNS } udp dport 53 accept
                 goto refuse
               }
               chain output {
@@ -115,6 +116,7 @@ public record Ruleset(SequencedMap<String, List<String>> chains, List<String> se
         return BASE.replace("$TPROXY_6", !plan.ipv6() ? "" : "meta nfproto ipv6 meta l4proto tcp notrack tproxy ip6 to ["
                         + plan.hub6().getHostAddress() + "]:$PORT meta mark set 1 accept")
                 .replace("$HUB", plan.hub().getHostAddress()).replace("$PORT", Integer.toString(AddressPlan.LISTENER_PORT))
+                .replace("$DOCKER_DNS", AddressPlan.DOCKER_DNS.getHostAddress())
                 .replace("$UPLINK", AddressPlan.UPLINK_DEVICE).replace("$NAMES", plan.names().text())
                 .replace("$RANGE_6", AddressPlan.RANGE_6.text()).replace("$RANGE", plan.range().text())
                 .replace("$FLOWS", Integer.toString(maxFlows)).replace("$UDP_FLOWS", Integer.toString(MAX_UDP_FLOWS));

@@ -2,6 +2,7 @@ package io.lazuli.service.network;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
@@ -11,11 +12,13 @@ import java.util.stream.Stream;
  * @param publicPorts the ports that deployments may publish
  * @param closed what an owner has closed beside the nodes and {@link #METADATA_SERVICES}
  * @param projects only those that have their own network
+ * @param imageRules of the other projects, where they hold only for images
  */
-public record NetworkPolicy(List<PortRange> publicPorts, List<Destination> closed, Map<String, ProjectNetwork> projects) {
+public record NetworkPolicy(List<PortRange> publicPorts, List<Destination> closed, Map<String, ProjectNetwork> projects,
+        Map<String, ProjectNetwork> imageRules) {
 
-    /** Of a cloud that has never used such networks. */
-    public static final NetworkPolicy INITIAL = new NetworkPolicy(List.of(), List.of(), Map.of());
+    /** It knows no project. */
+    public static final NetworkPolicy INITIAL = new NetworkPolicy(List.of(), List.of(), Map.of(), Map.of());
 
     /** Where providers hand out the credentials of a machine. The last is the first as NAT64 shows it. */
     public static final List<Destination> METADATA_SERVICES = Stream.of(
@@ -34,5 +37,11 @@ public record NetworkPolicy(List<PortRange> publicPorts, List<Destination> close
         publicPorts = List.copyOf(publicPorts);
         closed = List.copyOf(closed);
         projects = Map.copyOf(projects);
+        imageRules = Map.copyOf(imageRules);
+    }
+
+    /** The rules of any project; empty if it is not known. */
+    public Optional<ProjectNetwork> find(String project) {
+        return Optional.ofNullable(projects.getOrDefault(project, imageRules.get(project)));
     }
 }

@@ -27,6 +27,11 @@ public record ProjectNetwork(Optional<List<Destination>> egress, List<Destinatio
         shared = List.copyOf(shared);
     }
 
+    /** Whether its egress is {@code none}. Its code then looks up no outside name. */
+    public boolean isOffline() {
+        return egress.filter(List::isEmpty).isPresent();
+    }
+
     /** Whether both have the same egress and opened destinations, in any order. */
     public boolean hasLimitsOf(ProjectNetwork other) {
         return egress.map(Set::copyOf).equals(other.egress.map(Set::copyOf))
