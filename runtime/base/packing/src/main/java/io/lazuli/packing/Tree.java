@@ -3,8 +3,13 @@ package io.lazuli.packing;
 import io.lazuli.kernel.config.TextEncoding;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
+import java.security.DigestInputStream;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -124,6 +129,39 @@ public final class Tree {
         }
         try (InputStream in = file.content().open()) {
             return TextEncoding.decode(in.readNBytes(PackingLimits.MAX_TEXT_BYTES));
+        }
+    }
+
+    /** The SHA-256 of the names, modes and contents at and below a path; empty if nothing is there. */
+    public Optional<String> digestOf(String path) throws IOException, PackingException {
+        Optional<String> top = resolve(path).filter(found -> folders.containsKey(found) || at(found) != null);
+        if (top.isEmpty()) {
+            return Optional.empty();
+        }
+        MessageDigest sha256 = sha256();
+        Visitor adding = (each, item) -> {
+            String kind = item instanceof Item.File file ? file.mode() + " " + file.bytes()
+                    : item instanceof Item.Link link ? "link " + link.target() : "folder";
+            sha256.update((each + "\0" + kind + "\0").getBytes(StandardCharsets.UTF_8));
+            if (item instanceof Item.File file) {
+                try (InputStream in = new DigestInputStream(file.content().open(), sha256)) {
+                    in.transferTo(OutputStream.nullOutputStream());
+                }
+            }
+        };
+        if (folders.containsKey(top.get())) {
+            walk(top.get(), adding);
+        } else {
+            adding.visit(top.get(), at(top.get()));
+        }
+        return Optional.of(HexFormat.of().formatHex(sha256.digest()));
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every JDK has SHA-256", e);
         }
     }
 

@@ -14,6 +14,7 @@ import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.DatabaseVariables;
 import io.lazuli.host.Exposure;
 import io.lazuli.host.IdentityOptions;
+import io.lazuli.host.ImageOptions;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.Route;
@@ -24,6 +25,7 @@ import io.lazuli.host.VolumeOptions;
 import io.lazuli.host.WebOptions;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.IdentityConf;
+import io.lazuli.host.packages.ImageConf;
 import io.lazuli.host.packages.InvalidPackageException;
 import io.lazuli.host.packages.NetworkConf;
 import io.lazuli.host.packages.PackageManifest;
@@ -44,6 +46,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** A role package that has passed every check which needs no cluster. @param digest lower-case hex SHA-256 */
 record DeployablePackage(String digest, List<RoleSpec> roles, Overrides overrides) {
@@ -123,6 +126,10 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     /** The lowest at which every node can run it. */
     int formatLevel() {
+        if (roles.stream().anyMatch(role -> !role.options().image().equals(ImageOptions.NONE))
+                || overrides.keys().values().stream().flatMap(keys -> keys.keySet().stream()).anyMatch(ImageConf::isKey)) {
+            return FormatLevel.IMAGES;
+        }
         if (roles.stream().anyMatch(role -> !role.options().volumes().equals(VolumeOptions.NONE))
                 || overrides.keys().values().stream().flatMap(keys -> keys.keySet().stream())
                         .anyMatch(key -> VolumeConf.KEYS.stream().anyMatch(key::startsWith))) {
@@ -183,6 +190,9 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
 
     /** What needs that level, for people. */
     String feature() {
+        if (formatLevel() == FormatLevel.IMAGES) {
+            return "images and the keys depends-on and starts-after, which need format level " + FormatLevel.IMAGES;
+        }
         if (formatLevel() == FormatLevel.VOLUMES) {
             return "volumes and the key update, which need format level " + FormatLevel.VOLUMES;
         }
@@ -255,7 +265,10 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
             }
             Set<String> secret = new HashSet<>(role.secrets().keySet());
             secret.addAll(DatabaseVariables.secretNames(role.options().databases(), role.settingNames()));
-            ProgramCommand.referenceTo(role.options().command(), secret).ifPresent(key -> {
+            ImageOptions image = role.options().image();
+            List<String> words = Stream.of(image.process().entrypoint(), role.options().command(), image.health().command())
+                    .flatMap(List::stream).toList();
+            ProgramCommand.referenceTo(words, secret).ifPresent(key -> {
                 throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "the command of role '" + role.name() + "' has $(" + key
                         + "), so all users of the machine could read that secret; let the program read its environment instead");
             });

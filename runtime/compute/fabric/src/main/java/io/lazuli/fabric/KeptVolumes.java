@@ -24,12 +24,14 @@ final class KeptVolumes {
     KeptVolumes(List<RoleSpec> current, List<RoleSpec> target) {
         for (RoleSpec role : target) {
             if (VolumeConf.obstacle(role.kind(), role.options()).isEmpty()) {
-                named(current, role).ifPresent(now -> keep(now.ownVolumes(), role));
+                // The paths of an image mean nothing to a folder, nor the other way round.
+                named(current, role).filter(now -> now.options().hasImage() == role.options().hasImage())
+                        .ifPresent(now -> keep(now.ownVolumes(), role));
             }
         }
         Set<String> owners = new TreeSet<>(keys.keySet());
         target.stream().filter(role -> !role.ownVolumes().isEmpty()).forEach(role -> owners.add(role.name()));
-        target.stream().filter(role -> role.kind() == RoleKind.JOB && !role.options().command().isEmpty())
+        target.stream().filter(role -> role.kind() == RoleKind.JOB && role.options().isProgram())
                 .forEach(job -> keepOwner(job, named(current, job), owners));
     }
 
@@ -46,7 +48,8 @@ final class KeptVolumes {
         for (VolumeMount mount : present) {
             Optional<VolumeMount> earlier = mounts.stream().filter(one -> one.name().equals(mount.name())).findAny();
             if (earlier.isEmpty() && mounts.size() < PackageLimits.MAX_VOLUMES_PER_ROLE
-                    && mounts.stream().noneMatch(other -> VolumeConf.overlap(mount, other))) {
+                    && !role.options().image().files().containsKey(mount.path())
+                    && mounts.stream().noneMatch(other -> VolumeConf.overlap(mount, other, role.options()))) {
                 mounts.add(mount);
                 keysOf(role).putAll(VolumeKeys.of(mount));
                 warnings.add("role '" + role.name() + "' keeps its volume '" + mount.name() + "', which that version lacks; "

@@ -61,7 +61,7 @@ record Preflight(ActorSystem<?> system, FormatLevel level) {
      */
     CompletionStage<List<String>> check(
             VersionSpec target, Optional<VersionSpec> running, Supplier<CompletionStage<Boolean>> sandbox) {
-        List<String> ofJava = target.roles().stream()
+        List<String> ofJava = target.roles().stream().filter(role -> !role.options().hasImage())
                 .flatMap(role -> JavaOptions.warnings(role.name(), role.options(), role.memoryMib(), role.settings()).stream())
                 .toList();
         List<Program> programs = new ArrayList<>(programsOf(target));
@@ -120,11 +120,11 @@ record Preflight(ActorSystem<?> system, FormatLevel level) {
         return role.options().beforeUpdate() > 0 || (role.kind() != RoleKind.JOB && role.instances() > 0);
     }
 
-    /** Without those that the node's JDK runs, and those whose {@code PATH} is a secret. */
+    /** Without images, those that the node's JDK runs, and those whose {@code PATH} is a secret. */
     private static List<Program> programsOf(VersionSpec version) {
         return version.roles().stream()
                 .filter(role -> !role.options().command().isEmpty() && !ProgramCommand.isJava(role.options().command())
-                        && !role.secrets().containsKey(PATH))
+                        && !role.secrets().containsKey(PATH) && !role.options().hasImage())
                 .map(role -> new Program(role.name(), role.options().command(), role.settings().getOrDefault(PATH, ""))).toList();
     }
 

@@ -11,6 +11,9 @@ import io.lazuli.fabric.deployment.VersionSpec;
 import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.EntityOptions;
 import io.lazuli.host.IdentityOptions;
+import io.lazuli.host.ImageHealth;
+import io.lazuli.host.ImageOptions;
+import io.lazuli.host.ImageProcess;
 import io.lazuli.host.JobOptions;
 import io.lazuli.host.NetworkOptions;
 import io.lazuli.host.PublicPort;
@@ -213,6 +216,7 @@ final class RoleValues {
         values.putAll(described(options.identity()));
         values.putAll(described(options.network()));
         values.putAll(described(options.volumes()));
+        values.putAll(described(options.image()));
         if (role.kind() == RoleKind.JOB) {
             JobOptions job = options.job();
             values.putAll(Map.of("schedule", job.schedule(), "time-zone", job.timeZone(),
@@ -289,6 +293,26 @@ final class RoleValues {
         if (volumes.ownerRole().isEmpty()) {
             volumes.mounts().forEach(mount -> values.putAll(VolumeKeys.of(mount)));
         }
+        return values;
+    }
+
+    private static Map<String, String> described(ImageOptions image) {
+        ImageProcess process = image.process();
+        ImageHealth health = image.health();
+        Map<String, String> values = new HashMap<>(Map.of("image", image.reference(), "image.digest", image.digest(),
+                "image.architectures", String.join(", ", new TreeSet<>(image.manifests().keySet())),
+                "port", unlessZero(image.webPort(), ""), "any-port", image.anyPort() ? "true" : "",
+                "aliases", String.join(", ", image.aliases()), "depends-on", String.join(", ", image.dependsOn()),
+                "starts-after", String.join(", ", image.startsAfter()), "files.digest", image.filesDigest()));
+        boolean cleared = process.replacesEntrypoint() && process.entrypoint().isEmpty();
+        values.putAll(Map.of("entrypoint", cleared ? "[]" : String.join(" ", process.entrypoint()), "user", process.user(),
+                "working-directory", process.workingDirectory(), "stop-signal", process.stopSignal(),
+                "health-check", health.disabled() ? "off" : "", "health-check.command", String.join(" ", health.command()),
+                "health-check.interval", unlessZero(health.intervalMillis(), " ms"),
+                "health-check.timeout", unlessZero(health.timeoutMillis(), " ms"),
+                "health-check.start-period", unlessZero(health.startPeriodMillis(), " ms"),
+                "health-check.retries", unlessZero(health.retries(), "")));
+        image.files().forEach((target, source) -> values.put("files." + target, source));
         return values;
     }
 

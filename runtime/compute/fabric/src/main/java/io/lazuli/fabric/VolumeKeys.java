@@ -96,7 +96,7 @@ final class VolumeKeys {
 
     private static List<RoleManifest> programs(PackageManifest packaged) {
         List<RoleManifest> programs = packaged.roles().stream()
-                .filter(role -> role.kind() != RoleKind.JOB && !role.options().command().isEmpty()).toList();
+                .filter(role -> role.kind() != RoleKind.JOB && role.options().isProgram()).toList();
         if (programs.isEmpty()) {
             RoleManifest first = packaged.roles().getFirst();
             throw refused("the package has no program with instances that could have the volume. Role '" + first.name() + "': "

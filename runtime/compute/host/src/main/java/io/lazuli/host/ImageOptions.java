@@ -2,6 +2,7 @@ package io.lazuli.host;
 
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /**
  * What a package can say of a role from the format level {@code IMAGES} on.
@@ -14,10 +15,13 @@ import java.util.Map;
  * @param anyPort whether the roles of its deployment reach all its TCP ports
  * @param aliases further names of the role within its deployment
  * @param dependsOn the roles that must be Ready, and the jobs that must have succeeded, before it starts
+ * @param startsAfter the roles that must have started before it starts
+ * @param filesDigest changes with the content of the mounted files; empty if there are none
  */
 public record ImageOptions(
         String reference, String digest, Map<String, String> manifests, int webPort, ImageProcess process, ImageHealth health,
-        Map<String, String> files, boolean anyPort, List<String> aliases, List<String> dependsOn) {
+        Map<String, String> files, boolean anyPort, List<String> aliases, List<String> dependsOn, List<String> startsAfter,
+        String filesDigest) {
 
     public static final ImageOptions NONE = of("", "", Map.of(), 0);
 
@@ -26,11 +30,28 @@ public record ImageOptions(
         files = Map.copyOf(files);
         aliases = List.copyOf(aliases);
         dependsOn = List.copyOf(dependsOn);
+        startsAfter = List.copyOf(startsAfter);
+    }
+
+    public ImageOptions(
+            String reference, String digest, Map<String, String> manifests, int webPort, ImageProcess process, ImageHealth health,
+            Map<String, String> files, boolean anyPort, List<String> aliases, List<String> dependsOn) {
+        this(reference, digest, manifests, webPort, process, health, files, anyPort, aliases, dependsOn, List.of(), "");
     }
 
     /** The image as it is, without overrides. */
     public static ImageOptions of(String reference, String digest, Map<String, String> manifests, int webPort) {
         return new ImageOptions(reference, digest, manifests, webPort, ImageProcess.OF_IMAGE, ImageHealth.OF_IMAGE, Map.of(),
                 false, List.of(), List.of());
+    }
+
+    /** All roles that it waits for. */
+    public List<String> dependencies() {
+        return Stream.concat(dependsOn.stream(), startsAfter.stream()).distinct().toList();
+    }
+
+    public ImageOptions withDependencies(List<String> ready, List<String> started) {
+        return new ImageOptions(
+                reference, digest, manifests, webPort, process, health, files, anyPort, aliases, ready, started, filesDigest);
     }
 }

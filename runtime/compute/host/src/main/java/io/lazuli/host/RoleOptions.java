@@ -151,6 +151,11 @@ public record RoleOptions(
         return !image.digest().isEmpty();
     }
 
+    /** Whether the role runs a command or an image, and not a class. */
+    public boolean isProgram() {
+        return hasImage() || !command.isEmpty();
+    }
+
     public boolean hasSignIn() {
         return identity.signIn().isOn();
     }

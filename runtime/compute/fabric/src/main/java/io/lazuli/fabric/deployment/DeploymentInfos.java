@@ -36,6 +36,9 @@ public final class DeploymentInfos {
     }
 
     private static String runs(RoleOptions role) {
+        if (role.hasImage()) {
+            return "image";
+        }
         if (role.web().servesSite()) {
             return "site";
         }

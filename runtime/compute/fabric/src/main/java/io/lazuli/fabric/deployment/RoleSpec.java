@@ -88,9 +88,9 @@ public record RoleSpec(
         return kind == RoleKind.JOB ? List.of() : options.volumes().mounts();
     }
 
-    /** Only a sandbox can give it such a volume. */
+    /** Only a sandbox can give it such a volume. An image always has one. */
     public Optional<VolumeMount> volumeOutsidePackage() {
-        return ownVolumes().stream().filter(mount -> !mount.isInPackage()).findFirst();
+        return ownVolumes().stream().filter(mount -> !mount.isInPackage() && !options.hasImage()).findFirst();
     }
 
     public RoleSpec withNetwork(NetworkOptions network) {

@@ -306,6 +306,7 @@ final class DurableFormat {
         IdentityFormat.writeOptions(json, options.identity());
         NetworkFormat.writeOptions(json, options.network());
         VolumeFormat.writeOptions(json, options.volumes());
+        ImageFormat.writeOptions(json, options.image());
         UpdateFormat.writeDatabases(json, options.databases());
         if (options.maxSteps() != 0) {
             json.put("maxSteps", options.maxSteps());
@@ -326,7 +327,7 @@ final class DurableFormat {
                 JobFormat.options(json), QueueFormat.options(json), EntityFormat.options(json), json.path("maxSteps").asInt(),
                 WebFormat.options(json), SizingFormat.options(json), UpdateFormat.databases(json), IdentityFormat.options(json),
                 json.path("holdsOnException").asBoolean(), NetworkFormat.options(json), VolumeFormat.options(json),
-                io.lazuli.host.ImageOptions.NONE);
+                ImageFormat.options(json));
     }
 
     private static Map<String, Integer> counts(JsonNode object) {

@@ -130,6 +130,9 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
         if (formatLevel.getAsInt() < FormatLevel.VOLUMES && RoleQuantities.hasVolumeKeys(description.serviceConf())) {
             require(FormatLevel.VOLUMES, "the keys volumes, volumes-of and update");
         }
+        if (formatLevel.getAsInt() < FormatLevel.IMAGES && RoleQuantities.hasImageKeys(description.serviceConf())) {
+            require(FormatLevel.IMAGES, "images and the keys depends-on and starts-after");
+        }
         if (formatLevel.getAsInt() >= FormatLevel.UPDATES) {
             blobs.write(digest, jar, description);
         } else if (Files.size(jar) <= PackageRows.MAX_PACKAGE_BYTES) {

@@ -60,7 +60,10 @@ public record PackageManifest(List<RoleManifest> roles, String name) implements 
         checkInstances(role.name(), instances);
         Map<String, String> settings = new HashMap<>(role.settings());
         settings.putAll(overrides);
-        RoleSettings.check(role.name(), settings);
+        RoleSettings.check(role.name(), settings, role.options().hasImage());
+        if (role.options().hasImage()) {
+            ImageVolumes.check(role);
+        }
         if (role.isolation() == Isolation.PROCESS) {
             ProgramVariables.check(role, settings);
         }

@@ -35,7 +35,7 @@ public final class ProgramVariables {
         for (String name : names) {
             String value = settings.getOrDefault(name, "");
             String who = "setting '" + name + "' of role '" + role.name() + "'";
-            if (isReserved(name, role.kind()) || (role.options().identity().managed() && IdentityVariables.isSet(name))) {
+            if (isReserved(name, role) || (role.options().identity().managed() && IdentityVariables.isSet(name))) {
                 throw new InvalidPackageException(Code.INVALID_SETTING,
                         who + " has a name that the cloud reserves in a program's environment; remove or rename it");
             }
@@ -51,8 +51,8 @@ public final class ProgramVariables {
         }
     }
 
-    private static boolean isReserved(String name, RoleKind kind) {
+    private static boolean isReserved(String name, RoleManifest role) {
         return name.startsWith(OWN_PREFIX) || name.equals(STORAGE)
-                || (kind == RoleKind.WEB && (PORTS.contains(name) || HOSTS.contains(name)));
+                || (role.kind() == RoleKind.WEB && !role.options().hasImage() && (PORTS.contains(name) || HOSTS.contains(name)));
     }
 }

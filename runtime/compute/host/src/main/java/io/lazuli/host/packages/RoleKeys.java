@@ -1,6 +1,7 @@
 package io.lazuli.host.packages;
 
 import com.typesafe.config.Config;
+import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
@@ -8,6 +9,7 @@ import com.typesafe.config.ConfigValueFactory;
 import io.lazuli.host.DatabaseRef;
 import io.lazuli.host.packages.InvalidPackageException.Code;
 import io.lazuli.kernel.config.Spelling;
+import io.lazuli.packing.ServiceConfText;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,16 +28,21 @@ public final class RoleKeys {
     /** They were checked against the package's files when it was stored. */
     private static final Set<String> OF_CODE = Set.of(
             "kind", "class", "command", WebConf.WAR, WebConf.SITE, "isolation", "http", "state", "heartbeat",
-            "required-settings");
+            "required-settings", ImageConf.IMAGE, MountedFiles.KEY);
+    private static final String IN_HEALTH_CHECK = ImageConf.HEALTH_CHECK + ".";
+    private static final Set<String> LISTS = Set.of(ImageConf.COMMAND, ImageConf.ENTRYPOINT, IN_HEALTH_CHECK + ImageConf.COMMAND,
+            ImageConf.ALIASES, DependencyConf.DEPENDS_ON, DependencyConf.STARTS_AFTER);
     private static final Map<String, String> WITH_OWN_FLAG =
             Map.of("instances", "--count", "memory", "--memory", "routes", "--route", "settings", "--set");
 
     private static final Set<String> BY_PORT_NAME = Set.of(NetworkConf.PORTS, NetworkConf.PUBLISH);
+    private static final Pattern OF_HEALTH_CHECK = Pattern.compile("(?<entry>health-check)(?<inner>\\..*)?");
     private static final Pattern OF_PORT =
             Pattern.compile("(?<entry>(ports|publish)\\." + NetworkConf.PORT_NAME + ")(?<inner>\\.(?!port$)[a-z][a-z-]*)?");
 
     /** In alphabetical order. */
-    public static final List<String> SETTABLE = ServiceConf.ROLE_KEYS.stream()
+    public static final List<String> SETTABLE = Stream
+            .concat(ServiceConf.ROLE_KEYS.stream(), ImageConf.HEALTH_KEYS.stream().map(IN_HEALTH_CHECK::concat))
             .filter(key -> !OF_CODE.contains(key) && !WITH_OWN_FLAG.containsKey(key))
             .flatMap(key -> SizingConf.BLOCKS.containsKey(key)
                     ? SizingConf.BLOCKS.get(key).stream().map(inner -> key + "." + inner) : Stream.of(key))
@@ -58,26 +65,41 @@ public final class RoleKeys {
                     // No service.conf can have it, so DatabaseConf takes it from the keys.
                     continue;
                 }
-                checkName(key.getKey());
+                if (!key.getKey().equals(ImageConf.COMMAND)
+                        || !root.toConfig().hasPath(ConfigUtil.joinPath("roles", role.getKey(), ImageConf.IMAGE))) {
+                    checkName(key.getKey());
+                }
                 if (isIdle(result, role.getKey(), key.getKey(), role.getValue())) {
                     continue;
                 }
                 result = with(result.toConfig(), ConfigUtil.joinPath("roles", role.getKey()) + ".", key.getKey(),
-                        ConfigValueFactory.fromAnyRef(key.getValue(), "--key")).root();
+                        value(key.getKey(), key.getValue())).root();
             }
         }
         return result;
     }
 
-    /** A volume that is turned on keeps the keys of its package. One that is turned off stays so despite its other keys. */
+    private static ConfigValue value(String key, String text) throws InvalidPackageException {
+        if (!LISTS.contains(key) || !(text.isBlank() || text.strip().startsWith("["))) {
+            return ConfigValueFactory.fromAnyRef(text, "--key");
+        }
+        try {
+            return ServiceConfText.parse("list = " + (text.isBlank() ? "[]" : text), "--key").get("list");
+        } catch (ConfigException e) {
+            throw new InvalidPackageException(Code.INVALID_SERVICE_CONF, "'" + key + "' is no valid list; put each word in double"
+                    + " quotes, as in --key 'ROLE." + key + "=[\"one\", \"two\"]'");
+        }
+    }
+
+    /** A volume or health check that is turned on keeps the keys of its package. One that is off stays so despite other keys. */
     private static boolean isIdle(ConfigObject root, String role, String key, Map<String, String> keys) {
-        Matcher volume = VolumeConf.OF_VOLUME.matcher(key);
-        if (!volume.matches()) {
+        Matcher block = (key.startsWith(ImageConf.HEALTH_CHECK) ? OF_HEALTH_CHECK : VolumeConf.OF_VOLUME).matcher(key);
+        if (!block.matches()) {
             return false;
         }
-        boolean on = VolumeConf.ON.contains(keys.getOrDefault(volume.group("entry"), "on"));
+        boolean on = VolumeConf.ON.contains(keys.getOrDefault(block.group("entry"), "on"));
         String path = ConfigUtil.joinPath("roles", role) + "." + key;
-        return volume.group("inner") != null ? !on
+        return block.group("inner") != null ? !on
                 : on && root.toConfig().hasPath(path) && root.toConfig().getValue(path) instanceof ConfigObject;
     }
 

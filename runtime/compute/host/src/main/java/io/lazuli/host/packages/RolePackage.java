@@ -12,6 +12,7 @@ import io.lazuli.packing.PackedZip;
 import io.lazuli.packing.PackingException;
 import io.lazuli.packing.RoleFinder;
 import io.lazuli.packing.Tree;
+import io.lazuli.packing.image.ImageLock;
 import io.lazuli.role.ActorRole;
 import io.lazuli.role.EntityRole;
 import io.lazuli.role.QueueRole;
@@ -63,7 +64,7 @@ public final class RolePackage {
             }
             if (archive.readFolder().isPresent()) {
                 NodeProject.checkModules(archive.readFolder().get(), manifest.roles().stream()
-                        .map(role -> role.options().command()).toList());
+                        .filter(role -> !role.options().hasImage()).map(role -> role.options().command()).toList());
             }
             List<Path> libraries = archive.unpackLibraries(scratch);
             long directoryBytes = CentralDirectory.sizeBytes(jar);
@@ -85,7 +86,7 @@ public final class RolePackage {
     private static PackageManifest manifest(PackageArchive archive) throws IOException, InvalidPackageException, PackingException {
         PackageDescription description = describe(archive);
         try {
-            return description.manifest();
+            return withDigests(description, archive).manifest();
         } catch (InvalidPackageException e) {
             Optional<Tree> folder = archive.readFolder();
             throw folder.isEmpty() ? e : new InvalidPackageException(
@@ -93,10 +94,16 @@ public final class RolePackage {
         }
     }
 
+    private static PackageDescription withDigests(PackageDescription description, PackageArchive archive)
+            throws IOException, InvalidPackageException, PackingException {
+        return description.serviceConf().contains(ImageLock.KEY)
+                ? MountedFiles.withDigests(description, description.manifest(), archive.readFolder()) : description;
+    }
+
     private static void checkRole(RoleManifest role, PackageArchive archive, Path jar) throws IOException, InvalidPackageException {
         SiteCheck.check(role, jar);
         if (role.isolation() == Isolation.PROCESS) {
-            if (!role.options().web().runsWar()) {
+            if (!role.options().web().runsWar() && !role.options().hasImage()) {
                 ProgramCommand.check(role, archive);
             }
             ProgramVariables.check(role, role.settings());
@@ -117,7 +124,7 @@ public final class RolePackage {
     /** Of a package that {@link #read} has accepted. Reads only the list of entries and a few of them. */
     public static PackageDescription describe(Path jar) throws IOException, InvalidPackageException {
         try (PackageArchive archive = PackageArchive.open(jar)) {
-            return describe(archive);
+            return withDigests(describe(archive), archive);
         } catch (PackingException e) {
             throw refusal(e);
         }

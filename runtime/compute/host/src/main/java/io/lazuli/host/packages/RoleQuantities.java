@@ -3,11 +3,14 @@ package io.lazuli.host.packages;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
 import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigValueFactory;
 import io.lazuli.kernel.config.ConfigFile;
 import io.lazuli.kernel.config.Quantity;
+import io.lazuli.packing.ServiceConfText;
+import io.lazuli.packing.image.ImageLock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -89,6 +92,12 @@ public record RoleQuantities(List<String> warnings, Optional<String> newForm) {
     /** The same for format level 25. */
     public static boolean hasVolumeKeys(String serviceConf) {
         return hasKey(serviceConf, VolumeConf.KEYS::contains);
+    }
+
+    /** The same for format level 26. */
+    public static boolean hasImageKeys(String serviceConf) {
+        ConfigObject root = ServiceConfText.parse(serviceConf, ServiceConf.PATH);
+        return root.containsKey(ImageLock.KEY) || root.containsKey(MountedFiles.DIGESTS) || hasKey(serviceConf, ImageConf::isKey);
     }
 
     private static boolean hasKey(String serviceConf, Predicate<String> wanted) {

@@ -8,6 +8,7 @@ import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
 import com.typesafe.config.ConfigValueFactory;
 import com.typesafe.config.ConfigValueType;
+import io.lazuli.host.ImageOptions;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
@@ -15,7 +16,9 @@ import io.lazuli.host.WebOptions;
 import io.lazuli.host.packages.InvalidPackageException.Code;
 import io.lazuli.kernel.SettingsException;
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.packing.PackingException;
 import io.lazuli.packing.ServiceConfText;
+import io.lazuli.packing.image.ImageLock;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -41,7 +44,8 @@ final class ServiceConf {
     /** Stored with each deployment of a static site. */
     private static final String STATIC_SITE_CLASS = "io.lazuli.host.site.StaticSite";
     private static final Pattern ROLE_NAME = Pattern.compile(NAME_REGEX);
-    static final Set<String> ROLE_KEYS = Stream.of(WebConf.KEYS, IdentityConf.KEYS, NetworkConf.KEYS, VolumeConf.KEYS, List.of(
+    static final Set<String> ROLE_KEYS = Stream.of(
+            WebConf.KEYS, IdentityConf.KEYS, NetworkConf.KEYS, VolumeConf.KEYS, ImageConf.KEYS, DependencyConf.KEYS, List.of(
             "class", "kind", "instances", "isolation", "memory", "stop-timeout", "settings", "required-settings",
             "command", "health", "start-timeout", "heartbeat", "routes", "max-unavailable",
             "schedule", "time-zone", "retries", "overlap", "timeout",
@@ -72,7 +76,7 @@ final class ServiceConf {
         private ConfigValue appliedTo(ConfigValue role) {
             return ownWar && role instanceof ConfigObject keys && keys.containsKey("kind")
                     && "web".equalsIgnoreCase(String.valueOf(keys.get("kind").unwrapped()))
-                    && Stream.of("class", "command", WebConf.WAR, WebConf.SITE).noneMatch(keys::containsKey)
+                    && Stream.of("class", "command", ImageConf.IMAGE, WebConf.WAR, WebConf.SITE).noneMatch(keys::containsKey)
                     ? keys.withValue(WebConf.WAR, ConfigValueFactory.fromAnyRef(WebOptions.WHOLE_PACKAGE)) : role;
         }
     }
@@ -125,7 +129,8 @@ final class ServiceConf {
 
     private static PackageManifest manifest(ConfigObject root, DefaultCode defaultCode, Map<String, String> bindings)
             throws InvalidPackageException {
-        refuseUnknownKeys(root, Set.of("name", "roles", JobConf.BEFORE_UPDATE, DatabaseConf.KEY), "at its top");
+        refuseUnknownKeys(root.withoutKey(ImageLock.KEY).withoutKey(MountedFiles.DIGESTS),
+                Set.of("name", "roles", JobConf.BEFORE_UPDATE, DatabaseConf.KEY), "at its top");
         ConfigValue roles = root.get("roles");
         if (roles != null && roles.valueType() != ConfigValueType.OBJECT) {
             throw invalid("'roles' must be an object with one object per role");
@@ -139,14 +144,26 @@ final class ServiceConf {
             throw new InvalidPackageException(Code.OUT_OF_RANGE, "a package can have at most " + PackageLimits.MAX_ROLES
                     + " roles, not " + byName.size());
         }
+        SettingsReader top = new SettingsReader(root.toConfig());
+        ImageLock lock = lock(root);
         List<RoleManifest> manifests = new ArrayList<>();
         for (Map.Entry<String, ConfigValue> entry : new TreeMap<>(byName).entrySet()) {
-            manifests.add(role(entry.getKey(), defaultCode.appliedTo(entry.getValue()), defaultCode));
+            manifests.add(role(entry.getKey(), defaultCode.appliedTo(entry.getValue()), defaultCode, lock, top));
         }
-        SettingsReader top = new SettingsReader(root.toConfig());
+        ImageConf.checkAliases(top, manifests);
         NetworkConf.checkPublicPorts(top, manifests);
-        List<RoleManifest> linked = VolumeConf.withOwners(top, JobConf.withMigrations(top, manifests));
+        List<RoleManifest> linked =
+                VolumeConf.withOwners(top, DependencyConf.withAwaitedJobs(top, JobConf.withMigrations(top, manifests)));
+        DependencyConf.checkOwners(top, linked);
         return new PackageManifest(DatabaseConf.added(top, bindings, linked), name(root));
+    }
+
+    private static ImageLock lock(ConfigObject root) throws InvalidPackageException {
+        try {
+            return ImageLock.read(root);
+        } catch (PackingException e) {
+            throw invalid(oneLine(e.getMessage()));
+        }
     }
 
     private static boolean sharesHeap(PackageManifest manifest) {
@@ -166,7 +183,8 @@ final class ServiceConf {
         return role.withOptions(role.options().withOwnHeap());
     }
 
-    private static RoleManifest role(String name, ConfigValue value, DefaultCode defaultCode) throws InvalidPackageException {
+    private static RoleManifest role(String name, ConfigValue value, DefaultCode defaultCode, ImageLock lock, SettingsReader top)
+            throws InvalidPackageException {
         if (!ROLE_NAME.matcher(name).matches()) {
             throw invalid("the name of a role must have 1 to 63 characters: a-z, 0-9 and hyphens, none at its start or end, not '" + name + "'");
         }
@@ -192,8 +210,12 @@ final class ServiceConf {
                 .under("roles." + name);
         RoleKind kind = RoleKind.valueOf(
                 reader.oneOf("kind", "worker", "actor", "web", "job", "queue", "entity", "workflow").toUpperCase(Locale.ROOT));
-        List<String> command = command(reader, kind, defaultCode);
-        String roleClass = command.isEmpty() ? roleClass(name, reader, defaultCode) : "";
+        Optional<ImageLock.Entry> image = ImageConf.locked(reader, kind, lock);
+        List<String> command =
+                image.isPresent() ? ImageConf.words(reader, ImageConf.COMMAND) : command(reader, kind, defaultCode);
+        boolean program = image.isPresent() || !command.isEmpty();
+        boolean java = image.isEmpty() && ProgramCommand.isJava(command);
+        String roleClass = program ? "" : roleClass(name, reader, defaultCode);
         if (kind == RoleKind.JOB && object.containsKey("instances")) {
             throw reader.wrong("instances", "a job has runs and no instances; remove this key");
         }
@@ -201,12 +223,13 @@ final class ServiceConf {
         PackageManifest.checkInstances(name, instances);
         long stopTimeoutMillis = reader.millisIn("stop-timeout", 0, PackageLimits.MAX_STOP_TIMEOUT_MILLIS);
         Map<String, String> settings = settings(name, object.get("settings"));
+        RoleSettings.check(name, settings, image.isPresent());
         Set<String> required = new HashSet<>(reader.strings("required-settings"));
         for (String setting : required) {
-            RoleSettings.checkName(name, setting);
+            RoleSettings.checkName(name, setting, image.isPresent());
         }
-        Isolation isolation = isolation(reader, !command.isEmpty());
-        int memoryMib = memoryMib(reader, command);
+        Isolation isolation = isolation(reader, program);
+        int memoryMib = memoryMib(reader, java);
         RoleOptions options = EntityConf
                 .added(RoleConf.options(reader, kind, command).withQueue(QueueConf.options(reader, kind, name)), reader, kind, name)
                 .withMaxSteps(WorkflowConf.maxSteps(reader, kind))
@@ -214,8 +237,11 @@ final class ServiceConf {
         options = options.withNetwork(NetworkConf.options(object, reader, kind, options.servesHttp(kind)));
         options = SizingConf.added(options, reader, kind)
                 .withIdentity(IdentityConf.options(reader, options.servesHttp(kind), isolation));
-        options = options.withVolumes(VolumeConf.options(object, reader, kind, options));
-        if (isolation == Isolation.SERVICE || ProgramCommand.isJava(command)) {
+        options = options.withImage(DependencyConf.added(
+                image.map(locked -> ImageConf.options(object, reader, kind, locked, top)).orElse(ImageOptions.NONE), reader));
+        options = options.withVolumes(
+                VolumeConf.options(object, reader, kind, options, image.map(ImageLock.Entry::volumes).orElse(List.of())));
+        if (isolation == Isolation.SERVICE || java) {
             memoryMib = HeapConf.fitted(reader, memoryMib, options.sizing().resources().memoryMib());
         }
         if (isolation == Isolation.NODE && options.sizing().scale().cpuPercent() > 0) {
@@ -266,9 +292,9 @@ final class ServiceConf {
         return isolation;
     }
 
-    private static int memoryMib(SettingsReader reader, List<String> command) {
+    private static int memoryMib(SettingsReader reader, boolean java) {
         if (!reader.has("memory")) {
-            return ProgramCommand.isJava(command) ? PackageLimits.DEFAULT_JAVA_PROGRAM_MEMORY_MIB : PackageLimits.DEFAULT_MEMORY_MIB;
+            return java ? PackageLimits.DEFAULT_JAVA_PROGRAM_MEMORY_MIB : PackageLimits.DEFAULT_MEMORY_MIB;
         }
         return (int) (reader.bytesIn("memory", PackageLimits.MIN_MEMORY_MIB * MIB, PackageLimits.MAX_MEMORY_MIB * MIB) / MIB);
     }
@@ -288,7 +314,6 @@ final class ServiceConf {
                         + "' of role '" + role + "' must be a string, a number or true or false; a name with dots needs quotes");
             }
         }
-        RoleSettings.check(role, settings);
         return settings;
     }
 

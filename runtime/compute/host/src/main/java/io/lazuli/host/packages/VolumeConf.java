@@ -37,10 +37,17 @@ public final class VolumeConf {
 
     private VolumeConf() {}
 
-    /** @param keys the object that {@code role} reads */
-    static VolumeOptions options(ConfigObject keys, SettingsReader role, RoleKind kind, RoleOptions options) {
-        List<VolumeMount> mounts = role.has(VOLUMES) ? mounts(keys.get(VOLUMES), role) : List.of();
-        if (!mounts.isEmpty()) {
+    /**
+     * @param keys the object that {@code role} reads
+     * @param declared the paths that the role's image has as {@code VOLUME}
+     */
+    static VolumeOptions options(
+            ConfigObject keys, SettingsReader role, RoleKind kind, RoleOptions options, List<String> declared) {
+        List<VolumeMount> mounts = role.has(VOLUMES) ? mounts(keys.get(VOLUMES), role, options, declared) : List.of();
+        if (options.hasImage() && kind != RoleKind.JOB) {
+            mounts = ImageVolumes.added(mounts, keys.get(VOLUMES) instanceof ConfigObject block ? block.keySet() : Set.of(),
+                    declared, options.image().files().keySet());
+        } else if (!mounts.isEmpty()) {
             obstacle(kind, options).ifPresent(problem -> {
                 throw role.wrong(VOLUMES, problem);
             });
@@ -59,7 +66,7 @@ public final class VolumeConf {
         if (options.web().servesSite()) {
             return Optional.of("a static site writes no files, so it cannot have a volume; put the files into its package");
         }
-        if (options.command().isEmpty()) {
+        if (!options.isProgram()) {
             return Optional.of("a class cannot have a volume; keep its data in blobs, tables or a database, "
                     + "or run it as a program with 'command'");
         }
@@ -79,10 +86,12 @@ public final class VolumeConf {
     }
 
     private static Optional<RoleManifest> owner(SettingsReader keys, RoleManifest job, List<RoleManifest> owners) {
-        boolean program = !job.options().command().isEmpty();
+        boolean program = job.options().isProgram();
         if (!keys.has(VOLUMES_OF)) {
-            return program && job.options().beforeUpdate() > 0 && !owners.isEmpty()
-                    ? Optional.of(defaultOwner(keys, job, owners)) : Optional.empty();
+            // The volume of an image is mostly that of a server, which a migration needs running.
+            List<RoleManifest> folders = owners.stream().filter(owner -> !owner.options().hasImage()).toList();
+            return program && !job.options().hasImage() && job.options().beforeUpdate() > 0 && !folders.isEmpty()
+                    ? Optional.of(defaultOwner(keys, job, folders)) : Optional.empty();
         }
         String named = keys.stringOrEmpty(VOLUMES_OF);
         if (named.isEmpty()) {
@@ -90,6 +99,11 @@ public final class VolumeConf {
         }
         if (!program) {
             throw keys.wrong(VOLUMES_OF, "a class cannot use a volume; run the job as a program with 'command'");
+        }
+        boolean image = job.options().hasImage();
+        if (owners.stream().anyMatch(owner -> owner.name().equals(named) && owner.options().hasImage() != image)) {
+            throw keys.wrong(VOLUMES_OF, "the files of an image have other owners than those of a program; give an 'image' to"
+                    + " both the job and '" + named + "', or to neither");
         }
         return Optional.of(owners.stream().filter(owner -> owner.name().equals(named)).findAny().orElseThrow(() ->
                 keys.wrong(VOLUMES_OF, "'" + named + "' is no role with volumes; "
@@ -110,18 +124,21 @@ public final class VolumeConf {
         return roles.stream().map(RoleManifest::name).collect(Collectors.joining(", "));
     }
 
-    private static List<VolumeMount> mounts(ConfigValue value, SettingsReader role) {
+    private static List<VolumeMount> mounts(ConfigValue value, SettingsReader role, RoleOptions options, List<String> declared) {
         if (!(value instanceof ConfigObject block)) {
             throw role.wrong(VOLUMES, "must give each volume a name, as in " + EXAMPLE);
         }
         List<VolumeMount> mounts = new ArrayList<>();
-        new TreeMap<>(block).forEach((name, keys) -> mount(name, keys, role).ifPresent(mounts::add));
+        new TreeMap<>(block).forEach((name, keys) -> mount(name, keys, role, options, declared).ifPresent(mounts::add));
         if (mounts.size() > PackageLimits.MAX_VOLUMES_PER_ROLE) {
             throw role.wrong(VOLUMES, "can have at most " + PackageLimits.MAX_VOLUMES_PER_ROLE + " entries, not " + mounts.size()
                     + "; use one volume for a directory that has several of them");
         }
         for (VolumeMount one : mounts) {
-            mounts.stream().filter(other -> !other.equals(one) && overlap(one, other)).findFirst().ifPresent(other -> {
+            if (options.image().files().containsKey(one.path())) {
+                throw role.wrong(VOLUMES, "'" + one.name() + "' and 'files' both have " + one.path() + "; keep only one of them");
+            }
+            mounts.stream().filter(other -> !other.equals(one) && overlap(one, other, options)).findFirst().ifPresent(other -> {
                 throw role.wrong(VOLUMES, "'" + one.name() + "' at " + one.path() + " and '" + other.name() + "' at "
                         + other.path() + " overlap; keep only one of them");
             });
@@ -129,13 +146,15 @@ public final class VolumeConf {
         return mounts;
     }
 
-    /** Whether they have the same path, or one lies in the other. */
-    public static boolean overlap(VolumeMount one, VolumeMount other) {
-        return VolumePaths.contains(one.path(), other.path()) || VolumePaths.contains(other.path(), one.path());
+    /** Whether they have the same path, or one lies in the other. Those of an image may lie in each other. */
+    public static boolean overlap(VolumeMount one, VolumeMount other, RoleOptions role) {
+        return role.hasImage() ? one.path().equals(other.path())
+                : VolumePaths.contains(one.path(), other.path()) || VolumePaths.contains(other.path(), one.path());
     }
 
     /** Empty for {@code off}, with which a deployment takes back a volume of its package. */
-    private static Optional<VolumeMount> mount(String name, ConfigValue value, SettingsReader role) {
+    private static Optional<VolumeMount> mount(
+            String name, ConfigValue value, SettingsReader role, RoleOptions options, List<String> declared) {
         if (!name.matches(ServiceConf.NAME_REGEX)) {
             throw role.wrong(VOLUMES, "the name of a volume must have 1 to 63 characters: a-z, 0-9 and inner hyphens, not '"
                     + name + "'; its directory goes into 'path', as in " + EXAMPLE);
@@ -153,6 +172,8 @@ public final class VolumeConf {
         SettingsReader volume = block.under(name);
         long sizeBytes = volume.has(SIZE) ? volume.bytesIn(SIZE, PackageLimits.MIN_VOLUME_BYTES, PackageLimits.MAX_VOLUME_BYTES)
                 : PackageLimits.DEFAULT_VOLUME_BYTES;
-        return Optional.of(new VolumeMount(name, volume.has(PATH) ? VolumePaths.read(volume, PATH) : name, sizeBytes));
+        String path = options.hasImage() ? ImageVolumes.path(volume, name, declared)
+                : volume.has(PATH) ? VolumePaths.read(volume, PATH) : name;
+        return Optional.of(new VolumeMount(name, path, sizeBytes));
     }
 }

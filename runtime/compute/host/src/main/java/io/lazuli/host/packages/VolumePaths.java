@@ -1,6 +1,7 @@
 package io.lazuli.host.packages;
 
 import io.lazuli.kernel.SettingsReader;
+import io.lazuli.packing.image.ImageLock;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.regex.Pattern;
@@ -14,13 +15,14 @@ final class VolumePaths {
     private static final Pattern OF_SANDBOX = Pattern.compile("/(tmp|etc)?|/(proc|dev|sys|usr|s?bin|lib(32|64|x32)?"
             + "|etc/(alternatives|ca-certificates|fonts|group|hosts|passwd|perl|php|pki|resolv\\.conf|ssl))(/.*)?");
 
+    private static final Pattern OF_KERNEL = Pattern.compile("/|/(proc|dev|sys)(/.*)?");
+
     private VolumePaths() {}
 
     /** Returns the path without empty parts and single dots. */
     static String read(SettingsReader volume, String key) {
         String text = volume.string(key).strip();
-        if (text.codePoints().anyMatch(c -> Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE)
-                || text.getBytes(StandardCharsets.UTF_8).length > PackageLimits.MAX_VOLUME_PATH_BYTES) {
+        if (!isPrintable(text)) {
             throw volume.wrong(key, "must have at most " + PackageLimits.MAX_VOLUME_PATH_BYTES + " bytes of printable text");
         }
         String path = Stream.of(text.split("/")).filter(part -> !part.isEmpty() && !part.equals("."))
@@ -29,6 +31,31 @@ final class VolumePaths {
             throw volume.wrong(key, "'" + text + "' " + problem);
         });
         return path;
+    }
+
+    /** Returns the normalized path of a volume or a mounted file of an image. */
+    static String inImage(SettingsReader reader, String key, String text) {
+        problemInImage(text).ifPresent(problem -> {
+            throw reader.wrong(key, problem);
+        });
+        return ImageLock.normalized(text);
+    }
+
+    static Optional<String> problemInImage(String text) {
+        if (!isPrintable(text)) {
+            return Optional.of("a path must have at most " + PackageLimits.MAX_VOLUME_PATH_BYTES + " bytes of printable text");
+        }
+        if (!text.startsWith("/") || (text + "/").contains("/../")) {
+            return Optional.of("'" + text + "' must be an absolute path in the image without '..', such as /var/lib/app");
+        }
+        return OF_KERNEL.matcher(ImageLock.normalized(text)).matches()
+                ? Optional.of("nothing can be mounted at '" + text + "'; name a path outside /proc, /sys and /dev, and not /")
+                : Optional.empty();
+    }
+
+    private static boolean isPrintable(String text) {
+        return text.codePoints().noneMatch(c -> Character.isISOControl(c) || Character.getType(c) == Character.SURROGATE)
+                && text.getBytes(StandardCharsets.UTF_8).length <= PackageLimits.MAX_VOLUME_PATH_BYTES;
     }
 
     private static Optional<String> problem(String path) {

@@ -1,0 +1,73 @@
+package io.lazuli.host.packages;
+
+import io.lazuli.host.RoleKind;
+import io.lazuli.host.VolumeMount;
+import io.lazuli.host.packages.InvalidPackageException.Code;
+import io.lazuli.kernel.SettingsReader;
+import io.lazuli.packing.image.ImageLock;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** How the paths that an image declares with {@code VOLUME} become volumes. */
+final class ImageVolumes {
+
+    private ImageVolumes() {}
+
+    /** The path of a volume that a role names. Without a path of its own it is the {@code VOLUME} of that name. */
+    static String path(SettingsReader volume, String name, List<String> declared) {
+        String text = volume.has(VolumeConf.PATH) ? volume.string(VolumeConf.PATH)
+                : declared.stream().filter(path -> ImageLock.volumeName(path).equals(name) || secondName(path).equals(name))
+                        .findFirst().orElseThrow(() -> volume.wrong(VolumeConf.PATH, "is missing, and the image has no such"
+                                + " VOLUME; name the directory, as in --volume " + name + "=/var/lib/app"));
+        return VolumePaths.inImage(volume, VolumeConf.PATH, text);
+    }
+
+    /**
+     * Adds a volume for each declared path that no named volume and no mounted file covers.
+     *
+     * @param keys the names in the role's {@code volumes}, also those that are off
+     */
+    static List<VolumeMount> added(List<VolumeMount> named, Set<String> keys, List<String> declared, Set<String> files) {
+        Map<String, VolumeMount> mounts = new TreeMap<>();
+        named.forEach(mount -> mounts.put(mount.name(), mount));
+        for (String path : declared) {
+            boolean covered = files.stream().anyMatch(outer -> VolumePaths.contains(outer, path))
+                    || named.stream().anyMatch(mount -> covers(mount, path, declared));
+            String name = mounts.containsKey(ImageLock.volumeName(path)) ? secondName(path) : ImageLock.volumeName(path);
+            if (!covered && !keys.contains(name) && VolumePaths.problemInImage(path).isEmpty()) {
+                mounts.putIfAbsent(name, new VolumeMount(name, path, PackageLimits.DEFAULT_VOLUME_BYTES));
+            }
+        }
+        return List.copyOf(mounts.values());
+    }
+
+    /** For a role with all its keys. Its package alone may break these rules, because {@code --no-volume} can mend that. */
+    static void check(RoleManifest role) throws InvalidPackageException {
+        List<VolumeMount> mounts = role.kind() == RoleKind.JOB ? List.of() : role.options().volumes().mounts();
+        String flags = mounts.stream().map(mount -> "--no-volume " + role.name() + "." + mount.name())
+                .collect(Collectors.joining(" "));
+        if (mounts.size() > PackageLimits.MAX_VOLUMES_PER_ROLE) {
+            throw new InvalidPackageException(Code.OUT_OF_RANGE, "role '" + role.name() + "' has " + mounts.size() + " volumes"
+                    + " with those of its image, more than " + PackageLimits.MAX_VOLUMES_PER_ROLE + "; add some of " + flags);
+        }
+        if (!mounts.isEmpty() && role.options().sizing().scale().max() > 1) {
+            throw new InvalidPackageException(Code.OUT_OF_RANGE, "role '" + role.name() + "' has a volume at "
+                    + mounts.getFirst().path() + ", and instances share no volume, so a scale rule must not add any; set"
+                    + " scale.max = 1, or add " + flags + " if the files there need not last");
+        }
+    }
+
+    /** A {@code VOLUME} that is named only to give it a size must not swallow another within it, which has data. */
+    private static boolean covers(VolumeMount mount, String path, List<String> declared) {
+        boolean ofImage = declared.contains(mount.path()) && mount.name().equals(ImageLock.volumeName(mount.path()));
+        return ofImage ? mount.path().equals(path) : VolumePaths.contains(mount.path(), path);
+    }
+
+    /** For a path whose name the role has given to another. */
+    private static String secondName(String path) {
+        return ImageLock.volumeName("/image" + path);
+    }
+}
