@@ -18,7 +18,7 @@ import java.util.List;
 public record NodeReport(
         NodeId node, String faultDomain, long controllerEpoch, int maxInstances, List<InstanceStatus> instances,
         boolean drained, boolean leaving, String sandboxProblem, NodeCapacity capacity, CatalogId catalogId,
-        String networkProblem)
+        String networkProblem, ImageSupport images)
         implements WireMessage {
 
     public NodeReport {
@@ -28,13 +28,14 @@ public record NodeReport(
         capacity = capacity == null ? NodeCapacity.UNKNOWN : capacity;
         catalogId = catalogId == null ? CatalogId.UNKNOWN : catalogId;
         networkProblem = networkProblem == null ? "it runs a version of Lazuli without such networks" : networkProblem;
+        images = images == null ? ImageSupport.OF_EARLIER_VERSION : images;
     }
 
     public NodeReport(
             NodeId node, String faultDomain, long controllerEpoch, int maxInstances, List<InstanceStatus> instances,
             boolean drained, boolean leaving, String sandboxProblem, NodeCapacity capacity, CatalogId catalogId) {
         this(node, faultDomain, controllerEpoch, maxInstances, instances, drained, leaving, sandboxProblem, capacity, catalogId,
-                "");
+                "", ImageSupport.UNTRIED);
     }
 
     public NodeReport(

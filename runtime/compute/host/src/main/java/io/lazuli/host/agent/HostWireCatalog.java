@@ -10,6 +10,7 @@ import io.lazuli.host.IdentityOptions;
 import io.lazuli.host.ImageHealth;
 import io.lazuli.host.ImageOptions;
 import io.lazuli.host.ImageProcess;
+import io.lazuli.host.ImageSupport;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
@@ -99,6 +100,7 @@ public final class HostWireCatalog implements WireCatalog {
                 .message(2166, ImageOptions.class)
                 .message(2167, ImageProcess.class)
                 .message(2168, ImageHealth.class)
+                .message(2169, ImageSupport.class)
                 .message(2179, RelayAccess.class)
                 .message(2180, Sizing.class)
                 .message(2181, ScaleRule.class)

@@ -1,6 +1,7 @@
 package io.lazuli.host.agent;
 
 import io.lazuli.host.HostSettings;
+import io.lazuli.host.ImageSupport;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceStatus;
@@ -450,6 +451,6 @@ public final class NodeAgent extends AbstractBehavior<Command> {
                 node, faultDomain, controllerEpoch, settings.maxInstances(),
                 Stream.concat(instances.all().map(Running::shown), held).toList(),
                 catalog.drainedNodes().contains(node), workload.isLeaving(), sandboxProblem, nodeResources.capacity(),
-                catalog.id(), networkProblem);
+                catalog.id(), networkProblem, ImageSupport.UNTRIED);
     }
 }
