@@ -137,7 +137,7 @@ public final class ImageResolver {
         }
     }
 
-    private static byte[] verified(byte[] bytes, Blob blob) throws ImageException {
+    static byte[] verified(byte[] bytes, Blob blob) throws ImageException {
         if (!Digests.blobOf(bytes).equals(blob)) {
             throw new ImageException("the image's manifest is damaged: it does not match " + blob.digest());
         }
