@@ -7,6 +7,7 @@ import io.lazuli.host.VolumeMount;
 import io.lazuli.host.volume.InstanceVolumes;
 import io.lazuli.kernel.files.DurableFiles;
 import io.lazuli.volume.snapshot.TrackedDirectory;
+import io.lazuli.volume.snapshot.VolumeOwners;
 import java.io.CharConversionException;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -33,12 +34,14 @@ final class LocalVolume {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path top;
+    private final VolumeOwners owners;
     private final Object seeding = new Object();
     /** Null while it is closed. */
     private TrackedDirectory tracked;
 
     LocalVolume(Path top) {
         this.top = top;
+        this.owners = new VolumeOwners(idsFile());
     }
 
     /** The volumes in a node's directory of volumes. That may be a file system of its own, with other entries. */
@@ -49,6 +52,14 @@ final class LocalVolume {
 
     Path data() {
         return top.resolve("data");
+    }
+
+    Path idsFile() {
+        return top.resolve("ids");
+    }
+
+    VolumeOwners owners() {
+        return owners;
     }
 
     boolean exists() {
@@ -71,7 +82,9 @@ final class LocalVolume {
     }
 
     synchronized DirectoryStatus statusFor(Volume volume, String node) throws IOException {
-        return DirectoryStatus.of(volume, node, marker(), content());
+        DirectoryStatus status = DirectoryStatus.of(volume, node, marker(), content());
+        return status.kind() != DirectoryStatus.Kind.OWN ? status
+                : owners.problem().map(reason -> new DirectoryStatus(DirectoryStatus.Kind.LOST, reason)).orElse(status);
     }
 
     private DirectoryStatus.Content content() throws IOException {
@@ -101,11 +114,14 @@ final class LocalVolume {
     }
 
     /** Gives a new volume its first files, and notes durably that writes may follow. */
-    void prepareForWrites(Volume volume, VolumeMount mount, InstanceVolumes.User user) throws IOException {
+    void prepareForWrites(Volume volume, VolumeMount mount, InstanceVolumes.User user, boolean isImage) throws IOException {
         synchronized (seeding) {
             DirectoryStatus status = statusFor(volume, volume.home().node());
             if (status.kind() != DirectoryStatus.Kind.OWN) {
                 throw new IOException("volume " + volume.fullName() + " is lost: " + status.reason());
+            }
+            if (isImage) {
+                owners.allowImageIds();
             }
             if (state() == Marker.State.UNSEEDED) {
                 TrackedDirectory.deleteTree(data());
@@ -118,7 +134,7 @@ final class LocalVolume {
 
     TrackedDirectory tracked() throws IOException {
         if (tracked == null) {
-            tracked = TrackedDirectory.open(data(), Files.createDirectories(top.resolve("state")));
+            tracked = TrackedDirectory.open(data(), Files.createDirectories(top.resolve("state")), owners);
         }
         return tracked;
     }
@@ -142,7 +158,9 @@ final class LocalVolume {
         close();
         Path waste = top.resolveSibling(top.getFileName() + DELETED_SUFFIX);
         TrackedDirectory.deleteTree(waste);
-        if (exists()) {
+        if (exists() && !owners.isWithinReach()) {
+            setAside(UUID.randomUUID());
+        } else if (exists()) {
             Files.move(top, waste, StandardCopyOption.ATOMIC_MOVE);
             DurableFiles.sync(top.getParent());
             TrackedDirectory.deleteTree(waste);

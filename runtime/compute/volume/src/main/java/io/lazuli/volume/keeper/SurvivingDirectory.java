@@ -10,6 +10,8 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -58,15 +60,23 @@ record SurvivingDirectory(Path top, Optional<Marker> marker) {
     Optional<String> copyTo(Path volumes, Optional<SnapshotRoot> newest) throws IOException {
         DurableFiles.createPrivateDirectory(volumes);
         Path target = Files.createDirectory(volumes.resolve(id())).toAbsolutePath();
+        LocalVolume source = new LocalVolume(top);
+        if (Files.exists(source.idsFile())) {
+            Files.copy(source.idsFile(), new LocalVolume(target).idsFile());
+        }
+        List<String> command = new ArrayList<>(source.owners().commandPrefix());
         // Unlike Java, cp keeps hard links, holes, and names that are not UTF-8.
-        Process copy = new ProcessBuilder("cp", "-a", new LocalVolume(top).data().toString(), target.toString())
-                .redirectErrorStream(true).start();
+        command.addAll(List.of("cp", "-a", source.data().toString(), target.toString()));
+        Process copy = new ProcessBuilder(command).redirectErrorStream(true).start();
         try (InputStream output = copy.getInputStream()) {
             String error = new String(output.readNBytes(MAX_ERROR_BYTES), StandardCharsets.UTF_8);
             output.transferTo(OutputStream.nullOutputStream());
             if (copy.onExit().join().exitValue() != 0) {
                 return Optional.of(error.lines().findFirst().orElse("cp has failed"));
             }
+        }
+        if (!source.owners().isWithinReach()) {
+            return source.owners().problem();
         }
         TrackedDirectory.sync(target);
         if (marker.isPresent()) {

@@ -74,7 +74,8 @@ final class VolumeFetcher {
     private Optional<SnapshotRoot> fetch(Volume volume) throws IOException {
         LocalVolume local = records.local(volume);
         Optional<SnapshotRoot> root = VolumeRecords.rootOf(volume);
-        if (root.isEmpty() || local.marker().isEmpty() || !Files.isDirectory(local.data())) {
+        if (root.isEmpty() || local.marker().isEmpty() || !Files.isDirectory(local.data())
+                || local.owners().problem().isPresent()) {
             local.delete();
         }
         local.mark(Marker.spare(volume));

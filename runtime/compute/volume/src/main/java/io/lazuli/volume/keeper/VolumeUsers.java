@@ -173,11 +173,16 @@ final class VolumeUsers implements VolumeWriter {
     }
 
     InstanceVolumes.Attachment attach(InstanceSpec spec, InstanceVolumes.User user) throws IOException, InterruptedException {
+        boolean isImage = spec.options().hasImage();
         Attached admitted = admit(spec, user);
         try {
             for (VolumeMount mount : spec.options().volumes().mounts()) {
                 VolumeView view = admitted.found.get(mount.name());
-                view.local().prepareForWrites(view.volume(), mount, user);
+                view.local().prepareForWrites(view.volume(), mount, user, isImage);
+                // A job beside an instance must not take its files away.
+                if (!isImage && isExclusive(spec)) {
+                    view.local().owners().reclaim(view.local().data());
+                }
             }
         } catch (IOException | RuntimeException e) {
             admitted.close();

@@ -16,10 +16,13 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Reads and writes the contents of snapshots for requests. It blocks, and fails with an {@link ApiException}. Any thread. */
 final class SnapshotFiles {
 
+    private static final Logger LOG = LoggerFactory.getLogger(SnapshotFiles.class);
     /** Each transfer holds some packs in memory. */
     private static final int MAX_DOWNLOADS = 8;
     private static final int MAX_UPLOADS = 4;
@@ -71,13 +74,28 @@ final class SnapshotFiles {
     SnapshotRoot store(Volume volume, VolumeApi.Upload upload, String tag, InputStream tar, long maxBytes) {
         Optional<SnapshotRoot> base = upload.replace() ? Optional.empty() : volume.newest().map(Snapshot::root);
         return within(uploads, volume, () -> {
-            SnapshotRoot root = TarImport.store(packs.of(volume.id(), tag), base, normalize(upload.path()), tar, maxBytes);
+            SnapshotRoot root = TarImport.store(packs.of(volume.id(), tag), base, normalize(upload.path()), tar, maxBytes,
+                    hasOwners(volume));
             // A client may still break off, as when the checksum of gzip is wrong.
             if (tar.readNBytes(MAX_PADDING_BYTES).length == MAX_PADDING_BYTES) {
                 throw ApiException.invalid("the upload goes on after the end of its tar");
             }
             return root;
         });
+    }
+
+    /** As its newest sound snapshot says. So it is false also for an image on a node without subordinate ids. */
+    private boolean hasOwners(Volume volume) throws IOException {
+        for (Snapshot snapshot : volume.history().snapshots().reversed()) {
+            try {
+                if (snapshot.cause() != Snapshot.Cause.STRANDED) {
+                    return new SnapshotReader(packs.of(volume.id()), snapshot.root()).hasOwners();
+                }
+            } catch (SnapshotDamagedException e) {
+                LOG.debug("Snapshot {} of {} cannot tell whether it has owners", snapshot.number(), volume.fullName(), e);
+            }
+        }
+        return false;
     }
 
     private SnapshotReader reader(Volume volume, long number) {

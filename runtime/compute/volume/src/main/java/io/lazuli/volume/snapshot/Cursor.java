@@ -9,10 +9,16 @@ final class Cursor implements AutoCloseable {
     /** @param parent null for the top, whose name is its path */
     record Place(Place parent, byte[] name) {}
 
+    private final Descriptor paths;
     private Place directoryPlace;
-    private Descriptor directory = Descriptor.PATHS;
+    private Descriptor directory;
     private Place filePlace;
     private Descriptor file;
+
+    Cursor(Descriptor paths) {
+        this.paths = paths;
+        this.directory = paths;
+    }
 
     /** It is valid until the next call. */
     Descriptor parentOf(Place place) throws IOException {
@@ -35,9 +41,9 @@ final class Cursor implements AutoCloseable {
         return file;
     }
 
-    private static Descriptor open(Place place) throws IOException {
+    private Descriptor open(Place place) throws IOException {
         if (place == null) {
-            return Descriptor.PATHS;
+            return paths;
         }
         try (Descriptor parent = open(place.parent)) {
             return parent.openDirectory(place.name);

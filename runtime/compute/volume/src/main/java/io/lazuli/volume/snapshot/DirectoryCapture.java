@@ -83,7 +83,7 @@ final class DirectoryCapture implements AutoCloseable {
     }
 
     void scanPaused() throws IOException {
-        tree.needsWalk |= tree.entries() <= index.tuning.maxPauseWalkEntries();
+        tree.needsWalk |= index.isCheapToWalk();
         new Scan(tree, true).refresh();
     }
 

@@ -30,9 +30,9 @@ final class Eraser {
         }
     }
 
-    static void empty(byte[] path) throws IOException {
-        Descriptor.PATHS.setMode(path, Modes.OWNER_ALL);
-        try (Descriptor directory = Descriptor.PATHS.openDirectory(path)) {
+    static void empty(Descriptor paths, byte[] path) throws IOException {
+        paths.setMode(path, Modes.OWNER_ALL);
+        try (Descriptor directory = paths.openDirectory(path)) {
             for (List<byte[]> names = directory.nextNames(); !names.isEmpty(); names = directory.nextNames()) {
                 for (byte[] name : names) {
                     erase(directory, name);

@@ -16,6 +16,8 @@ final class Index implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Index.class);
     /** The stamps are saved when reading their files again would cost more than this for each entry of the tree. */
     private static final int SAVE_COST_BYTES = 1024;
+    /** An entry takes about so many times as long if the broker has to open it. */
+    private static final int BROKER_COST_FACTOR = 10;
 
     final Tuning tuning;
     final LocalPacks local;
@@ -30,13 +32,17 @@ final class Index implements AutoCloseable {
     private boolean hasLoadedStamps;
     private long unsavedBytes;
 
-    Index(Path data, Path state, Tuning tuning) throws IOException {
+    Index(Path data, Path state, VolumeOwners owners, Tuning tuning) throws IOException {
         this.data = data;
         this.tuning = tuning;
         local = new LocalPacks(state.resolve("packs"));
         stamps = new StampFile(state.resolve("stamps"));
-        tree = new LiveTree(data);
+        tree = new LiveTree(data, owners);
         distrustEvents();
+    }
+
+    boolean isCheapToWalk() {
+        return tree.entries() * (tree.owners.usesBroker() ? BROKER_COST_FACTOR : 1) <= tuning.maxPauseWalkEntries();
     }
 
     void distrustEvents() {
@@ -48,7 +54,7 @@ final class Index implements AutoCloseable {
 
     /** Frees the heap that a tree has taken before it passed a limit. */
     void forgetTree() throws IOException {
-        LiveTree empty = new LiveTree(data);
+        LiveTree empty = new LiveTree(data, tree.owners);
         tree.close();
         tree = empty;
         binding = Optional.empty();

@@ -50,6 +50,7 @@ sealed class Inode permits Directory {
 
     final byte[] target;
     int mode;
+    Owner owner = Owner.NODE;
     long mtimeNanos;
     long lengthBytes;
     /** Of a file. Unless it is trusted, it is only what the next reading compares with. */

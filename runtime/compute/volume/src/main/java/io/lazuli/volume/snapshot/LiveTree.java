@@ -21,6 +21,7 @@ final class LiveTree implements AutoCloseable {
     private static final long MAX_WRITE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     final byte[] path;
+    final VolumeOwners owners;
     final FileSystemKind kind;
     final Directory top = new Directory(Modes.DIRECTORY);
     final InodeTable inodes = new InodeTable();
@@ -41,7 +42,8 @@ final class LiveTree implements AutoCloseable {
     private final Set<Inode> awaitingWrites = new HashSet<>();
     private long measuredBytes = -1;
 
-    LiveTree(Path data) throws IOException {
+    LiveTree(Path data, VolumeOwners owners) throws IOException {
+        this.owners = owners;
         path = Descriptor.nameOf(data);
         try (Descriptor directory = Descriptor.PATHS.openPath(path)) {
             kind = directory.fileSystemKind();
@@ -143,12 +145,16 @@ final class LiveTree implements AutoCloseable {
 
     void update(Inode inode, Stat stat) {
         long lengthBytes = inode.isFile() ? stat.lengthBytes() : 0;
+        Owner owner = owners.ownerOf(stat);
         if (inode.lengthBytes != lengthBytes) {
             measuredBytes = -1;
-        } else if (inode.ctimeNanos == stat.ctimeNanos() && inode.mtimeNanos == stat.mtimeNanos() && inode.mode == stat.mode()) {
+        } else if (inode.ctimeNanos == stat.ctimeNanos() && inode.mtimeNanos == stat.mtimeNanos() && inode.mode == stat.mode()
+                && inode.owner.equals(owner)) {
             return;
         }
         inode.mode = stat.mode();
+        // Most files share the object of the top.
+        inode.owner = owner.equals(top.owner) ? top.owner : owner;
         inode.lengthBytes = lengthBytes;
         inode.mtimeNanos = stat.mtimeNanos();
         inode.ctimeNanos = stat.ctimeNanos();

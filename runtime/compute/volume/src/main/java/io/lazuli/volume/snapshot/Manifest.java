@@ -15,10 +15,13 @@ import java.util.regex.Pattern;
  * The top of a snapshot, and all packs that it needs. It ends the last pack, which it lists without a name.
  *
  * @param creditBytes what compaction was allowed to store again, and has not used
+ * @param hasOwners whether an entry belongs to an id of an image
  */
-record Manifest(StoredEntry top, Map<Integer, Pack> packs, long creditBytes) {
+record Manifest(StoredEntry top, Map<Integer, Pack> packs, long creditBytes, boolean hasOwners) {
 
     private static final int VERSION = 1;
+    /** It has the same layout. A reader that would drop the owners refuses it. */
+    private static final int VERSION_WITH_OWNERS = 2;
     private static final Pattern NAME = Pattern.compile("[a-z0-9-]{1,64}");
     private static final Pattern REFERENCE =
             Pattern.compile("(" + NAME + "):(\\d{1,9}):(\\d{1,9}):([0-9a-f]{16})([0-9a-f]{16})");
@@ -41,7 +44,7 @@ record Manifest(StoredEntry top, Map<Integer, Pack> packs, long creditBytes) {
     static Manifest decode(byte[] bytes, String ownPack) throws IOException {
         Decoder in = new Decoder(bytes);
         int version = in.integer(Byte.MAX_VALUE);
-        if (version != VERSION) {
+        if (version != VERSION && version != VERSION_WITH_OWNERS) {
             throw new IOException("the snapshot has format " + version + ", which this version of Lazuli cannot read");
         }
         StoredEntry top = StoredEntry.decode(in);
@@ -56,11 +59,11 @@ record Manifest(StoredEntry top, Map<Integer, Pack> packs, long creditBytes) {
             packs.put(number, new Pack(number, name.isEmpty() ? ownPack : name, isTree, in.integer(Pack.MAX_BYTES),
                     in.integer(Pack.MAX_BYTES), isTree ? in.fixed() : 0));
         }
-        return new Manifest(top, packs, creditBytes);
+        return new Manifest(top, packs, creditBytes, version == VERSION_WITH_OWNERS);
     }
 
     byte[] encode() throws Limits.ExceededException {
-        Encoder out = new Encoder().number(VERSION);
+        Encoder out = new Encoder().number(hasOwners ? VERSION_WITH_OWNERS : VERSION);
         top.encode(out);
         out.number(creditBytes);
         for (Pack pack : packs.values()) {

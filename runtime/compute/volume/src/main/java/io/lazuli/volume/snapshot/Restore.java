@@ -19,18 +19,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** Changes a directory into a snapshot: first the names, then the blocks by pack, and last the modes and times. */
+/** Changes a directory into a snapshot: first the names, then the blocks by pack, and last the owners, modes and times. */
 final class Restore {
 
     /** @param kept the inode that was there and stays; null if it is new */
     private record LinkGroup(Cursor.Place first, Inode kept) {}
 
-    private record Attributes(Cursor.Place place, int mode, long mtimeNanos) {}
+    private record Attributes(Cursor.Place place, int mode, Owner owner, long mtimeNanos) {}
 
     private final Chunk.Source source;
     /** Has the block maps of the files that are there. */
     private final Optional<Chunk.Source> known;
     private final BlockFetcher fetcher;
+    private final VolumeOwners owners;
     private final Cursor cursor;
     private final HeapShare heap;
     private final boolean isRoot = Libc.isRoot();
@@ -39,10 +40,12 @@ final class Restore {
     /** Each directory comes after what it holds. */
     private final List<Attributes> attributes = new ArrayList<>();
 
-    private Restore(Chunk.Source source, Optional<Chunk.Source> known, BlockFetcher fetcher, Cursor cursor, HeapShare heap) {
+    private Restore(Chunk.Source source, Optional<Chunk.Source> known, BlockFetcher fetcher, VolumeOwners owners, Cursor cursor,
+            HeapShare heap) {
         this.source = source;
         this.known = known;
         this.fetcher = fetcher;
+        this.owners = owners;
         this.cursor = cursor;
         this.heap = heap;
     }
@@ -50,6 +53,9 @@ final class Restore {
     @SuppressWarnings("try")
     static void run(Index index, PackStore store, SnapshotRoot root) throws IOException {
         Manifest manifest = Manifest.read(store, root);
+        if (manifest.hasOwners()) {
+            index.tree.owners.requireImageIds();
+        }
         Set<String> present = index.binding.stream().flatMap(bound -> bound.manifest().packs().values().stream())
                 .map(Pack::name).collect(Collectors.toSet());
         long missingBytes = manifest.packs().values().stream().filter(pack -> !present.contains(pack.name()))
@@ -68,9 +74,9 @@ final class Restore {
         // Damage in a part that this snapshot does not need must not stop it. Each chunk is checked when it is read.
         index.local.fetchTrees(store, manifest);
         LiveTree tree = scanOrEmpty(index);
-        try (Cursor cursor = new Cursor(); HeapShare heap = new HeapShare()) {
-            new Restore(new PageCache(manifest.packs(), index.local), known, new BlockFetcher(store, manifest), cursor, heap)
-                    .apply(tree, manifest.top());
+        try (Cursor cursor = new Cursor(tree.owners.paths()); HeapShare heap = new HeapShare()) {
+            new Restore(new PageCache(manifest.packs(), index.local), known, new BlockFetcher(store, manifest), tree.owners,
+                    cursor, heap).apply(tree, manifest.top());
         }
         new Scan(tree, true).refresh();
         Binding binding = Binding.bind(tree, root, manifest, index.local);
@@ -89,7 +95,7 @@ final class Restore {
             new Scan(index.tree, true).refresh();
         } catch (Limits.ExceededException e) {
             index.forgetTree();
-            Eraser.empty(index.tree.path);
+            Eraser.empty(index.tree.owners.paths(), index.tree.path);
             new Scan(index.tree, true).refresh();
         }
         index.loadStamps();
@@ -97,11 +103,13 @@ final class Restore {
     }
 
     private void apply(LiveTree tree, StoredEntry top) throws IOException {
-        restoreDirectory(Descriptor.PATHS, new Cursor.Place(null, tree.path), top, tree.top, 0);
+        restoreDirectory(owners.paths(), new Cursor.Place(null, tree.path), top, tree.top, 0);
         fetcher.flush();
         for (Attributes each : attributes) {
             Tasks.checkInterrupt();
             Descriptor parent = cursor.parentOf(each.place);
+            // A change of the owner clears the setuid and setgid bits.
+            owners.setOwner(parent, each.place.name(), each.owner);
             if (Modes.type(each.mode) != Modes.LINK) {
                 parent.setMode(each.place.name(), each.mode);
             }
@@ -130,7 +138,8 @@ final class Restore {
                 Eraser.erase(directory, left.poll().getKey());
             }
             Stat stat = directory.stat();
-            if (stat.mode() != stored.mode() || stat.mtimeNanos() != stored.mtimeNanos()) {
+            if (stat.mode() != stored.mode() || stat.mtimeNanos() != stored.mtimeNanos()
+                    || !owners.ownerOf(stat).equals(stored.owner())) {
                 setAttributesLater(place, stored);
             }
         }
@@ -177,7 +186,7 @@ final class Restore {
     }
 
     private boolean isRight(StoredEntry entry, Inode present) {
-        return present.mode == modeOf(entry) && present.mtimeNanos == entry.mtimeNanos()
+        return present.mode == modeOf(entry) && present.mtimeNanos == entry.mtimeNanos() && present.owner.equals(entry.owner())
                 && (!present.isFile() || present.isKnownToHold(entry));
     }
 
@@ -217,10 +226,11 @@ final class Restore {
     }
 
     private void setAttributesLater(Cursor.Place place, StoredEntry entry) {
-        attributes.add(new Attributes(place, modeOf(entry), entry.mtimeNanos()));
+        attributes.add(new Attributes(place, modeOf(entry), entry.owner(), entry.mtimeNanos()));
     }
 
     private int modeOf(StoredEntry entry) {
-        return isRoot && entry.type() == Modes.FILE ? entry.mode() & ~Modes.SET_IDS : entry.mode();
+        boolean belongsToRoot = isRoot && (entry.owner().user() == 0 || entry.owner().group() == 0);
+        return belongsToRoot && entry.type() == Modes.FILE ? entry.mode() & ~Modes.SET_IDS : entry.mode();
     }
 }

@@ -80,7 +80,7 @@ final class Scan {
         tree.top.device = stat.device();
         tree.top.number = stat.inode();
         tree.update(tree.top, stat);
-        enter(Descriptor.PATHS, tree.path, tree.top, 0, visitor);
+        enter(tree.owners.paths(), tree.path, tree.top, 0, visitor);
     }
 
     @SuppressWarnings("try")

@@ -73,6 +73,12 @@ public final class SnapshotReader {
         }
     }
 
+    /** Whether a file belongs to an id of an image. */
+    public boolean hasOwners() throws IOException {
+        load();
+        return manifest.hasOwners();
+    }
+
     /** The names of all packs that it needs. It reads no content of files. */
     public Set<String> packs() throws IOException {
         load();

@@ -9,18 +9,15 @@ import io.lazuli.volume.snapshot.linux.Modes;
  * @param linkGroup the same for all names of an inode; 0 if it has only one
  * @param content the block map of a file or the listing of a directory; may be null
  */
-record StoredEntry(byte[] name, int mode, long mtimeNanos, long linkGroup, long lengthBytes, Chunk content, byte[] target) {
-
-    /** The owner and the group of every entry. */
-    private static final int VOLUME_USER = 0;
-    private static final long MAX_ID = 0xffffffffL;
+record StoredEntry(byte[] name, int mode, Owner owner, long mtimeNanos, long linkGroup, long lengthBytes, Chunk content,
+        byte[] target) {
 
     int type() {
         return Modes.type(mode);
     }
 
     void encode(Encoder out) {
-        out.bytes(name).number(mode).number(VOLUME_USER).number(VOLUME_USER).fixed(mtimeNanos).number(linkGroup);
+        out.bytes(name).number(mode).number(owner.user()).number(owner.group()).fixed(mtimeNanos).number(linkGroup);
         if (type() == Modes.FILE) {
             out.number(lengthBytes).chunk(content);
         } else if (type() == Modes.DIRECTORY) {
@@ -35,8 +32,7 @@ record StoredEntry(byte[] name, int mode, long mtimeNanos, long linkGroup, long 
         int mode = in.integer(Character.MAX_VALUE);
         Decoder.require(Modes.isStorable(mode), "an entry has an unknown type");
         int type = Modes.type(mode);
-        in.number(MAX_ID);
-        in.number(MAX_ID);
+        Owner owner = Owner.of(in.integer(Owner.MAX_ID), in.integer(Owner.MAX_ID));
         long mtimeNanos = in.fixed();
         long linkGroup = in.number(type == Modes.DIRECTORY ? 0 : Long.MAX_VALUE);
         long lengthBytes = type == Modes.FILE ? in.number(Limits.MAX_LENGTH_BYTES) : 0;
@@ -47,6 +43,6 @@ record StoredEntry(byte[] name, int mode, long mtimeNanos, long linkGroup, long 
         };
         byte[] target = type == Modes.LINK ? in.bytes(Limits.MAX_TARGET_BYTES) : Names.NONE;
         Decoder.require(type != Modes.LINK || Names.isValidTarget(target), "a link has no valid target");
-        return new StoredEntry(name, mode, mtimeNanos, linkGroup, lengthBytes, content, target);
+        return new StoredEntry(name, mode, owner, mtimeNanos, linkGroup, lengthBytes, content, target);
     }
 }

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -28,14 +29,19 @@ public final class TarImport {
     private final TarReader tar;
     private final byte[] prefix;
     private final long maxBytes;
+    private final boolean keepsOwners;
+    /** They go to root only if the archive also names another owner. Many tools write root for all. */
+    private final Set<Inode> entriesOfRoot = new HashSet<>();
+    private boolean namesOwners;
     private long readBytes;
 
-    private TarImport(PackWriter packs, HeapShare heap, String path, InputStream tar, long maxBytes) {
+    private TarImport(PackWriter packs, HeapShare heap, String path, InputStream tar, long maxBytes, boolean keepsOwners) {
         this.heap = heap;
         this.maps = new BlockMapWriter(packs, packs.blocks(), packs.trees());
         this.tar = new TarReader(tar);
         this.prefix = Names.unescape(path);
         this.maxBytes = maxBytes;
+        this.keepsOwners = keepsOwners;
     }
 
     /**
@@ -44,16 +50,18 @@ public final class TarImport {
      *
      * @param path as {@link SnapshotReader} writes it
      * @param maxBytes of the result's files
+     * @param keepsOwners whether the archive's ids are those of an image. An entry without an owner gets that of what it
+     *     replaces, or of its directory
      * @throws IllegalArgumentException with a line for people, if the stream is no whole tar, leads outside, or passes a limit
      */
     @SuppressWarnings("try")
-    public static SnapshotRoot store(PackStore packs, Optional<SnapshotRoot> base, String path, InputStream tar, long maxBytes)
-            throws IOException {
+    public static SnapshotRoot store(PackStore packs, Optional<SnapshotRoot> base, String path, InputStream tar, long maxBytes,
+            boolean keepsOwners) throws IOException {
         Optional<Manifest> manifest = base.isPresent() ? Optional.of(Manifest.read(packs, base.get())) : Optional.empty();
         try (TransferLane.Permit unused = TransferLane.forClient(maxBytes);
                 PackWriter writer = new PackWriter(packs, manifest, Optional.empty(), Tuning.DEFAULT);
                 HeapShare heap = new HeapShare()) {
-            TarImport tree = new TarImport(writer, heap, path, tar, maxBytes);
+            TarImport tree = new TarImport(writer, heap, path, tar, maxBytes, keepsOwners);
             Map<Chunk, Chunk> listings = new HashMap<>();
             if (manifest.isPresent()) {
                 tree.load(TreeWriter.noting(writer, listings), manifest.get().top(), tree.top, 0, new HashMap<>());
@@ -70,6 +78,7 @@ public final class TarImport {
     private void load(Chunk.Source source, StoredEntry stored, Directory directory, int depth, Map<Long, Inode> linkGroups)
             throws IOException {
         directory.mode = stored.mode();
+        directory.owner = stored.owner();
         directory.mtimeNanos = stored.mtimeNanos();
         Listing listing = Listing.of(source, stored, depth);
         for (StoredEntry entry = listing.next(); entry != null; entry = listing.next()) {
@@ -77,6 +86,7 @@ public final class TarImport {
             if (inode instanceof Directory child) {
                 load(source, entry, child, depth + 1, linkGroups);
             } else {
+                inode.owner = entry.owner();
                 inode.lengthBytes = entry.lengthBytes();
                 inode.content = entry.content();
             }
@@ -94,6 +104,9 @@ public final class TarImport {
                 add(entry.get());
             }
         }
+        if (namesOwners) {
+            entriesOfRoot.forEach(inode -> inode.owner = Owner.IMAGE_ROOT);
+        }
     }
 
     private void add(TarEntry entry) throws IOException {
@@ -103,6 +116,7 @@ public final class TarImport {
             if (entry.type() == TarEntry.DIRECTORY) {
                 directory.mode = Modes.DIRECTORY | entry.permissions();
                 directory.mtimeNanos = entry.mtimeNanos();
+                setOwner(directory, entry, directory.owner);
                 return;
             }
             require(directory != top && directory.children.isEmpty(), entry.path(), "would replace a directory");
@@ -110,7 +124,9 @@ public final class TarImport {
         Directory parent = top;
         for (byte[] name : names.subList(0, names.size() - 1)) {
             if (!parent.children.containsKey(name)) {
-                parent.add(name, Inode.of(IMPLIED_DIRECTORY_MODE, entry.mtimeNanos(), Names.NONE), heap);
+                Inode implied = Inode.of(IMPLIED_DIRECTORY_MODE, entry.mtimeNanos(), Names.NONE);
+                implied.owner = parent.owner;
+                parent.add(name, implied, heap);
             }
             require(parent.children.get(name) instanceof Directory, entry.path(), "leads through a link or a file");
             parent = (Directory) parent.children.get(name);
@@ -118,6 +134,24 @@ public final class TarImport {
         Inode inode = inodeOf(entry, former);
         parent.remove(names.getLast(), heap);
         parent.add(names.getLast(), inode, heap);
+        if (former != null && former.name == null) {
+            entriesOfRoot.remove(former);
+        }
+        if (entry.type() != TarEntry.HARD_LINK) {
+            setOwner(inode, entry, former == null ? parent.owner : former.owner);
+        }
+    }
+
+    private void setOwner(Inode inode, TarEntry entry, Owner inherited) {
+        Optional<Owner> named = keepsOwners ? Owner.ofImage(entry.uid(), entry.gid()) : Optional.empty();
+        inode.owner = inherited;
+        if (named.equals(Optional.of(Owner.IMAGE_ROOT))) {
+            entriesOfRoot.add(inode);
+        } else if (named.isPresent()) {
+            entriesOfRoot.remove(inode);
+            inode.owner = named.get();
+            namesOwners = true;
+        }
     }
 
     private Inode inodeOf(TarEntry entry, Inode former) throws IOException {

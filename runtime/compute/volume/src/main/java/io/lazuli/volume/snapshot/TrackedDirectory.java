@@ -38,13 +38,14 @@ public final class TrackedDirectory implements AutoCloseable {
     }
 
     /** @param state has the index and the spool. Both directories exist */
-    public static TrackedDirectory open(Path data, Path state) throws IOException {
-        return open(data, state, Tuning.DEFAULT);
+    public static TrackedDirectory open(Path data, Path state, VolumeOwners owners) throws IOException {
+        return open(data, state, owners, Tuning.DEFAULT);
     }
 
-    static TrackedDirectory open(Path data, Path state, Tuning tuning) throws IOException {
+    static TrackedDirectory open(Path data, Path state, VolumeOwners owners, Tuning tuning) throws IOException {
         Libc.load();
-        return new TrackedDirectory(new Index(data.toAbsolutePath(), state, tuning));
+        owners.check();
+        return new TrackedDirectory(new Index(data.toAbsolutePath(), state, owners, tuning));
     }
 
     /** Returns when the disk has all that was written to the file system of this path. */
@@ -52,11 +53,11 @@ public final class TrackedDirectory implements AutoCloseable {
         Index.sync(path);
     }
 
-    /** Deletes a tree if it exists, whatever modes, names and depth a program has given it. It does not sync. */
+    /** Deletes a tree if it exists, whatever owners, modes, names and depth a program has given it. It does not sync. */
     public static void deleteTree(Path path) throws IOException {
         Libc.load();
         if (Files.isDirectory(path, LinkOption.NOFOLLOW_LINKS)) {
-            Eraser.empty(Descriptor.nameOf(path.toAbsolutePath()));
+            Eraser.empty(Descriptor.paths(VolumeOwners::broker), Descriptor.nameOf(path.toAbsolutePath()));
         }
         Files.deleteIfExists(path);
     }
@@ -117,7 +118,7 @@ public final class TrackedDirectory implements AutoCloseable {
         passedLimit = Optional.empty();
         boolean isFresh = index.tree.entries() == 0;
         index.tree.takeEvents();
-        if (index.tree.needsWalk && (isWalkDue || index.tree.entries() <= index.tuning.maxPauseWalkEntries())) {
+        if (index.tree.needsWalk && (isWalkDue || index.isCheapToWalk())) {
             index.tree.suspectAll();
             postponeWalks(index.tree.entries());
         }

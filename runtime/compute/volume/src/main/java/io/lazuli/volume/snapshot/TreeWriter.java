@@ -11,7 +11,8 @@ import java.util.Set;
 final class TreeWriter {
 
     /** @param listings the chunks of all directories, by their unplaced form */
-    record Written(StoredEntry top, long entries, long lengthBytes, Map<Integer, Long> liveBytes, Map<Chunk, Chunk> listings) {}
+    record Written(StoredEntry top, long entries, long lengthBytes, Map<Integer, Long> liveBytes, Map<Chunk, Chunk> listings,
+            boolean hasOwners) {}
 
     private final PackWriter packs;
     private final Map<Chunk, Chunk> baseListings;
@@ -22,6 +23,7 @@ final class TreeWriter {
     private final Map<Inode, Long> linkGroups = new HashMap<>();
     private long entries;
     private long lengthBytes;
+    private boolean hasOwners;
 
     /** @param packs null for a dry run */
     TreeWriter(PackWriter packs, Map<Chunk, Chunk> baseListings, Set<Integer> compacted, Chunk.Source compactedBlocks) {
@@ -33,8 +35,9 @@ final class TreeWriter {
 
     /** Whether the tree is what the base holds. */
     static boolean matches(Directory top, Manifest base, Map<Chunk, Chunk> baseListings) throws IOException {
-        return top.mode == base.top().mode() && top.mtimeNanos == base.top().mtimeNanos() && Objects.equals(base.top().content(),
-                new TreeWriter(null, baseListings, Set.of(), null).write(top).top().content());
+        return top.mode == base.top().mode() && top.mtimeNanos == base.top().mtimeNanos() && top.owner.equals(base.top().owner())
+                && Objects.equals(base.top().content(),
+                        new TreeWriter(null, baseListings, Set.of(), null).write(top).top().content());
     }
 
     /** A source that notes the listings which are read through it, as those of a base. */
@@ -47,14 +50,15 @@ final class TreeWriter {
 
     Written write(Directory top) throws IOException {
         StoredEntry entry = write(Names.NONE, top, 0, 0);
-        return new Written(entry, entries, lengthBytes, liveBytes, listings);
+        return new Written(entry, entries, lengthBytes, liveBytes, listings, hasOwners);
     }
 
     private StoredEntry write(byte[] name, Inode inode, long parentHash, int depth) throws IOException {
         Limits.checkDepth(depth);
+        hasOwners |= !inode.owner.equals(Owner.NODE);
         if (inode instanceof Directory directory) {
             Chunk listing = writeChildren(directory, Names.hash(parentHash, name), depth);
-            return new StoredEntry(name, inode.mode, inode.mtimeNanos, 0, 0, listing, Names.NONE);
+            return new StoredEntry(name, inode.mode, inode.owner, inode.mtimeNanos, 0, 0, listing, Names.NONE);
         }
         long linkGroup = inode.hasSeveralNames() ? linkGroups.getOrDefault(inode, 0L) : 0;
         if (linkGroup == 0) {
@@ -67,7 +71,8 @@ final class TreeWriter {
             Limits.checkLength(lengthBytes);
             inode.content = keep(inode.content);
         }
-        return new StoredEntry(name, inode.mode, inode.mtimeNanos, linkGroup, inode.lengthBytes, inode.content, inode.target);
+        return new StoredEntry(name, inode.mode, inode.owner, inode.mtimeNanos, linkGroup, inode.lengthBytes, inode.content,
+                inode.target);
     }
 
     private Chunk writeChildren(Directory directory, long pathHash, int depth) throws IOException {

@@ -4,6 +4,7 @@ import io.lazuli.volume.snapshot.linux.Descriptor;
 import io.lazuli.volume.snapshot.linux.FileSystemKind;
 import io.lazuli.volume.snapshot.linux.Inotify;
 import io.lazuli.volume.snapshot.linux.SystemCallException;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
@@ -38,7 +39,7 @@ final class Watches implements AutoCloseable {
     }
 
     /** A directory that was not watched until now needs a listing. It may be a new one with the number of a deleted one. */
-    void add(Directory directory, Descriptor opened) throws SystemCallException {
+    void add(Directory directory, Descriptor opened) throws IOException {
         if (inotify == null) {
             directory.needsListing |= directory.watch != 0;
             directory.watch = 0;

@@ -34,7 +34,7 @@ class FormatTest {
         tar.writeBytes(TarWriter.header(new TarEntry(Names.unescape("d"), TarEntry.LINK, 0, 1, 0, Names.unescape("c"))));
         tar.writeBytes(new byte[TarWriter.END_BYTES]);
         assertEquals(new SnapshotRoot("0-14fe:189:65:6d6a4d9a574e382ad17d00f738758823", 4, 5120),
-                TarImport.store(new MemoryPacks(), Optional.empty(), "", new ByteArrayInputStream(tar.toByteArray()), 5120),
+                TarImport.store(new MemoryPacks(), Optional.empty(), "", new ByteArrayInputStream(tar.toByteArray()), 5120, false),
                 "stored snapshots must stay readable, so another format needs another version");
     }
 
@@ -64,7 +64,8 @@ class FormatTest {
         entry("a", Modes.FILE, chunk).encode(listing);
         entry("b", Modes.LINK, null).encode(listing);
         Encoder map = new Encoder().chunk(chunk).chunk(null).chunk(chunk);
-        byte[] manifest = new Manifest(entry("", Modes.DIRECTORY, chunk), Map.of(1, new Pack(1, "p", true, 9, 9, 9)), 0).encode();
+        byte[] manifest = new Manifest(entry("", Modes.DIRECTORY, chunk), Map.of(1, new Pack(1, "p", true, 9, 9, 9)), 0, false)
+                .encode();
         for (int round = 0; round < LongForm.choose(3000, 100_000); round++) {
             try {
                 switch (round % 3) {
@@ -94,6 +95,6 @@ class FormatTest {
     }
 
     private static StoredEntry entry(String name, int type, Chunk content) {
-        return new StoredEntry(Names.unescape(name), type | 0700, 0, 0, 4096, content, Names.unescape("target"));
+        return new StoredEntry(Names.unescape(name), type | 0700, Owner.NODE, 0, 0, 4096, content, Names.unescape("target"));
     }
 }

@@ -79,7 +79,7 @@ class TarImportTest extends VolumeFixture {
         assertArrayEquals(content, stored("b/file"));
         assertArrayEquals(content, stored("c/%FF/file"));
         assertThrows(IllegalArgumentException.class,
-                () -> TarImport.store(packs, base, "d", new ByteArrayInputStream(export("a")), 20_000));
+                () -> TarImport.store(packs, base, "d", new ByteArrayInputStream(export("a")), 20_000, false));
     }
 
     @Test
@@ -140,7 +140,7 @@ class TarImportTest extends VolumeFixture {
     }
 
     private SnapshotRoot store(String path, byte[] tar) throws IOException {
-        base = Optional.of(TarImport.store(packs, base, path, new ByteArrayInputStream(tar), MAX_BYTES));
+        base = Optional.of(TarImport.store(packs, base, path, new ByteArrayInputStream(tar), MAX_BYTES, false));
         return base.get();
     }
 

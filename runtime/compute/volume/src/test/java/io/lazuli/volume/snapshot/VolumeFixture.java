@@ -55,8 +55,9 @@ abstract class VolumeFixture {
         data = Files.createDirectory(temp.resolve("data"));
         state = Files.createDirectory(temp.resolve("state"));
         copy = Files.createDirectory(temp.resolve("copy"));
-        tracked = TrackedDirectory.open(data, state, SMALL);
-        trackedCopy = TrackedDirectory.open(copy, Files.createDirectory(temp.resolve("copy-state")), SMALL);
+        tracked = TrackedDirectory.open(data, state, new VolumeOwners(temp.resolve("ids")), SMALL);
+        trackedCopy = TrackedDirectory.open(copy, Files.createDirectory(temp.resolve("copy-state")),
+                new VolumeOwners(temp.resolve("copy-ids")), SMALL);
     }
 
     @AfterEach
@@ -69,7 +70,7 @@ abstract class VolumeFixture {
 
     void reopen(Tuning tuning) throws IOException {
         tracked.close();
-        tracked = TrackedDirectory.open(data, state, tuning);
+        tracked = TrackedDirectory.open(data, state, new VolumeOwners(temp.resolve("ids")), tuning);
     }
 
     SnapshotRoot capture() throws IOException {

@@ -2,6 +2,7 @@ package io.lazuli.volume.snapshot.linux;
 
 import com.sun.jna.Memory;
 import com.sun.jna.Native;
+import io.lazuli.volume.snapshot.linux.FileCall.Kind;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -11,18 +12,18 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 
 /** An open file or directory. No method follows a link in the last part of a name, or waits for a pipe. */
 public final class Descriptor implements AutoCloseable {
 
     /** The directory in which {@link #nameOf} is a name. It is never closed. */
-    public static final Descriptor PATHS = new Descriptor(Libc.AT_FDCWD, new byte[0]);
+    public static final Descriptor PATHS = paths(Optional::empty);
 
     private static final int BUFFER_BYTES = 128 << 10;
     private static final int PATH_MAX = 4096;
     private static final int SEEK_DATA = 3;
     private static final int PUNCH_HOLE_KEEP_SIZE = 3;
-    private static final long UTIME_OMIT = (1 << 30) - 2;
     private static final int STATFS_LONGS = 16;
     private static final int DIRENT_LENGTH_OFFSET = 16;
     private static final int DIRENT_NAME_OFFSET = 19;
@@ -30,11 +31,18 @@ public final class Descriptor implements AutoCloseable {
     private static final ThreadLocal<Memory> BUFFER = ThreadLocal.withInitial(() -> new Memory(BUFFER_BYTES));
 
     private final byte[] ownName;
+    private final Supplier<Optional<FileBroker>> broker;
     private int number;
 
-    private Descriptor(int number, byte[] ownName) {
+    private Descriptor(int number, byte[] ownName, Supplier<Optional<FileBroker>> broker) {
         this.number = number;
         this.ownName = ownName;
+        this.broker = broker;
+    }
+
+    /** As {@link #PATHS}. For all that is opened through it, the broker repeats the calls that the kernel denies. */
+    public static Descriptor paths(Supplier<Optional<FileBroker>> broker) {
+        return new Descriptor(Libc.AT_FDCWD, FileCall.NO_NAME, broker);
     }
 
     public static byte[] nameOf(Path path) {
@@ -67,9 +75,24 @@ public final class Descriptor implements AutoCloseable {
     }
 
     private Descriptor open(byte[] name, int flags) throws IOException {
-        int opened = Libc.openat(number, Libc.terminated(name), flags | ALWAYS | Libc.O_NOFOLLOW,
-                Modes.OWNER_READ | Modes.OWNER_WRITE);
-        return new Descriptor((int) Libc.check(opened, "open", name), name);
+        return new Descriptor(run("open", new FileCall(Kind.OPEN, number, name, flags | ALWAYS | Libc.O_NOFOLLOW)), name, broker);
+    }
+
+    private int run(String action, FileCall call) throws IOException {
+        int result = call.run();
+        Optional<FileBroker> stronger = result == -Libc.EACCES || result == -Libc.EPERM ? broker.get() : Optional.empty();
+        return check(stronger.isPresent() ? stronger.get().run(call) : result, action, call);
+    }
+
+    private int check(int result, String action, FileCall call) throws SystemCallException {
+        if (result < 0) {
+            throw new SystemCallException(-result, action, call.name().length == 0 ? ownName : call.name());
+        }
+        return result;
+    }
+
+    private boolean needsBroker(long result, byte[] name) {
+        return result < 0 && name.length > 0 && Native.getLastError() == Libc.EACCES && broker.get().isPresent();
     }
 
     public Stat stat() throws IOException {
@@ -86,8 +109,23 @@ public final class Descriptor implements AutoCloseable {
         if (result < 0 && Native.getLastError() == Libc.ENOENT) {
             return Optional.empty();
         }
+        if (needsBroker(result, name)) {
+            return statByOpening(name);
+        }
         Libc.check(result, "examine", name);
         return Optional.of(Stat.parse(statx));
+    }
+
+    /** The broker itself would see other ids. */
+    private Optional<Stat> statByOpening(byte[] name) throws IOException {
+        try (Descriptor inode = openPath(name)) {
+            return Optional.of(inode.stat());
+        } catch (SystemCallException e) {
+            if (e.isGone()) {
+                return Optional.empty();
+            }
+            throw e;
+        }
     }
 
     /** The next few thousand names of a directory; none at its end. */
@@ -114,6 +152,11 @@ public final class Descriptor implements AutoCloseable {
         long length = Libc.readlinkat(number, Libc.terminated(name), target, target.length);
         if (length < 0 && Native.getLastError() == Libc.EINVAL) {
             throw new SystemCallException(Libc.ENOENT, "read the link", name);
+        }
+        if (needsBroker(length, name)) {
+            try (Descriptor link = openPath(name)) {
+                return link.readLink(FileCall.NO_NAME);
+            }
         }
         return Arrays.copyOf(target, (int) Libc.check(length, "read the link", name));
     }
@@ -177,31 +220,31 @@ public final class Descriptor implements AutoCloseable {
     }
 
     public void createDirectory(byte[] name) throws IOException {
-        Libc.check(Libc.mkdirat(number, Libc.terminated(name), Modes.OWNER_ALL), "create", name);
+        run("create", new FileCall(Kind.MKDIR, number, name, Modes.OWNER_ALL));
     }
 
     public void createPipe(byte[] name) throws IOException {
-        Libc.check(Libc.mkfifoat(number, Libc.terminated(name), 0), "create", name);
+        run("create", new FileCall(Kind.MKFIFO, number, name, 0));
     }
 
     public void createLink(byte[] name, byte[] target) throws IOException {
-        Libc.check(Libc.symlinkat(Libc.terminated(target), number, Libc.terminated(name)), "create", name);
+        run("create", new FileCall(Kind.SYMLINK, number, name, Libc.AT_FDCWD, target, 0));
     }
 
     public void createHardLink(byte[] name, Descriptor directory, byte[] existing) throws IOException {
-        Libc.check(Libc.linkat(directory.number, Libc.terminated(existing), number, Libc.terminated(name), 0), "create", name);
+        run("create", new FileCall(Kind.LINK, number, name, directory.number, existing, 0));
     }
 
     public void move(byte[] name, Descriptor directory, byte[] newName) throws IOException {
-        Libc.check(Libc.renameat(number, Libc.terminated(name), directory.number, Libc.terminated(newName)), "move", name);
+        run("move", new FileCall(Kind.RENAME, number, name, directory.number, newName, 0));
     }
 
     public void delete(byte[] name, boolean isDirectory) throws IOException {
-        Libc.check(Libc.unlinkat(number, Libc.terminated(name), isDirectory ? Libc.AT_REMOVEDIR : 0), "delete", name);
+        run("delete", new FileCall(Kind.UNLINK, number, name, isDirectory ? Libc.AT_REMOVEDIR : 0));
     }
 
     public void setMode(int mode) throws IOException {
-        Libc.check(Libc.chmod(procPath(), mode & Modes.PERMISSIONS), "set the mode of", ownName);
+        run("set the mode of", new FileCall(Kind.CHMOD, number, FileCall.NO_NAME, mode & Modes.PERMISSIONS));
     }
 
     public void setMode(byte[] name, int mode) throws IOException {
@@ -211,14 +254,19 @@ public final class Descriptor implements AutoCloseable {
     }
 
     public void setMtime(byte[] name, long nanos) throws IOException {
-        long[] times = {0, UTIME_OMIT, Math.floorDiv(nanos, FileClock.SECOND_NANOS),
-            Math.floorMod(nanos, FileClock.SECOND_NANOS)};
-        Libc.check(Libc.utimensat(number, Libc.terminated(name), times, Libc.AT_SYMLINK_NOFOLLOW), "set the time of", name);
+        run("set the time of", new FileCall(Kind.UTIME, number, name, nanos));
     }
 
-    /** It leads to this very inode, even if that is a link. */
-    byte[] procPath() {
-        return ("/proc/self/fd/" + number + "\0").getBytes(StandardCharsets.US_ASCII);
+    /** The ids are as the broker sees them, if there is one. */
+    public void setOwner(int uid, int gid) throws IOException {
+        long both = (long) uid << Integer.SIZE | Integer.toUnsignedLong(gid);
+        FileCall call = new FileCall(Kind.CHOWN, number, FileCall.NO_NAME, both);
+        Optional<FileBroker> stronger = broker.get();
+        check(stronger.isPresent() ? stronger.get().run(call) : call.run(), "set the owner of", call);
+    }
+
+    int watch(int inotify, int mask) throws IOException {
+        return run("watch", new FileCall(Kind.WATCH, number, FileCall.NO_NAME, inotify, FileCall.NO_NAME, mask));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.lazuli.volume.snapshot.linux;
 
 import com.sun.jna.Native;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Optional;
@@ -48,9 +49,8 @@ public final class Inotify implements AutoCloseable {
     }
 
     /** Returns a positive number, which stays the same while the directory is watched. */
-    public int watch(Descriptor directory) throws SystemCallException {
-        byte[] path = directory.procPath();
-        return (int) Libc.check(Libc.inotify_add_watch(descriptor, path, CHANGES), "watch", path);
+    public int watch(Descriptor directory) throws IOException {
+        return directory.watch(descriptor, CHANGES);
     }
 
     /** The watch of a deleted directory has ended already, which is no error. */

@@ -4,6 +4,7 @@ import com.sun.jna.Native;
 import com.sun.jna.Platform;
 import com.sun.jna.Pointer;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 
@@ -24,8 +25,10 @@ public final class Libc {
     static final int AT_REMOVEDIR = 0x200;
     static final int AT_EMPTY_PATH = 0x1000;
     static final int AT_STATX_DONT_SYNC = 0x4000;
+    static final int EPERM = 1;
     static final int ENOENT = 2;
     static final int ESRCH = 3;
+    static final int EINTR = 4;
     static final int ENXIO = 6;
     static final int EAGAIN = 11;
     static final int EACCES = 13;
@@ -67,6 +70,11 @@ public final class Libc {
         return Arrays.copyOf(name, name.length + 1);
     }
 
+    /** It leads to this very inode, even if that is a link. */
+    static byte[] procPath(int descriptor) {
+        return ("/proc/self/fd/" + descriptor + "\0").getBytes(StandardCharsets.US_ASCII);
+    }
+
     static byte[] untilZero(byte[] bytes, int offset, int limit) {
         int end = offset;
         while (end < limit && bytes[end] != 0) {
@@ -85,6 +93,8 @@ public final class Libc {
     static native long syscall(long number, long directory, byte[] name, long flags, long mask, byte[] statx);
 
     static native long syscall(long number, long directory, Pointer entries, long length);
+
+    static native long syscall(long number, long first, long second, long third);
 
     static native int openat(int directory, byte[] name, int flags, int mode);
 
@@ -124,6 +134,8 @@ public final class Libc {
 
     static native int chmod(byte[] path, int mode);
 
+    static native int fchownat(int directory, byte[] name, int user, int group, int flags);
+
     static native int utimensat(int directory, byte[] name, long[] times, int flags);
 
     static native int inotify_init1(int flags);
@@ -131,6 +143,14 @@ public final class Libc {
     static native int inotify_add_watch(int descriptor, byte[] path, int mask);
 
     static native int inotify_rm_watch(int descriptor, int watch);
+
+    static native int socketpair(int family, int type, int protocol, int[] pair);
+
+    static native int setsockopt(int socket, int level, int option, long[] value, int length);
+
+    static native long sendmsg(int socket, Pointer message, int flags);
+
+    static native long recvmsg(int socket, Pointer message, int flags);
 
     static native int clock_gettime(int clock, long[] time);
 

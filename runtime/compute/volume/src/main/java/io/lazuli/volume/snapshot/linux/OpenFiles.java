@@ -3,6 +3,7 @@ package io.lazuli.volume.snapshot.linux;
 import io.lazuli.kernel.files.DurableFiles;
 import java.io.BufferedReader;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
@@ -24,6 +25,9 @@ import java.util.stream.Stream;
 public final class OpenFiles {
 
     private static final Pattern SHARED_MAPPING = Pattern.compile("\\S++ .(.).s \\S+ \\S+ (\\d+)");
+    private static final Pattern FLAGS_AND_INODE = Pattern.compile("flags:\\s(\\d+)\nmnt_id:.*\nino:\\s(\\d+)\n");
+    private static final int INFO_BYTES = 128;
+    private static final int O_ACCMODE = 3;
     private static final String FLAGS = "flags:";
     private static final int O_DIRECT = System.getProperty("os.arch").equals("aarch64") ? 0x10000 : 0x4000;
     /** With more, all files count as held. */
@@ -106,8 +110,10 @@ public final class OpenFiles {
                 }
             }
         }
-        if (isAlive) {
+        if (isAlive && Files.isReadable(thread.resolve("fd"))) {
             addDescriptors(thread, isAsynchronous);
+        } else if (isAlive) {
+            addDescriptorsOfOtherUser(thread, isAsynchronous);
         }
         return isAlive;
     }
@@ -129,6 +135,26 @@ public final class OpenFiles {
                     .anyMatch(line -> (Long.parseLong(line.substring(FLAGS.length()).strip(), 8) & O_DIRECT) != 0);
         } catch (NoSuchFileException closedMeanwhile) {
             return false;
+        }
+    }
+
+    /** Since Linux 5.14 the owner of a user namespace may read this of all its processes. Sockets count as files here. */
+    private void addDescriptorsOfOtherUser(Path thread, boolean isAsynchronous) throws IOException {
+        for (Path info : DurableFiles.list(thread.resolve("fdinfo"))) {
+            Matcher fields;
+            try (InputStream in = Files.newInputStream(info)) {
+                fields = FLAGS_AND_INODE.matcher(new String(in.readNBytes(INFO_BYTES), StandardCharsets.ISO_8859_1));
+            } catch (NoSuchFileException closedMeanwhile) {
+                continue;
+            }
+            if (!fields.find()) {
+                throw new IOException(info + " names no inode");
+            }
+            long flags = Long.parseLong(fields.group(1), 8);
+            long inode = Long.parseUnsignedLong(fields.group(2));
+            if ((flags & O_ACCMODE) != 0 && hold(inode) && isAsynchronous && (flags & O_DIRECT) != 0) {
+                direct.add(inode);
+            }
         }
     }
 

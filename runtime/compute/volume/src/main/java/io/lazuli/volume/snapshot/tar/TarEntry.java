@@ -1,7 +1,8 @@
 package io.lazuli.volume.snapshot.tar;
 
-/** The header of one member of a tar stream. Paths are bytes, as the file system has them. */
-public record TarEntry(byte[] path, char type, int permissions, long mtimeNanos, long lengthBytes, byte[] linkTarget) {
+/** The header of one member of a tar stream. Paths are bytes, as the file system has them. An id is -1 if it is no number. */
+public record TarEntry(byte[] path, char type, int permissions, long mtimeNanos, long lengthBytes, byte[] linkTarget,
+        long uid, long gid) {
 
     public static final char FILE = '0';
     public static final char HARD_LINK = '1';
@@ -10,4 +11,9 @@ public record TarEntry(byte[] path, char type, int permissions, long mtimeNanos,
     public static final char BLOCK_DEVICE = '4';
     public static final char DIRECTORY = '5';
     public static final char PIPE = '6';
+
+    /** An entry of root. */
+    public TarEntry(byte[] path, char type, int permissions, long mtimeNanos, long lengthBytes, byte[] linkTarget) {
+        this(path, type, permissions, mtimeNanos, lengthBytes, linkTarget, 0, 0);
+    }
 }

@@ -21,7 +21,7 @@ public final class TarReader {
 
     private static final int MAX_EXTENSION_BYTES = 1 << 20;
     private static final int MAX_EXTENSIONS = 16;
-    private static final Set<String> KEYS = Set.of("path", "linkpath", "size", "mtime");
+    private static final Set<String> KEYS = Set.of("path", "linkpath", "size", "mtime", "uid", "gid");
     private static final Pattern RECORD_START = Pattern.compile("(\\d{1,7}) ([^=]+)=");
     private static final Pattern SIZE = Pattern.compile("\\d{1,18}");
     private static final Pattern TIME = Pattern.compile("-?\\d{1,19}(\\.\\d{0,30})?");
@@ -84,7 +84,16 @@ public final class TarReader {
                 .min(BigDecimal.valueOf(Long.MAX_VALUE)).max(BigDecimal.valueOf(Long.MIN_VALUE)).longValue();
         return new TarEntry(path.getBytes(StandardCharsets.ISO_8859_1), type, (int) Field.MODE.number(header) & 07777, mtimeNanos,
                 lengthBytes, extended.getOrDefault("linkpath", Field.LINK_NAME.text(header))
-                        .getBytes(StandardCharsets.ISO_8859_1));
+                        .getBytes(StandardCharsets.ISO_8859_1),
+                idOf(header, Field.UID, extended.get("uid")), idOf(header, Field.GID, extended.get("gid")));
+    }
+
+    private static long idOf(byte[] header, Field field, String extended) {
+        try {
+            return extended == null ? field.number(header) : Long.parseLong(extended);
+        } catch (IllegalArgumentException noNumber) {
+            return -1;
+        }
     }
 
     private String readExtension(byte[] header) throws IOException {

@@ -30,8 +30,8 @@ public final class TarWriter {
             addRecord(pax, "mtime", ascii(BigDecimal.valueOf(entry.mtimeNanos(), 9).toPlainString()));
         }
         Field.MODE.put(header, entry.permissions());
-        Field.UID.put(header, 0);
-        Field.GID.put(header, 0);
+        Field.UID.put(header, entry.uid());
+        Field.GID.put(header, entry.gid());
         Field.MAGIC.put(header, ascii("ustar"));
         Field.VERSION.put(header, ascii("00"));
         header[Field.TYPE.offset] = (byte) entry.type();
