@@ -1,5 +1,7 @@
 package io.lazuli.host;
 
+import io.lazuli.host.ids.IdSpace;
+import io.lazuli.host.ids.OwnedFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -97,8 +99,20 @@ public final class WorkDirectories {
         return taken;
     }
 
-    /** Follows no link. A tree may be deeper than the longest path, so its deep parts are first moved to its top. */
+    /** Follows no link. The files may belong to the ids of an image. */
     public static void remove(Path top) throws IOException {
+        try {
+            removeOwn(top);
+        } catch (IOException | UncheckedIOException e) {
+            if (!IdSpace.get().hasSubordinateIds()) {
+                throw e;
+            }
+            OwnedFiles.remove(top);
+        }
+    }
+
+    /** A tree may be deeper than the longest path, so its deep parts are first moved to its top. */
+    private static void removeOwn(Path top) throws IOException {
         if (unlock(top)) {
             Deque<Path> toEmpty = new ArrayDeque<>(List.of(top));
             while (!toEmpty.isEmpty()) {

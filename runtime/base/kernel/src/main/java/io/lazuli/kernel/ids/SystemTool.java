@@ -66,9 +66,14 @@ public final class SystemTool implements AutoCloseable {
         if (exitCode == 0) {
             return output;
         }
-        String complaint = timedOut.getNow(false) ? "it has not ended within " + timeout.toSeconds() + " s"
-                : errors.join().lines().findFirst().orElse("exit code " + exitCode).replaceAll("\\p{C}", "?");
-        throw new IOException(complaint.substring(0, Math.min(complaint.length(), MAX_COMPLAINT_CHARS)), unread.orElse(null));
+        throw new IOException(timedOut.getNow(false) ? "it has not ended within " + timeout.toSeconds() + " s"
+                : complaint().orElse("exit code " + exitCode), unread.orElse(null));
+    }
+
+    /** The first line of its error output, after its end. */
+    public Optional<String> complaint() {
+        return errors.join().lines().findFirst()
+                .map(line -> line.substring(0, Math.min(line.length(), MAX_COMPLAINT_CHARS)).replaceAll("\\p{C}", "?"));
     }
 
     private Optional<IOException> closeInput() {

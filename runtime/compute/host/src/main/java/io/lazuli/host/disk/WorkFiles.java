@@ -1,6 +1,9 @@
 package io.lazuli.host.disk;
 
+import io.lazuli.host.ids.IdSpace;
+import io.lazuli.host.ids.OwnedFiles;
 import java.io.IOException;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,6 +28,7 @@ final class WorkFiles extends SimpleFileVisitor<Path> {
 
     private long bytes;
     private int files;
+    private boolean denied;
 
     private WorkFiles() {}
 
@@ -57,6 +61,13 @@ final class WorkFiles extends SimpleFileVisitor<Path> {
     private static long bytesBelow(Path directory) throws IOException {
         WorkFiles count = new WorkFiles();
         Files.walkFileTree(directory, count);
+        if (count.denied && IdSpace.get().hasSubordinateIds()) {
+            try {
+                return Math.max(count.bytes, OwnedFiles.bytes(directory));
+            } catch (IOException e) {
+                LOG.warn("The private files in {} are not counted: {}", directory, e.getMessage());
+            }
+        }
         return count.bytes;
     }
 
@@ -79,6 +90,7 @@ final class WorkFiles extends SimpleFileVisitor<Path> {
     @Override
     public FileVisitResult postVisitDirectory(Path directory, IOException failure) {
         if (failure != null) {
+            denied |= failure instanceof AccessDeniedException;
             LOG.debug("{} is not counted", directory, failure);
         }
         return FileVisitResult.CONTINUE;

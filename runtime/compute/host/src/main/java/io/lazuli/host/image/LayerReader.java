@@ -1,0 +1,138 @@
+package io.lazuli.host.image;
+
+import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.zip.GZIPInputStream;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
+import org.apache.commons.compress.compressors.zstandard.ZstdUtils;
+import org.apache.commons.io.input.ProxyInputStream;
+
+/**
+ * Reads a layer's tar within a bounded heap. Each character of a name stands for one byte, because names need not be UTF-8. The
+ * library would read headers of any size, and decode the names in PAX headers.
+ */
+final class LayerReader extends TarArchiveInputStream {
+
+    /** Of all headers of one entry, and also of all global headers together. */
+    private static final int MAX_HEADER_BYTES = 256 << 10;
+    private static final int BUFFER_BYTES = 64 << 10;
+    private static final int MAGIC_BYTES = 4;
+
+    private final Limited source;
+    private final StringBuilder paxText = new StringBuilder();
+    private long globalBytes;
+
+    private LayerReader(Limited source) {
+        super(source, StandardCharsets.ISO_8859_1.name());
+        this.source = source;
+    }
+
+    /** @param blob plain, or compressed with gzip or zstd */
+    static LayerReader of(InputStream blob) throws IOException {
+        InputStream in = new BufferedInputStream(blob, BUFFER_BYTES);
+        in.mark(MAGIC_BYTES);
+        byte[] magic = in.readNBytes(MAGIC_BYTES);
+        in.reset();
+        try {
+            InputStream plain = GzipCompressorInputStream.matches(magic, magic.length) ? new GZIPInputStream(in, BUFFER_BYTES)
+                    : ZstdUtils.matches(magic, magic.length) ? new ZstdInputStreamNoFinalizer(in) : in;
+            return new LayerReader(new Limited(new BufferedInputStream(plain, BUFFER_BYTES)));
+        } catch (LinkageError e) {
+            throw new IOException("zstd needs a temporary directory whose programs may run: " + e.getMessage(), e);
+        }
+    }
+
+    /** The content of the previous entry must have been read. */
+    Optional<LayerEntry> next() throws IOException {
+        paxText.setLength(0);
+        source.leftBytes = MAX_HEADER_BYTES;
+        TarArchiveEntry header = getNextEntry();
+        source.leftBytes = Long.MAX_VALUE;
+        if (header == null) {
+            return Optional.empty();
+        }
+        if (!header.isCheckSumOK() || header.getRealSize() < 0) {
+            throw new IOException("it is no valid tar archive");
+        }
+        Map<String, String> pax = paxRecords();
+        return Optional.of(new LayerEntry(pax.getOrDefault("GNU.sparse.name", pax.getOrDefault("path", header.getName())),
+                kindOf(header), pax.getOrDefault("linkpath", header.getLinkName()), header.getRealSize(),
+                new LayerEntry.Attributes(header.getMode(), header.getLongUserId(), header.getLongGroupId(),
+                        header.getLastModifiedTime().toInstant().getEpochSecond())));
+    }
+
+    private static LayerEntry.Kind kindOf(TarArchiveEntry header) {
+        return switch (header.getLinkFlag()) {
+            case TarArchiveEntry.LF_DIR -> LayerEntry.Kind.DIRECTORY;
+            case TarArchiveEntry.LF_SYMLINK -> LayerEntry.Kind.SYMBOLIC_LINK;
+            case TarArchiveEntry.LF_LINK -> LayerEntry.Kind.HARD_LINK;
+            case TarArchiveEntry.LF_FIFO -> LayerEntry.Kind.PIPE;
+            case TarArchiveEntry.LF_CHR, TarArchiveEntry.LF_BLK -> LayerEntry.Kind.DEVICE;
+            default -> header.isDirectory() ? LayerEntry.Kind.DIRECTORY : LayerEntry.Kind.FILE;
+        };
+    }
+
+    /** Each is {@code LENGTH KEY=VALUE} and a line feed. */
+    private Map<String, String> paxRecords() {
+        Map<String, String> records = new HashMap<>();
+        for (int start = 0; start < paxText.length(); ) {
+            int space = paxText.indexOf(" ", start);
+            int end = start + Integer.parseInt(paxText, start, space, 10);
+            String[] record = paxText.substring(space + 1, end - 1).split("=", 2);
+            if (!record[1].isEmpty()) {
+                records.put(record[0], record[1]);
+            }
+            start = end;
+        }
+        return records;
+    }
+
+    /** The library reads PAX headers through this method too. */
+    @Override
+    public int read(byte[] buffer, int offset, int length) throws IOException {
+        int count = super.read(buffer, offset, length);
+        if (count > 0 && getCurrentEntry().isPaxHeader()) {
+            paxText.append(new String(buffer, offset, count, StandardCharsets.ISO_8859_1));
+        } else if (count > 0 && getCurrentEntry().isGlobalPaxHeader()) {
+            globalBytes += count;
+            if (globalBytes > MAX_HEADER_BYTES) {
+                throw headersTooLarge();
+            }
+        }
+        return count;
+    }
+
+    private static IOException headersTooLarge() {
+        return new IOException("it has headers of more than " + (MAX_HEADER_BYTES >> 10) + " KiB");
+    }
+
+    private static final class Limited extends ProxyInputStream {
+
+        private long leftBytes;
+
+        Limited(InputStream in) {
+            super(in);
+        }
+
+        @Override
+        protected void afterRead(int count) throws IOException {
+            leftBytes -= Math.max(count, 0);
+            if (leftBytes < 0) {
+                throw headersTooLarge();
+            }
+        }
+
+        @Override
+        public long skip(long count) throws IOException {
+            return readNBytes(Math.clamp(count, 0, BUFFER_BYTES)).length;
+        }
+    }
+}
