@@ -104,7 +104,7 @@ public final class WorkDirectories {
         try {
             removeOwn(top);
         } catch (IOException | UncheckedIOException e) {
-            if (!IdSpace.get().hasSubordinateIds()) {
+            if (!IdSpace.get().exists()) {
                 throw e;
             }
             OwnedFiles.remove(top);

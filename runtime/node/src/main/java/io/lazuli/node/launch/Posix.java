@@ -5,6 +5,7 @@ import com.sun.jna.Native;
 import com.sun.jna.Platform;
 import com.sun.jna.Pointer;
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.kernel.ids.UserNamespace;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,12 +54,16 @@ final class Posix {
         return libc.geteuid();
     }
 
-    /** Replaces this program, and never returns. The process keeps its id, its children and its standard streams. */
+    /**
+     * Replaces this program, and never returns. The process keeps its id, its children, its standard streams and the
+     * launcher's user namespace, which it could not make again without new privileges.
+     */
     void exec(List<String> command, Map<String, String> variables) throws IOException {
         variables.forEach((name, value) -> libc.setenv(name, value, 1));
+        boolean keepsIds = UserNamespace.isInherited();
         for (Path open : DurableFiles.list(Path.of(Platform.isLinux() ? "/proc/self/fd" : "/dev/fd"))) {
             int descriptor = Integer.parseInt(open.getFileName().toString());
-            if (descriptor > STANDARD_ERROR) {
+            if (descriptor > STANDARD_ERROR && !(keepsIds && descriptor == UserNamespace.INHERITED_DESCRIPTOR)) {
                 libc.fcntl(descriptor, F_SETFD, FD_CLOEXEC);
             }
         }

@@ -78,8 +78,8 @@ final class DetachedService implements NodeService {
         List<String> line = new ArrayList<>();
         if (layout.system()) {
             line.addAll(List.of(Programs.require("setpriv"), "--reuid=" + NodeLayout.USER, "--regid=" + NodeLayout.USER,
-                    "--init-groups", "--no-new-privs", "--reset-env", "env", "-C", layout.data().toString(),
-                    "LAZULI_CACHE=" + SystemInstallation.CACHE));
+                    "--init-groups", "--reset-env", "env", "-C", layout.data().toString(),
+                    "LAZULI_CACHE=" + SystemInstallation.CACHE, "LAZULI_NO_NEW_PRIVILEGES=yes"));
         } else {
             line.addAll(List.of("env", "LAZULI_JAVA_HOME=" + System.getProperty("java.home")));
         }

@@ -76,6 +76,12 @@ final class MachineCheck {
             warnings.add("this machine lacks " + String.join(", ", lacking)
                     + ", so it cannot run the roles of projects with their own network");
         }
+        if (node.has(NodeSpec.COMPUTE) && Programs.find("runc").isEmpty()) {
+            warnings.add("this machine lacks runc, so it cannot run container images");
+        }
+        if (node.has(NodeSpec.COMPUTE) && Programs.find("newuidmap").isEmpty()) {
+            warnings.add("this machine lacks uidmap, so it cannot run container images that change their user");
+        }
         if (node.has(NodeSpec.STORAGE)) {
             JoinRules.postgresWarning(PostgresProgram.all("postgres", System.getenv()).map(PostgresProgram::version)
                     .filter(major -> major >= OLDEST_POSTGRES).toList(), peers).ifPresent(warnings::add);

@@ -100,6 +100,7 @@ abstract class NewNodeCommand extends InstallCommand {
             if (layout.system()) {
                 progress("installing the service");
                 new SystemInstallation(distribution()).install();
+                ImageIds.arrange().ifPresent(this::warn);
             }
             setup.activate();
         }

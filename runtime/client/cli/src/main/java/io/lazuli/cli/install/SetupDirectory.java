@@ -129,7 +129,8 @@ final class SetupDirectory implements AutoCloseable {
         if (isActive()) {
             if (Files.isDirectory(layout.data())) {
                 // The directory itself may be a mount or a link.
-                Programs.run("find", layout.data() + "/", "-xdev", "-mindepth", 1, "!", "-name", "lost+found", "-delete");
+                ImageIds.runOnAllFiles("find", layout.data() + "/", "-xdev", "-mindepth", "1", "!", "-name", "lost+found",
+                        "-delete");
                 DurableFiles.sync(layout.data());
             }
             Files.deleteIfExists(layout.dataNote());

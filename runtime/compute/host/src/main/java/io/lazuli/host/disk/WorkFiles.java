@@ -61,7 +61,7 @@ final class WorkFiles extends SimpleFileVisitor<Path> {
     private static long bytesBelow(Path directory) throws IOException {
         WorkFiles count = new WorkFiles();
         Files.walkFileTree(directory, count);
-        if (count.denied && IdSpace.get().hasSubordinateIds()) {
+        if (count.denied && IdSpace.get().exists()) {
             try {
                 return Math.max(count.bytes, OwnedFiles.bytes(directory));
             } catch (IOException e) {

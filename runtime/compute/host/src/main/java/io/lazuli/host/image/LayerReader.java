@@ -1,6 +1,6 @@
 package io.lazuli.host.image;
 
-import com.github.luben.zstd.ZstdInputStreamNoFinalizer;
+import io.lazuli.packing.image.Compression;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -8,11 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.zip.GZIPInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
-import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
-import org.apache.commons.compress.compressors.zstandard.ZstdUtils;
 import org.apache.commons.io.input.ProxyInputStream;
 
 /**
@@ -24,7 +21,6 @@ final class LayerReader extends TarArchiveInputStream {
     /** Of all headers of one entry, and also of all global headers together. */
     private static final int MAX_HEADER_BYTES = 256 << 10;
     private static final int BUFFER_BYTES = 64 << 10;
-    private static final int MAGIC_BYTES = 4;
 
     private final Limited source;
     private final StringBuilder paxText = new StringBuilder();
@@ -37,17 +33,7 @@ final class LayerReader extends TarArchiveInputStream {
 
     /** @param blob plain, or compressed with gzip or zstd */
     static LayerReader of(InputStream blob) throws IOException {
-        InputStream in = new BufferedInputStream(blob, BUFFER_BYTES);
-        in.mark(MAGIC_BYTES);
-        byte[] magic = in.readNBytes(MAGIC_BYTES);
-        in.reset();
-        try {
-            InputStream plain = GzipCompressorInputStream.matches(magic, magic.length) ? new GZIPInputStream(in, BUFFER_BYTES)
-                    : ZstdUtils.matches(magic, magic.length) ? new ZstdInputStreamNoFinalizer(in) : in;
-            return new LayerReader(new Limited(new BufferedInputStream(plain, BUFFER_BYTES)));
-        } catch (LinkageError e) {
-            throw new IOException("zstd needs a temporary directory whose programs may run: " + e.getMessage(), e);
-        }
+        return new LayerReader(new Limited(new BufferedInputStream(Compression.decoding(blob), BUFFER_BYTES)));
     }
 
     /** The content of the previous entry must have been read. */
