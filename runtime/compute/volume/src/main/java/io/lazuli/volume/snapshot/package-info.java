@@ -11,6 +11,7 @@
  *     of which a snapshot writes only the changed paths.
  * <li>The {@code Manifest} ends the last tree pack. It has the format's version, the top, and each needed pack with its live
  *     bytes. It lists only packs of its base and packs that were put with it.
+ * <li>Each entry has an {@code Owner}. The version is 1 if all are the node's user, and else 2.
  * </ul>
  * A snapshot also stores the live chunks of sparse and tiny packs again, within a budget ({@code Compaction}).
  *

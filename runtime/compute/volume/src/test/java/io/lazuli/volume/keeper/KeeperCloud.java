@@ -5,6 +5,7 @@ import io.lazuli.fabric.volume.Snapshot.Cause;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeCatalog;
 import io.lazuli.fabric.volume.VolumeHome;
+import io.lazuli.host.ImageOptions;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.Isolation;
@@ -62,8 +63,12 @@ final class KeeperCloud implements Clock, AutoCloseable {
     }
 
     static InstanceSpec version(int number, VolumeMount... mounts) {
+        return version(number, ImageOptions.NONE, mounts);
+    }
+
+    static InstanceSpec version(int number, ImageOptions image, VolumeMount... mounts) {
         return new InstanceSpec(KEY, number, "digest", RoleKind.WEB, "", Isolation.PROCESS, Map.of(), 1, 1,
-                RoleOptions.NONE.withVolumes(new VolumeOptions(List.of(mounts), false, "", 0)))
+                RoleOptions.NONE.withImage(image).withVolumes(new VolumeOptions(List.of(mounts), false, "", 0)))
                 .withVolumeVersion(new VolumeVersion(number, 0, false)).ofDeployment(1, false);
     }
 

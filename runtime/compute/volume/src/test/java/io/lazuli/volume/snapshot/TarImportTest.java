@@ -2,6 +2,7 @@ package io.lazuli.volume.snapshot;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +10,7 @@ import io.lazuli.fabric.volume.SnapshotRoot;
 import io.lazuli.testsupport.Area;
 import io.lazuli.testsupport.LongForm;
 import io.lazuli.volume.snapshot.tar.TarEntry;
+import io.lazuli.volume.snapshot.tar.TarReader;
 import io.lazuli.volume.snapshot.tar.TarWriter;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -17,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -137,6 +140,32 @@ class TarImportTest extends VolumeFixture {
                 assertEquals(IllegalArgumentException.class, e.getClass());
             }
         }
+    }
+
+    @Test
+    void anImageGetsTheOwnersOfAnArchiveAndFilesWithoutOneTakeThatOfTheirPlace() throws IOException {
+        byte[] owned = archive(List.of(entry("./", TarEntry.DIRECTORY, ""), ownedBy(999, "db/"), ownedBy(33, "db/old"),
+                entry("db/root", TarEntry.FILE, ""), ownedBy(70_000, "db/huge")));
+        byte[] plain = archive(List.of(entry("db/", TarEntry.DIRECTORY, ""), entry("db/old", TarEntry.FILE, ""),
+                entry("db/new/link", TarEntry.LINK, "a")));
+        store("", owned);
+        assertFalse(reader().hasOwners());
+
+        base = Optional.empty();
+        for (byte[] tar : List.of(owned, plain)) {
+            base = Optional.of(TarImport.store(packs, base, "", new ByteArrayInputStream(tar), MAX_BYTES, true));
+        }
+        List<String> owners = new ArrayList<>();
+        TarReader exported = new TarReader(new ByteArrayInputStream(export("")));
+        for (Optional<TarEntry> entry = exported.next(); entry.isPresent(); entry = exported.next()) {
+            owners.add(Names.escape(entry.get().path()) + " " + entry.get().uid() + ":" + entry.get().gid());
+        }
+        assertEquals(List.of("./ 0:0", "db/ 999:5", "db/huge 999:5", "db/new/ 999:5", "db/new/link 999:5", "db/old 33:5",
+                "db/root 0:0"), owners);
+    }
+
+    private static TarEntry ownedBy(int uid, String path) {
+        return new TarEntry(Names.unescape(path), TarEntry.FILE, 0700, 0, 0, Names.NONE, uid, 5);
     }
 
     private SnapshotRoot store(String path, byte[] tar) throws IOException {
