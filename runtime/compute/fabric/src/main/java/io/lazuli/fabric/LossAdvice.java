@@ -57,7 +57,12 @@ final class LossAdvice {
         if (next.isEmpty()) {
             return "the next version lacks this program";
         }
-        if (mounts.stream().anyMatch(mount -> (place.path() + "/").startsWith(mount.path() + "/"))) {
+        boolean isOfImage = place.path().startsWith("/");
+        boolean getsVolume = mounts.stream().anyMatch(mount -> (place.path() + "/").startsWith(mount.path() + "/"));
+        if (isOfImage != next.get().options().hasImage() || (isOfImage && getsVolume)) {
+            return "no volume takes over files from or for an image; copy them first";
+        }
+        if (getsVolume) {
             return "only a new volume takes over files, and only those of an instance that stays";
         }
         if (place.kind() == UnsavedPath.Kind.FILE) {
@@ -65,6 +70,9 @@ final class LossAdvice {
         }
         if (!place.shown().equals(place.path() + "/") || REFUSED_IN_FLAG.matcher(place.path()).find()) {
             return "no flag can name this directory; copy it first, and let the program use a plainer name";
+        }
+        if (isOfImage) {
+            return "copy it first; --volume " + argumentFor(place.path()) + " keeps what later versions write there";
         }
         return "--volume " + argumentFor(place.path()) + " keeps it" + (place.kind() == UnsavedPath.Kind.DIRECTORY ? ""
                 : ", but then no update changes the package's code in it; better give the data a directory of their own");

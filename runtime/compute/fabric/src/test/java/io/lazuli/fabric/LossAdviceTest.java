@@ -32,6 +32,7 @@ class LossAdviceTest {
     void noFlagIsOfferedThatCannotWork() {
         assertFalse(remedies(List.of("web"), "a\nb", "a,size=1G", "$(a)").toString().contains("--volume"));
         assertFalse(remedies(List.of("mail"), "data").toString().contains("--volume"));
+        assertFalse(remedies(List.of("web"), "/data/of/an/image").toString().contains("--volume"));
     }
 
     private static List<String> remedies(List<String> nextRoles, String... directories) {

@@ -30,11 +30,15 @@ final class PackageLayout {
             if (!PLACEHOLDER.matcher(nameOf(file)).matches()) {
                 List<String> parents = parentsOf(file);
                 withContent.addAll(parents);
-                if (CODE.matcher(file).matches()) {
+                if (isCode(file)) {
                     withCode.addAll(parents);
                 }
             }
         }
+    }
+
+    static boolean isCode(String file) {
+        return CODE.matcher(file).matches();
     }
 
     boolean has(String file, PackageFiles.Stamp found) {

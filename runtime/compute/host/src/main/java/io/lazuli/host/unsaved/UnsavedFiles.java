@@ -114,8 +114,14 @@ public final class UnsavedFiles implements WriteWatch {
                         spec.key(), spec.tenancy().project(), spec.tenure(), code.place().workDirectory(), home,
                         Optional.of(code.jars().jar()).filter(jar -> ProgramCommand.needsFiles(spec.options())),
                         code.hasOwnSecrets(),
-                        spec.options().volumes().mounts().stream().map(VolumeMount::path).toList())))
+                        spec.options().volumes().mounts().stream().map(VolumeMount::path).toList(),
+                        spec.options().hasImage() ? Optional.of(fileClockSeconds()) : Optional.empty())))
                 .orElseGet(() -> NONE.watch(code, home));
+    }
+
+    /** The times of files lag by a tick. */
+    private static long fileClockSeconds() {
+        return TimeUnit.MILLISECONDS.toSeconds(Clock.system().epochMillis()) - 1;
     }
 
     Run watch(CopyId copy, Mask mask, WatchedRun run) {

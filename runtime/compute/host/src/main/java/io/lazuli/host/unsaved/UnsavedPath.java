@@ -6,7 +6,8 @@ import java.util.regex.Pattern;
 /**
  * Where a program has written outside its volumes.
  *
- * @param path relative to the working directory, or beginning with {@code ~/}. The program has chosen its characters
+ * @param path relative to the working directory, or beginning with {@code ~/}, or absolute in an image.
+ *     The program has chosen its characters
  */
 public record UnsavedPath(String path, Kind kind) implements WireMessage {
 

@@ -19,7 +19,7 @@ public interface WriteWatch {
         void close();
     }
 
-    /** Before the program starts. Blocks. @param home of its sandbox */
+    /** Before the program starts. Blocks. @param home of its sandbox, or the upper layer of its image */
     Run watch(CodeSpec code, Optional<Path> home);
 
     /** Takes all instances that the node shall run. It does not block. */

@@ -15,7 +15,6 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
@@ -31,16 +30,16 @@ final class WrittenFiles {
 
     /** Of each kind. */
     static final int MAX_PATHS = 10;
+    static final int MAX_ENTRIES = 200_000;
+    static final int MAX_PATH_CHARS = 512;
 
     private static final Logger LOG = LoggerFactory.getLogger(WrittenFiles.class);
-    private static final int MAX_ENTRIES = 200_000;
-    private static final int MAX_PATH_CHARS = 512;
     private static final String HOME = "~/";
 
     private final PackageLayout layout;
     private final Set<String> volumes;
     private final BooleanSupplier overdue;
-    private final Map<String, UnsavedPath> found = new TreeMap<>();
+    private final FoundPaths found = new FoundPaths();
     private int entries;
     private boolean complete = true;
 
@@ -50,10 +49,14 @@ final class WrittenFiles {
         this.overdue = overdue;
     }
 
-    /** @param takenOver the paths that go into new volumes */
+    /** @param takenOver the paths that go into new volumes, unless it is the run of an image */
     static UnsavedSearch.Finding of(WatchedRun run, List<String> takenOver, BooleanSupplier overdue) {
         if (overdue.getAsBoolean()) {
             return new UnsavedSearch.Finding(run.key(), List.of(), false);
+        }
+        if (run.imageStartedSeconds().isPresent() && run.home().isPresent()) {
+            return UpperLayerSearch.run(
+                    run.key(), run.home().get(), new ImageLayout(run.imageStartedSeconds().get(), run.volumes()), overdue);
         }
         Set<String> volumes = Stream.concat(run.volumes().stream(), takenOver.stream())
                 .map(path -> path.replaceFirst("^/tmp/", HOME)).collect(Collectors.toSet());
@@ -64,7 +67,7 @@ final class WrittenFiles {
                 search.walkTop(run.home().get(), HOME);
             }
             search.walkTop(run.directory(), "");
-            return new UnsavedSearch.Finding(run.key(), List.copyOf(search.found.values()), search.complete);
+            return search.found.toFinding(run.key(), search.complete);
         } catch (IOException | DirectoryIteratorException e) {
             LOG.info("Cannot tell which files {} has written: {}", run.key(), e.toString());
             return new UnsavedSearch.Finding(run.key(), List.of(), false);
@@ -84,7 +87,7 @@ final class WrittenFiles {
 
     private void walk(SecureDirectoryStream<Path> directory, String prefix) {
         for (Path entry : directory) {
-            if (found.values().stream().anyMatch(known -> covers(known, prefix))) {
+            if (found.covers(prefix)) {
                 return;
             }
             if (++entries > MAX_ENTRIES || prefix.length() > MAX_PATH_CHARS || overdue.getAsBoolean()) {
@@ -123,25 +126,12 @@ final class WrittenFiles {
             // A large package alone does not make a search incomplete.
             entries--;
         } else if (attributes.isRegularFile() && !DisposableFiles.isFile(name)) {
-            add(layout.placeOf(path, volumes));
-        }
-    }
-
-    private void add(UnsavedPath place) {
-        found.values().removeIf(known -> known.equals(place) || covers(place, known.path()));
-        if (found.values().stream().filter(known -> known.kind() == place.kind()).count() < MAX_PATHS) {
-            found.put(place.path(), place);
-        } else {
-            complete = false;
+            found.add(layout.placeOf(path, volumes));
         }
     }
 
     private static PackageFiles.Stamp stampOf(BasicFileAttributes file) {
         return new PackageFiles.Stamp(file.size(), file.lastModifiedTime().to(TimeUnit.SECONDS));
-    }
-
-    private static boolean covers(UnsavedPath place, String path) {
-        return place.kind() == UnsavedPath.Kind.DIRECTORY && path.startsWith(place.path() + "/");
     }
 
     /** Under LANG=C only a URI gives the bytes of a name beyond ASCII. */

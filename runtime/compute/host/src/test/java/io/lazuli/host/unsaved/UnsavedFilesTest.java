@@ -60,7 +60,7 @@ class UnsavedFilesTest {
         PackageFiles.unpack(jar, directory, () -> false);
         Path home = Files.createDirectories(data.resolve("host/instances/wiki.web.0-b/tmp"));
         run = new WatchedRun(KEY, "blue", 0, directory, Optional.of(home), Optional.of(jar), false,
-                List.of("var/kept", "/tmp/.kept"));
+                List.of("var/kept", "/tmp/.kept"), Optional.empty());
     }
 
     @Test
@@ -158,7 +158,7 @@ class UnsavedFilesTest {
     void aKilledNodeNamesNoFileOfARunWithSecrets() throws IOException {
         write("password");
         var unused = node().watch(COPY, Mask.of(List.of("password")),
-                new WatchedRun(KEY, "blue", 0, run.directory(), run.home(), run.unpacked(), true, List.of()));
+                new WatchedRun(KEY, "blue", 0, run.directory(), run.home(), run.unpacked(), true, List.of(), Optional.empty()));
         UnsavedFiles next = node();
         next.reportLeftovers();
         next.flush().join();
