@@ -92,7 +92,8 @@ public final class ImageLayers {
         }
         PlatformImage image = source.resolve(digest);
         files.writeManifest(digest, image);
-        return image;
+        // The first read in a JVM is slow, so the start that has to wait anyway does it.
+        return files.readManifest(digest).orElse(image);
     }
 
     private List<Path> layerPaths(PlatformImage image) throws IOException {

@@ -5,6 +5,7 @@ import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -40,7 +41,7 @@ final class LayerReader extends TarArchiveInputStream {
     Optional<LayerEntry> next() throws IOException {
         paxText.setLength(0);
         source.leftBytes = MAX_HEADER_BYTES;
-        TarArchiveEntry header = getNextEntry();
+        TarArchiveEntry header = isAtEnd() ? null : getNextEntry();
         source.leftBytes = Long.MAX_VALUE;
         if (header == null) {
             return Optional.empty();
@@ -53,6 +54,17 @@ final class LayerReader extends TarArchiveInputStream {
                 kindOf(header), pax.getOrDefault("linkpath", header.getLinkName()), header.getRealSize(),
                 new LayerEntry.Attributes(header.getMode(), header.getLongUserId(), header.getLongGroupId(),
                         header.getLastModifiedTime().toInstant().getEpochSecond())));
+    }
+
+    /** Some tools, such as umoci, end a layer with the last byte of its last file. */
+    private boolean isAtEnd() throws IOException {
+        source.mark(getRecordSize());
+        byte[] rest = source.readNBytes(getRecordSize());
+        source.reset();
+        if (rest.length < getRecordSize() && !Arrays.equals(rest, new byte[rest.length])) {
+            throw new IOException("it is no valid tar archive");
+        }
+        return rest.length < getRecordSize();
     }
 
     private static LayerEntry.Kind kindOf(TarArchiveEntry header) {

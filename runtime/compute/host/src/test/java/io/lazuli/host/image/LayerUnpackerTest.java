@@ -64,6 +64,12 @@ class LayerUnpackerTest extends LayerFixture {
     }
 
     @Test
+    void aLayerMayEndWithoutPadding() throws IOException {
+        assertEquals("abc", inOverlay("cat a", Arrays.copyOf(new TestTar().file("a", "abc").bytes(), 515)));
+        assertRefused("no valid tar", new byte[] {'{', '}'});
+    }
+
+    @Test
     void namesAndLinksThatLeadOutStayInTheLayer() throws IOException {
         Path outside = Files.createDirectory(data.resolve("outside"));
         byte[] layer = new TestTar().file("../../../../../outside/a", "a").file(outside + "/b", "b")
