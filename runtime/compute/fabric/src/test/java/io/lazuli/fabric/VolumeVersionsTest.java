@@ -119,7 +119,7 @@ class VolumeVersionsTest {
     void aVolumeCountsOnceForTheProjectThatHasItsDeployment() throws InvalidPackageException {
         deploy("web.volumes.data.size = 5M");
         List<Holding> moved = List.of(new Holding("wiki", new Tenancy("blue", "", false), Holding.ClaimState.DEPLOYED, 0, 0,
-                false, false, List.of(), false, Footprint.volumes(state)));
+                false, false, List.of(), false, Footprint.volumes(state), false));
         List<Volume> stored = List.of(volume(0, 0), volume(1, 0));
         assertEquals(5 + 1, VolumeShares.totalMib("blue", stored, moved));
         assertEquals(0, VolumeShares.totalMib("default", stored, moved));

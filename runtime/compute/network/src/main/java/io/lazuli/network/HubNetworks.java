@@ -171,8 +171,11 @@ final class HubNetworks implements SandboxNetworks, AutoCloseable {
     public NetworkNamespace open(InstanceSpec spec, Set<HostPort> services) throws IOException {
         if (spec.tenancy().network()) {
             endpoints.requireTls();
-        } else if (spec.listens() && relay.open()) {
-            listener.run();
+        } else {
+            endpoints.requireJudgedCopies();
+            if (spec.listens() && relay.open()) {
+                listener.run();
+            }
         }
         if (!reader.knows(spec.tenancy())) {
             reader.readPolicy();

@@ -1,6 +1,7 @@
 package io.lazuli.network;
 
 import io.lazuli.host.network.OwnNetwork;
+import io.lazuli.kernel.DevelopmentMode;
 import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.MemberFacts;
 import io.lazuli.kernel.ports.Port;
@@ -46,8 +47,7 @@ record NodeEndpoints(ServiceContext node) {
         if (own instanceof Inet6Address && own.isLoopbackAddress()) {
             throw new IOException("a sandbox cannot reach a node at ::1; set lazuli.node.host = 127.0.0.1");
         }
-        boolean marksCalls = own instanceof Inet4Address && (own.isLoopbackAddress() || node.place().hasRole(MemberFacts.EDGE));
-        if (!marksCalls && surroundings.isTrustedProxy(own)) {
+        if (!marksCalls(own) && surroundings.isTrustedProxy(own)) {
             throw new IOException("its roles call the cloud from " + own.getHostAddress()
                     + ", which is a trusted proxy; take that address out of all settings trusted-proxies");
         }
@@ -58,5 +58,17 @@ record NodeEndpoints(ServiceContext node) {
         if (!TlsSettings.isBetweenNodes(node.config()) && new ClusterMembers(node.system()).addresses().size() > 1) {
             throw new IOException("its project has its own network, so several nodes need TLS between them");
         }
+    }
+
+    /** Open development mode copies blobs from any address, unless it knows that the caller is a sandbox. It blocks. */
+    void requireJudgedCopies() throws IOException {
+        if (DevelopmentMode.isOpen(node.config()) && !marksCalls(InetAddress.getAllByName(node.place().host())[0])) {
+            throw new IOException("in development mode an image could read the nodes' ports by the copy of a blob; run"
+                    + " 'lazuli secure', or give this node the duty edge and a host of IPv4");
+        }
+    }
+
+    private boolean marksCalls(InetAddress own) {
+        return own instanceof Inet4Address && (own.isLoopbackAddress() || node.place().hasRole(MemberFacts.EDGE));
     }
 }

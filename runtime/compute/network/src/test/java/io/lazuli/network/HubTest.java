@@ -3,12 +3,16 @@ package io.lazuli.network;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.ConfigFactory;
 import io.lazuli.gateway.PrivateGateway;
 import io.lazuli.gateway.PrivateGateway.Caller;
 import io.lazuli.gateway.PrivateGateway.Target;
 import io.lazuli.host.Exposure;
+import io.lazuli.host.ImageHealth;
+import io.lazuli.host.ImageOptions;
+import io.lazuli.host.ImageProcess;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.Isolation;
@@ -21,6 +25,7 @@ import io.lazuli.kernel.HostPort;
 import io.lazuli.kernel.MachineAddresses;
 import io.lazuli.net.listen.DescriptorBudget;
 import io.lazuli.net.listen.SandboxClients;
+import io.lazuli.net.relay.SandboxConnector;
 import io.lazuli.network.names.Resolution;
 import io.lazuli.network.names.ResolverFile;
 import io.lazuli.network.rules.AddressPlan;
@@ -141,6 +146,8 @@ class HubTest {
             assertEquals(hub.plan.caller().getHostAddress(), seenBy(DECLARED_PORT));
         }
         assertThrows(IOException.class, () -> seenBy(8080));
+        SandboxConnector plainRelay = node.connector().toImages();
+        assertFalse(plainRelay.connect(hub.loops.next(), "of-a", INSTANCE_PORT, INSTANCE_PORT).await().isSuccess());
         assertEquals("refused", call(neighbour, hub.plan.sandbox(link.number).getHostAddress() + ":8080"));
         assertEquals("refused", call(neighbour, hub.plan.hub().getHostAddress() + ":" + AddressPlan.LISTENER_PORT));
 
@@ -163,6 +170,33 @@ class HubTest {
         String address = addressOf(other, "redis.of-a.internal");
         assertEquals("b reaches redis:6379", call(other, address + ":6379"));
         assertFalse(call(other, address + ":6380").contains("reaches"));
+    }
+
+    @Test
+    void anImageKeepsItsWebPortEvenIfAServiceHasThatNumber() throws Exception {
+        SandboxLink link = openImage();
+        listen(link, "0.0.0.0:" + service.getLocalPort(), "0.0.0.0:80", "127.0.0.1:2019");
+        String caller = hub.plan.caller().getHostAddress();
+
+        assertEquals(caller, seenBy(INSTANCE_PORT));
+        assertEquals("127.0.0.1", call(link, serviceAddress));
+        assertEquals(caller, seenBy(80));
+        assertThrows(IOException.class, () -> seenBy(2019));
+        assertThrows(IOException.class, () -> seenBy(SandboxConnector.OWN_NUMBER));
+        listen(link, "0.0.0.0:" + INSTANCE_PORT);
+        assertEquals(caller, seenBy(SandboxConnector.OWN_NUMBER));
+    }
+
+    @Test
+    @Needs(Prerequisite.BUSYBOX)
+    void anImageFindsAnAliasAlsoAtTheAddressOfDockersNameServer() throws Exception {
+        SandboxLink link = openImage();
+
+        for (String name : List.of("My_Cache.local", "my_cache.local.of-a.internal")) {
+            String answer = output(run(link, "/bin/busybox", "nslookup", name, "127.0.0.11"));
+            assertTrue(answer.contains(addressOf(link, "redis")), answer);
+        }
+        assertEquals(Resolution.Other.UNKNOWN, hub.dispatcher.resolve(open("b").caller, "my_cache.local.of-a.internal"));
     }
 
     @Test
@@ -191,6 +225,16 @@ class HubTest {
         return hub.open(new InstanceSpec(InstanceKey.parse("of-" + project + "/web/0"), 1, "", RoleKind.WEB, "",
                 Isolation.PROCESS, Map.of(), 1, 1, options).withTenancy(new Tenancy(project, "", true, true)),
                 Set.of(services), this::reach);
+    }
+
+    private SandboxLink openImage() throws IOException {
+        ImageOptions image = new ImageOptions("shop", "sha256:0", Map.of(), service.getLocalPort(), ImageProcess.OF_IMAGE,
+                ImageHealth.OF_IMAGE, Map.of(), true, List.of(), List.of());
+        InstanceSpec spec = new InstanceSpec(InstanceKey.parse("of-a/web/0"), 1, "", RoleKind.WEB, "", Isolation.PROCESS,
+                Map.of(), 1, 1, RoleOptions.NONE.withImage(image)).withTenancy(new Tenancy("a", "", false));
+        SandboxLink link = hub.open(spec, Set.of(HostPort.parse(serviceAddress)), this::reach);
+        link.serve(INSTANCE_PORT);
+        return link;
     }
 
     private String addressOf(SandboxLink link, String name) {

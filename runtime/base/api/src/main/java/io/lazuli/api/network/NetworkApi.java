@@ -77,9 +77,9 @@ public final class NetworkApi {
             List<String> publicPorts, List<String> closed, List<String> metadataServices, List<OfProject> projects) {}
 
     /**
-     * @param network whether it has its own. Its rules hold only then
+     * @param network whether it has its own. Otherwise its rules hold only for its images
      * @param egress destinations, or one of {@link #ALL} and {@link #NONE}
-     * @param roles those that listen, of the current versions
+     * @param roles those that listen in a network of their own, of the current versions
      * @param shared its ports that other projects reach
      * @param received the ports of other projects that it reaches
      */
@@ -91,10 +91,18 @@ public final class NetworkApi {
      * @param host its private name
      * @param web who reaches its HTTP: {@code public}, {@code private}, or {@code none} if it has only TCP ports
      * @param clientNetworks to which its public HTTP is limited; empty for all clients
+     * @param anyPort whether its deployment reaches all its TCP ports
+     * @param aliases its further names within its deployment
      */
     public record Listener(
             String deployment, String role, String host, String web, List<String> clientNetworks, Map<String, Integer> ports,
-            List<Published> published) {}
+            List<Published> published, boolean anyPort, List<String> aliases) {
+
+        public Listener {
+            // An older node sends none.
+            aliases = aliases == null ? List.of() : List.copyOf(aliases);
+        }
+    }
 
     /**
      * @param name of the declared port

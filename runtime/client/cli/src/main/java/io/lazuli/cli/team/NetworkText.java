@@ -29,8 +29,9 @@ final class NetworkText {
 
     private static String project(NetworkApi.OfProject project) {
         Table rules = new Table("Project", project.name())
-                .row("Network", project.network() ? "own" : "shared with the nodes, so no rule holds for its code");
-        if (project.network() || !project.opened().isEmpty() || !project.egress().equals(List.of(NetworkApi.ALL))) {
+                .row("Network", project.network() ? "own" : "shared with the nodes, so rules hold only for its images");
+        if (project.network() || !project.roles().isEmpty() || !project.opened().isEmpty()
+                || !project.egress().equals(List.of(NetworkApi.ALL))) {
             rules.row("Egress", listed(project.egress())).row("Opened", listed(project.opened()));
         }
         project.shared().forEach(port -> rules.row("Shares", port.host() + ":" + port.port() + " with " + port.with()));
@@ -44,6 +45,12 @@ final class NetworkText {
             new TreeMap<>(role.ports()).forEach((name, port) -> ports.row(role.host() + ":" + port, name,
                     reaching(project, role, port), role.published().stream().filter(one -> one.name().equals(name))
                             .map(NetworkText::published).findAny().orElse("nobody")));
+            if (role.anyPort()) {
+                ports.row(role.host() + ":*", "any", "only the deployment " + role.deployment(), "nobody");
+            }
+            if (!role.aliases().isEmpty()) {
+                rules.row("Aliases", listed(role.aliases()) + " for " + role.host());
+            }
         }
         return rules + (project.roles().isEmpty() ? "" : "\n\n" + ports);
     }

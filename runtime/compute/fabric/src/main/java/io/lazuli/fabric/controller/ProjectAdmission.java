@@ -144,8 +144,9 @@ final class ProjectAdmission {
                 state.phase() == DeploymentState.Phase.ABSENT ? ClaimState.REMOVED : ClaimState.DEPLOYED,
                 Footprint.instances(state), Footprint.memoryMib(state), state.runsInNode(),
                 state.rolesOfAllVersions().stream().anyMatch(RoleSpec::needsNetwork), state.publicPorts(),
-                state.rolesOfAllVersions().stream().anyMatch(role -> role.volumeOutsidePackage().isPresent()),
-                Footprint.volumes(state));
+                state.rolesOfAllVersions().stream().filter(role -> !role.options().hasImage())
+                        .anyMatch(role -> role.volumeOutsidePackage().isPresent()),
+                Footprint.volumes(state), state.rolesOfAllVersions().stream().anyMatch(role -> role.options().hasImage()));
     }
 
     private void expire(long nowNanos) {

@@ -49,7 +49,7 @@ record ClusterNetworkService(CloudProjects projects, NetworkSupport support, Cal
 
     private CompletionStage<NetworkApi.OfProject> describe(ProjectEntry entry, ProjectTable table, List<Holding> holdings) {
         return projects.fabric().updates().currentRoles(holdings.stream()
-                .filter(one -> entry.network() && one.project().equals(entry.name()))
+                .filter(one -> (entry.network() || one.hasImage()) && one.project().equals(entry.name()))
                 .filter(one -> one.standing() == Holding.ClaimState.DEPLOYED).map(Holding::name).toList())
                 .thenApply(roles -> NetworkReplies.of(entry, table, roles));
     }
@@ -80,8 +80,8 @@ record ClusterNetworkService(CloudProjects projects, NetworkSupport support, Cal
 
     /** Rules can be set first, so that they hold from the start of the network. */
     private static Stream<String> whileShared(ProjectEntry entry) {
-        return entry.network() ? Stream.empty() : Stream.of("this has no effect yet, because project '" + entry.name()
-                + "' shares the network of the nodes; run 'lazuli project set " + entry.name() + " --network'");
+        return entry.network() ? Stream.empty() : Stream.of("this holds only for images, because project '" + entry.name()
+                + "' shares the network of the nodes; for all its code run 'lazuli project set " + entry.name() + " --network'");
     }
 
     @Override

@@ -106,8 +106,12 @@ record Inventory(ProjectTable table, List<Holding> holdings, Map<String, String>
     }
 
     /** Whether a move takes code or state out of the limits of a network. Limits that a recovery has lost equal no others. */
-    boolean leavesLimits(String from, ProjectEntry to) {
+    boolean leavesLimits(String deployment, String from, ProjectEntry to) {
         Optional<ProjectEntry> source = table.find(from);
+        if (holdingsOf(from).anyMatch(one -> one.name().equals(deployment) && one.hasImage())
+                && source.filter(entry -> to.rules().hasLimitsOf(entry.rules())).isEmpty()) {
+            return true;
+        }
         return source.filter(ProjectEntry::network).map(entry -> !to.network() || !to.rules().hasLimitsOf(entry.rules()))
                 .orElseGet(() -> holdingsOf(from)
                         .anyMatch(one -> one.tenancy().network() && (source.isEmpty() || one.standing() == ClaimState.DEPLOYED)));

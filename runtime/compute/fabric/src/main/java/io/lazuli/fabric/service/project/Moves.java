@@ -30,7 +30,7 @@ record Moves(CloudProjects projects, Supplier<List<Departure>> departures) {
     }
 
     private CompletionStage<Moved> move(String name, String from, ProjectEntry to, Inventory inventory, Caller caller) {
-        if (inventory.leavesLimits(from, to) && !caller.mayInCloud(Permission.OWN)) {
+        if (inventory.leavesLimits(name, from, to) && !caller.mayInCloud(Permission.OWN)) {
             throw new FabricException(FabricErrorCode.FORBIDDEN, "this move needs the role owner in the cloud, because project '"
                     + to.name() + "' has no network with the egress and the opened destinations of project '" + from + "'");
         }

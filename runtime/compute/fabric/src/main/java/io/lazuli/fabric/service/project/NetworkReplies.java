@@ -22,8 +22,9 @@ final class NetworkReplies {
     static NetworkApi.OfProject of(ProjectEntry entry, ProjectTable table, Map<String, List<CurrentRole>> roles) {
         ProjectNetwork rules = entry.rules();
         List<NetworkApi.Listener> listeners = roles.keySet().stream().sorted().flatMap(name -> roles.get(name).stream()
+                .filter(role -> entry.network() || role.options().hasImage())
                 .filter(role -> role.options().listens(role.kind())).map(role -> listener(name, role))).toList();
-        Stream<SharedPort> received = table.listed().stream().filter(ProjectEntry::network)
+        Stream<SharedPort> received = table.listed().stream()
                 .flatMap(other -> other.rules().shared().stream()).filter(port -> port.withProject().equals(entry.name()));
         return new NetworkApi.OfProject(entry.name(), entry.network(), egress(rules), texts(rules.opened()), listeners,
                 shared(rules.shared().stream()), shared(received));
@@ -44,7 +45,8 @@ final class NetworkReplies {
         return new NetworkApi.Listener(deployment, role.name(), PrivateName.of(deployment, role.name()),
                 role.options().servesHttp(role.kind()) ? audience : NetworkApi.NONE, options.clientNetworks(),
                 new TreeMap<>(options.ports()), options.published().stream().map(port -> new NetworkApi.Published(
-                        port.name(), port.port(), port.proxyProtocol(), port.tlsHost(), port.clientNetworks())).toList());
+                        port.name(), port.port(), port.proxyProtocol(), port.tlsHost(), port.clientNetworks())).toList(),
+                role.options().image().anyPort(), role.options().image().aliases());
     }
 
     private static List<NetworkApi.Shared> shared(Stream<SharedPort> ports) {

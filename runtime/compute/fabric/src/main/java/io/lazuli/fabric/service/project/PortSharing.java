@@ -35,7 +35,10 @@ record PortSharing(CloudProjects projects) implements ProjectData {
             return projects.fabric().updates().currentRoles(List.of(name)).thenCompose(roles -> {
                 int number = number(request, Optional.ofNullable(roles.get(name)).orElseThrow(() -> notFound(name)));
                 SharedPort port = new SharedPort(name, request.role(), number, request.with());
-                return (request.remove() ? remove(owner, port) : projects.stored().change(table -> added(table, owner, port)))
+                boolean image = roles.get(name).stream()
+                        .anyMatch(role -> role.name().equals(request.role()) && role.options().hasImage());
+                return (request.remove() ? remove(owner, port)
+                        : projects.stored().change(table -> added(table, owner, port, image)))
                         .thenApply(table -> new NetworkApi.Changed(receivers(table.get(owner), port),
                                 request.remove() ? List.of() : warnings(table.get(request.with()), caller)));
             });
@@ -64,12 +67,14 @@ record PortSharing(CloudProjects projects) implements ProjectData {
                         + (ports.isEmpty() ? "none" : Inventory.some(NetworkReplies.texts(ports))))).getValue();
     }
 
-    private static ProjectTable added(ProjectTable table, String owner, SharedPort port) {
+    private static ProjectTable added(ProjectTable table, String owner, SharedPort port, boolean ofImage) {
         if (table.getOpen(port.withProject()).name().equals(owner)) {
             throw new FabricException(FabricErrorCode.NETWORK_REFUSED,
                     "'" + port.deployment() + "' is in project '" + owner + "', which reaches it already; name another one");
         }
-        table.get(owner).requireNetwork();
+        if (!ofImage) {
+            table.get(owner).requireNetwork();
+        }
         return table.changedRules(owner, rules -> rules.withShared(RuleList.with(rules.shared(), List.of(port))));
     }
 
@@ -90,7 +95,7 @@ record PortSharing(CloudProjects projects) implements ProjectData {
     /** Only a reader of the other project learns how that is set up. */
     private static List<String> warnings(ProjectEntry other, Caller caller) {
         return other.network() || !caller.mayInProject(Permission.READ, other.name()) ? List.of()
-                : List.of("project '" + other.name() + "' reaches the port only when it has its own network");
+                : List.of("project '" + other.name() + "' reaches the port only from its images, until it has its own network");
     }
 
     @Override

@@ -133,7 +133,7 @@ record ProjectTransfer(CloudProjects projects, ProjectChanges changes) implement
     /** A project that was made anew gets the saved limits. In the saved project itself, an owner has lifted them on purpose. */
     private static ProjectEntry kept(ProjectEntry entry, ProjectEntry saved) {
         boolean mayBeNew = entry.createdAtMillis() != saved.createdAtMillis() || entry.name().equals(Resource.DEFAULT_PROJECT);
-        return mayBeNew && entry.network() && saved.network() ? entry.withRules(rules(entry.rules(), saved.rules())) : entry;
+        return mayBeNew && (entry.network() || !saved.network()) ? entry.withRules(rules(entry.rules(), saved.rules())) : entry;
     }
 
     /** What an owner has set stays. */

@@ -5,8 +5,8 @@ import { pagedTable } from '../../ui/paged-table.js';
 
 const HTTP_PORT = 80;
 const EGRESS = { all: 'All that is not closed', none: 'Nothing' };
-const SHARED = 'Its code shares the network of the nodes, so no rule holds for it. It reaches their ports and all instances'
-  + ' on that network, and other code there reaches its instances without their sign-in.';
+const SHARED = 'Its code shares the network of the nodes, so rules hold only for its images. Its other roles reach the'
+  + " nodes' ports and all instances on that network, and code there reaches them without their sign-in.";
 
 export const networkBadge = ({ network }) => network ? badge('Own network', 'ok') : badge('Shared network');
 
@@ -17,13 +17,14 @@ const detail = (...parts) => h('div', { class: 'muted small' }, parts);
 
 /** One row for each port. A shared port that its role has lost is listed too, because it opens again if the port comes back. */
 function portsOf({ name, roles, shared }) {
-  const declared = roles.flatMap(({ host, web, clientNetworks, ports, published }) => [
+  const declared = roles.flatMap(({ deployment, host, web, clientNetworks, ports, published, anyPort }) => [
+    ...anyPort ? [{ host, port: '*', label: 'Any', projects: [`Only the deployment ${deployment}`] }] : [],
     ...web === 'none' ? [] : [{ host, port: HTTP_PORT, label: 'HTTP', outside: web === 'public' && { clientNetworks } }],
     ...Object.entries(ports).map(([label, port]) => ({ host, port, label, outside: published.find(one => one.name === label) })),
   ]);
   const rows = new Map([...shared.map(one => ({ ...one, label: 'Not declared' })), ...declared].map(row => [address(row), row]));
   return [...rows.keys()].sort().map(key =>
-    ({ ...rows.get(key), projects: [name, ...shared.filter(one => address(one) === key).map(one => one.with)] }));
+    ({ projects: [name, ...shared.filter(one => address(one) === key).map(one => one.with)], ...rows.get(key) }));
 }
 
 const fromOutside = ({ outside }) => !outside ? badge('Private', 'ok') : [
@@ -57,12 +58,12 @@ export function networkCards(view) {
   const reached = card({ title: 'Who reaches its roles', flush: true }, ports);
 
   async function read({ name, network }) {
-    const cloud = network ? await api.get('/network', { query: { project: name }, signal: view.signal }) : undefined;
+    const cloud = await api.get('/network', { query: { project: name }, signal: view.signal });
     // A reader of single deployments is not told the rules.
-    const project = cloud?.projects[0];
+    const project = cloud.projects[0];
     reach.hidden = network && !project;
-    reached.hidden = !project;
-    patch(rules, project ? rulesOf(project, cloud) : notice({}, SHARED));
+    reached.hidden = !project || (!network && project.roles.length === 0);
+    patch(rules, !network && notice({}, SHARED), project && rulesOf(project, cloud));
     ports.update(project ? portsOf(project) : []);
   }
 
