@@ -494,7 +494,8 @@ final class ClusterUpdateService implements UpdateService {
         return cause == Cause.ROLLBACK ? CompletableFuture.completedStage(paused)
                 : actors.preflight().check(checked.spec(), running, () -> actors.hasSandbox(state))
                         .thenCombine(volumes.checkSizes(state, checked.roles()), (warnings, fit) -> warnings)
-                        .thenApply(warnings -> Stream.concat(warnings.stream(), paused.stream()).toList());
+                        .thenCombine(actors.networkWarnings(state, checked.roles()),
+                                (warnings, ofNetwork) -> Stream.of(warnings, paused, ofNetwork).flatMap(List::stream).toList());
     }
 
     private CompletionStage<?> claimRoutes(DeploymentState state, DeployablePackage checked, boolean staging) {

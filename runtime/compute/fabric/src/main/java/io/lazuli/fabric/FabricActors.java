@@ -18,6 +18,7 @@ import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.Footprint;
 import io.lazuli.fabric.deployment.ProjectAssignment;
+import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.fabric.job.JobReply;
 import io.lazuli.fabric.job.JobRequest;
 import io.lazuli.fabric.project.ProjectEntry;
@@ -93,6 +94,14 @@ final class FabricActors {
     CompletionStage<Boolean> hasSandbox(DeploymentState state) {
         return state.phase() != DeploymentState.Phase.ABSENT ? CompletableFuture.completedStage(state.tenancy().sandbox())
                 : projects.read().thenApply(table -> table.find(projectOf(state)).filter(ProjectEntry::sandbox).isPresent());
+    }
+
+    CompletionStage<List<String>> networkWarnings(DeploymentState state, List<RoleSpec> roles) {
+        if (roles.stream().noneMatch(role -> role.options().hasImage())) {
+            return CompletableFuture.completedStage(List.of());
+        }
+        return projects.read().thenApply(table -> table.find(projectOf(state))
+                .map(project -> NetworkAdmission.warnings(roles, project.tenancy())).orElse(List.of()));
     }
 
     UnsavedSurvey unsavedSurvey() {

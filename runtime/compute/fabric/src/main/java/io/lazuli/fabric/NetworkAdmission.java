@@ -26,6 +26,16 @@ final class NetworkAdmission {
         });
     }
 
+    /** Only for an image with ports, because a web image and the other roles reach each other by the gateway. */
+    static List<String> warnings(List<RoleSpec> roles, Tenancy tenancy) {
+        boolean hasPrivateImage = roles.stream().anyMatch(role -> role.options().hasImage()
+                && (role.options().hasTcpPorts(role.kind()) || role.options().network().isPrivate()));
+        return roles.stream().filter(role -> hasPrivateImage && !tenancy.network() && !role.options().hasImage()).limit(1)
+                .map(role -> "role '" + role.name() + "' is no image and shares the network of the nodes, so it and the images"
+                        + " cannot call each other by their names; an owner of the cloud changes that with 'lazuli project set "
+                        + tenancy.project() + " --network'").toList();
+    }
+
     private static String keyOfNetwork(RoleOptions options) {
         NetworkOptions network = options.network();
         if (network.equals(NetworkOptions.NONE)) {

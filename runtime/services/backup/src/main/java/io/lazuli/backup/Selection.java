@@ -131,11 +131,24 @@ final class Selection {
 
     /** Code with its own network relies on the cloud's closed list and public ports. */
     private void findNetworkRules(Set<String> projects) {
-        forAll(ItemKind.PROJECT, stored -> {
-            if (projects.contains(stored.item().name()) && stored.item().properties().at("/network/on").asBoolean()) {
-                forAll(ItemKind.NETWORK, rules -> needed.add(nameOf(rules.item())));
+        Set<String> ruled = new HashSet<>();
+        forEach(ItemKind.DEPLOYMENT, stored -> {
+            if (stored.item().properties().has(Item.HAS_IMAGE)) {
+                ruled.add(StoredItem.projectOf(stored.item()));
             }
         });
+        forAll(ItemKind.PROJECT, stored -> {
+            Item project = stored.item();
+            if (projects.contains(project.name()) && project.properties().at("/network/on").asBoolean()) {
+                ruled.add(project.name());
+            } else if (askedProjects.isEmpty() && ruled.contains(project.name()) && project.properties().has("network")) {
+                // Also the default project, because it has limits for these images.
+                needed.add(nameOf(project));
+            }
+        });
+        if (!ruled.isEmpty()) {
+            forAll(ItemKind.NETWORK, rules -> needed.add(nameOf(rules.item())));
+        }
     }
 
     private boolean isNeeded(Item item) {

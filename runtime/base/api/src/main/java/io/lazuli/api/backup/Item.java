@@ -19,6 +19,8 @@ public record Item(ItemKind kind, String account, String name, ObjectNode proper
     public static final String DEPLOYMENT = "deployment";
     /** The property that names the project of an account, a deployment, a secret or a database. The default may be missing. */
     public static final String PROJECT = "project";
+    /** The property of a deployment with an image, for which the rules of networks hold in any project. */
+    public static final String HAS_IMAGE = "hasImage";
     /** The property of a project that names its own account. */
     public static final String ACCOUNT = "account";
     /** The property of a deployment that lists the secrets which its versions use, without their project. */

@@ -128,6 +128,9 @@ public final class DeploymentTransfer implements ItemTransfer {
         if (state.tenure().isOfTeam()) {
             item.properties().put(Item.PROJECT, state.tenancy().project());
         }
+        if (state.roles().stream().anyMatch(role -> role.options().hasImage())) {
+            item.properties().put(Item.HAS_IMAGE, true);
+        }
         if (state.tenancy().network()) {
             item.properties().put(NETWORK, true);
             DeploymentJson.keepFromEarlierReleases(item);
@@ -204,7 +207,8 @@ public final class DeploymentTransfer implements ItemTransfer {
 
     /** The same restore may yet bring the network or the public ports. {@link #finish} checks again before it replaces. */
     private static boolean mayBeMended(Item item, Throwable failure) {
-        return item.properties().path(NETWORK).asBoolean() && Failures.cause(failure) instanceof FabricException refused
+        return (item.properties().path(NETWORK).asBoolean() || item.properties().has(Item.HAS_IMAGE))
+                && Failures.cause(failure) instanceof FabricException refused
                 && (refused.code() == FabricErrorCode.NETWORK_REQUIRED || refused.code() == FabricErrorCode.PORT_REFUSED);
     }
 
