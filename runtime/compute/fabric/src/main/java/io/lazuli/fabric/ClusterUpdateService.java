@@ -349,7 +349,9 @@ final class ClusterUpdateService implements UpdateService {
                     (overrides, newest) -> new Config(
                             current.number(), AppliedSettings.list(current.roles(), overrides), newest, overrides.keys(),
                             current.roles().stream().filter(role -> !role.ownVolumes().isEmpty())
-                                    .collect(Collectors.toMap(RoleSpec::name, RoleSpec::ownVolumes))));
+                                    .collect(Collectors.toMap(RoleSpec::name, RoleSpec::ownVolumes)),
+                            current.roles().stream().filter(role -> role.options().hasImage())
+                                    .collect(Collectors.toMap(RoleSpec::name, role -> role.options().image()))));
         }));
     }
 

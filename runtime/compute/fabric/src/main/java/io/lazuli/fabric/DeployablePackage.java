@@ -40,6 +40,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -55,6 +56,8 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
     private static final int MAX_LABEL_CHARS = 63;
     /** Their values must fit into the environment of a process, and into one message to a role host. */
     private static final int MAX_SECRETS_PER_ROLE = 32;
+    /** The options of all instances of a node travel in one message. */
+    private static final int MAX_IMAGE_OPTIONS_BYTES = 20 << 10;
 
     /** Blocks (files). @throws FabricException with what is wrong with the package, the counts or the settings */
     static DeployablePackage read(String name, Path jar, Overrides overrides, FabricSettings settings) {
@@ -272,6 +275,11 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
                 throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "the command of role '" + role.name() + "' has $(" + key
                         + "), so all users of the machine could read that secret; let the program read its environment instead");
             });
+            if (Stream.of(words, image.files().keySet(), image.files().values(), image.aliases(), image.dependencies())
+                    .flatMap(Collection::stream).mapToLong(DeployablePackage::bytes).sum() > MAX_IMAGE_OPTIONS_BYTES) {
+                throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "the commands, paths and names of role '" + role.name()
+                        + "' have more than " + MAX_IMAGE_OPTIONS_BYTES + " bytes together; mount a long script with 'files'");
+            }
             if (role.secrets().size() > MAX_SECRETS_PER_ROLE) {
                 throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "role '" + role.name() + "' can use at most "
                         + MAX_SECRETS_PER_ROLE + " secrets, not " + role.secrets().size());
@@ -279,7 +287,8 @@ record DeployablePackage(String digest, List<RoleSpec> roles, Overrides override
             long bytes = role.settings().entrySet().stream().mapToLong(setting -> bytes(setting.getKey()) + bytes(setting.getValue())).sum();
             if (bytes > settings.maxSettingsBytesPerRole()) {
                 throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "the settings of role '" + role.name() + "' have " + bytes
-                        + " bytes together, more than " + settings.maxSettingsBytesPerRole());
+                        + " bytes together, more than " + settings.maxSettingsBytesPerRole()
+                        + "; make long values secrets, or raise lazuli.fabric.max-settings-per-role");
             }
         }
     }

@@ -61,6 +61,14 @@ record Preflight(ActorSystem<?> system, FormatLevel level) {
      */
     CompletionStage<List<String>> check(
             VersionSpec target, Optional<VersionSpec> running, Supplier<CompletionStage<Boolean>> sandbox) {
+        List<RoleSpec> images = level.hasReached(FormatLevel.IMAGES) ? target.roles() : List.of();
+        return checkPrograms(target, running, sandbox).thenCombine(
+                ImagePreflight.check(system, images, running.map(VersionSpec::roles).orElse(List.of())),
+                (ofPrograms, ofImages) -> Stream.concat(ofPrograms.stream(), ofImages.stream()).toList());
+    }
+
+    private CompletionStage<List<String>> checkPrograms(
+            VersionSpec target, Optional<VersionSpec> running, Supplier<CompletionStage<Boolean>> sandbox) {
         List<String> ofJava = target.roles().stream().filter(role -> !role.options().hasImage())
                 .flatMap(role -> JavaOptions.warnings(role.name(), role.options(), role.memoryMib(), role.settings()).stream())
                 .toList();

@@ -40,9 +40,13 @@ final class VolumeAdmission {
         }));
     }
 
-    /** Every other update drops the staged version, so no swap meets such roles either. It replaces workers one by one. */
+    /**
+     * Every other update drops the staged version, so no swap meets such roles either. It replaces workers one by one.
+     * An image worker that both versions share may have volumes.
+     */
     static void checkStaging(List<RoleSpec> live, List<RoleSpec> staged) {
         Stream.concat(staged.stream(), live.stream())
+                .filter(role -> role.kind() == RoleKind.WEB || !role.outlivesPackage(live) || !role.outlivesPackage(staged))
                 .filter(role -> !role.ownVolumes().isEmpty()
                         || (role.kind() == RoleKind.WEB && role.options().volumes().stopFirst()))
                 .findFirst().ifPresent(role -> {
@@ -67,7 +71,7 @@ final class VolumeAdmission {
         }
     }
 
-    /** A sentence for each directory that lasts before the change, and not after it. */
+    /** A sentence for each directory that lasts before the change, and not after it, and for the first volume of an image. */
     static List<String> warnings(List<RoleSpec> before, List<RoleSpec> after) {
         List<String> warnings = new ArrayList<>();
         before.forEach(role -> role.ownVolumes().forEach(old -> {
@@ -80,6 +84,14 @@ final class VolumeAdmission {
                 warnings.add(subject + "moves with its files from " + old.path() + " to " + next.get().path());
             }
         }));
+        for (RoleSpec role : after) {
+            if (role.options().hasImage() && !role.ownVolumes().isEmpty()
+                    && before.stream().anyMatch(old -> old.name().equals(role.name()) && old.options().overlaps(old.kind()))) {
+                VolumeMount mount = role.ownVolumes().getFirst();
+                warnings.add("role '" + role.name() + "' gets a volume at " + mount.path() + ", so its instances now stop before"
+                        + " their successors start; --no-volume " + role.name() + "." + mount.name() + " avoids that");
+            }
+        }
         return warnings;
     }
 }

@@ -34,8 +34,8 @@ public record ImageOptions(
     }
 
     public ImageOptions(
-            String reference, String digest, Map<String, String> manifests, int webPort, ImageProcess process, ImageHealth health,
-            Map<String, String> files, boolean anyPort, List<String> aliases, List<String> dependsOn) {
+            String reference, String digest, Map<String, String> manifests, int webPort, ImageProcess process,
+            ImageHealth health, Map<String, String> files, boolean anyPort, List<String> aliases, List<String> dependsOn) {
         this(reference, digest, manifests, webPort, process, health, files, anyPort, aliases, dependsOn, List.of(), "");
     }
 
@@ -43,6 +43,20 @@ public record ImageOptions(
     public static ImageOptions of(String reference, String digest, Map<String, String> manifests, int webPort) {
         return new ImageOptions(reference, digest, manifests, webPort, ImageProcess.OF_IMAGE, ImageHealth.OF_IMAGE, Map.of(),
                 false, List.of(), List.of());
+    }
+
+    /** Without what only people read. A tag or an index may change while the manifests stay. */
+    public ImageOptions withoutNames() {
+        return new ImageOptions(
+                "", "", manifests, webPort, process, health, files, anyPort, aliases, dependsOn, startsAfter, filesDigest);
+    }
+
+    public ImageOptions onlyNames() {
+        return of(reference, digest, Map.of(), 0);
+    }
+
+    public boolean hasDependencies() {
+        return !dependsOn.isEmpty() || !startsAfter.isEmpty();
     }
 
     /** All roles that it waits for. */

@@ -69,6 +69,12 @@ public record RoleOptions(
                 job, queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network, volumes, image);
     }
 
+    public RoleOptions withCommand(List<String> other) {
+        return new RoleOptions(
+                other, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, ownHeap, maxUnavailable, beforeUpdate,
+                job, queue, entity, maxSteps, web, sizing, databases, identity, holdsOnException, network, volumes, image);
+    }
+
     public RoleOptions withOwnHeap() {
         return new RoleOptions(
                 command, healthPath, startTimeoutMillis, heartbeatTimeoutMillis, routes, true, maxUnavailable, beforeUpdate, job,

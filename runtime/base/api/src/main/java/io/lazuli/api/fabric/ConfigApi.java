@@ -114,9 +114,11 @@ public final class ConfigApi {
      *
      * @param keys of {@code service.conf} that are set by hand, by role and then by key; absent if there are none
      * @param volumes by role; absent if there are none
+     * @param images likewise
      */
     public record Config(int version, List<Setting> settings, @Omittable Map<String, Map<String, String>> keys,
-            @Omittable Map<String, List<Deployment.DeclaredVolume>> volumes) {}
+            @Omittable Map<String, List<Deployment.DeclaredVolume>> volumes,
+            @Omittable Map<String, Deployment.Image> images) {}
 
     /**
      * @param source {@code package}, {@code deployment} or {@code role}; each overrides those before it

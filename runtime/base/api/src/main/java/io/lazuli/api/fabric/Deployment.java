@@ -19,7 +19,7 @@ public record Deployment(
 
     /**
      * @param urls where clients reach it, its default address first; null if it serves no requests, and empty if it is private
-     * @param runs {@code site}, {@code war} or {@code program}; null for a class of the role API
+     * @param runs {@code site}, {@code war}, {@code program} or {@code image}; null for a class of the role API
      * @param scaling null if it has no scale rule
      * @param blobs null unless it takes the changes of blobs
      * @param privateUrl where its project reaches it; null unless it is private
@@ -29,11 +29,11 @@ public record Deployment(
     public record Role(
             String name, String kind, int instances, int ready, @Omittable List<String> urls, @Omittable String runs,
             @Omittable ScalingApi.Scaling scaling, @Omittable Blobs blobs, @Omittable String privateUrl,
-            @Omittable List<DeclaredPort> ports, @Omittable List<DeclaredVolume> volumes) {
+            @Omittable List<DeclaredPort> ports, @Omittable List<DeclaredVolume> volumes, @Omittable Image image) {
 
         public Role(String name, String kind, int instances, int ready, List<String> urls, String runs,
                 ScalingApi.Scaling scaling, Blobs blobs) {
-            this(name, kind, instances, ready, urls, runs, scaling, blobs, null, null, null);
+            this(name, kind, instances, ready, urls, runs, scaling, blobs, null, null, null, null);
         }
 
         public Role(
@@ -73,4 +73,7 @@ public record Deployment(
             this(source, queue, null, null, null, null);
         }
     }
+
+    /** @param digest to which the reference was resolved when the version was deployed */
+    public record Image(String reference, String digest) {}
 }

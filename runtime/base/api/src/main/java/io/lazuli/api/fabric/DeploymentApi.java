@@ -168,6 +168,8 @@ public final class DeploymentApi {
 
         /** How it begins if the instance stays on a drained node, because no other takes it. */
         public static final String CANNOT_MOVE = "cannot move: ";
+        /** Begins the last error of an instance that waits for a role on which it depends. */
+        public static final String AWAITS_ROLE = "waiting for role '";
 
         /** {@code role/index}, which names it within its deployment. */
         public String shortName() {

@@ -7,10 +7,12 @@ import io.lazuli.api.InQuery;
 import io.lazuli.api.Name;
 import io.lazuli.api.Named;
 import io.lazuli.api.Nullable;
+import io.lazuli.api.Omittable;
 import io.lazuli.api.Permission;
 import io.lazuli.api.Range;
 import io.lazuli.api.Target;
 import java.util.List;
+import java.util.Map;
 
 /** The versions of deployments. A change answers 200 if nothing changes, 201 if it creates, and 202 if an update begins. */
 public final class UpdateApi {
@@ -110,8 +112,11 @@ public final class UpdateApi {
     /** @param instances each as {@code role/index} */
     public record Step(int updateDomain, List<String> instances) {}
 
-    /** @param overridden the keys only: their values may be secrets */
+    /**
+     * @param overridden the keys only: their values may be secrets
+     * @param images by role; absent if there are none, or if its package is gone
+     */
     public record Version(
             int version, String cause, String packageDigest, long atMillis, String outcome, String error,
-            List<String> overridden) {}
+            List<String> overridden, @Omittable Map<String, Deployment.Image> images) {}
 }

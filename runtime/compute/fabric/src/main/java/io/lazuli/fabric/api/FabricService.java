@@ -5,6 +5,7 @@ import io.lazuli.api.Resource;
 import io.lazuli.host.ExitCall;
 import io.lazuli.host.Exposure;
 import io.lazuli.host.FilledDisk;
+import io.lazuli.host.ImageOptions;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.NetworkOptions;
 import io.lazuli.host.RoleKind;
@@ -221,15 +222,18 @@ public interface FabricService {
      * @param instances how many there shall be
      * @param ready how many are
      * @param routes beside its default names
-     * @param runs {@code site}, {@code war} or {@code program}; empty for a class of the role API
+     * @param runs {@code site}, {@code war}, {@code program} or {@code image}; empty for a class of the role API
      * @param scaling empty if it has no scale rule
      * @param blobs empty unless it takes the changes of blobs
      * @param exposure its ports, and who reaches it
+     * @param image only its reference and digest
      */
     record RoleInfo(String name, RoleKind kind, int instances, int ready, List<Route> routes, String runs,
-            Optional<RoleScaling> scaling, Optional<BlobFeed> blobs, Exposure exposure, List<VolumeMount> volumes) {
+            Optional<RoleScaling> scaling, Optional<BlobFeed> blobs, Exposure exposure, List<VolumeMount> volumes,
+            ImageOptions image) {
         public RoleInfo {
             // A node of an earlier version sends none.
+            image = image == null ? ImageOptions.NONE : image;
             runs = runs == null ? "" : runs;
             volumes = volumes == null ? List.of() : List.copyOf(volumes);
             scaling = Objects.requireNonNullElse(scaling, Optional.empty());
@@ -240,7 +244,7 @@ public interface FabricService {
 
         public RoleInfo(String name, RoleKind kind, int instances, int ready, List<Route> routes, String runs,
                 Optional<RoleScaling> scaling) {
-            this(name, kind, instances, ready, routes, runs, scaling, Optional.empty(), null, List.of());
+            this(name, kind, instances, ready, routes, runs, scaling, Optional.empty(), null, List.of(), ImageOptions.NONE);
         }
 
         public RoleInfo(String name, RoleKind kind, int instances, int ready, List<Route> routes, String runs) {

@@ -3,6 +3,7 @@ package io.lazuli.fabric.api;
 import io.lazuli.api.fabric.ConfigApi;
 import io.lazuli.host.CallableRole;
 import io.lazuli.host.DatabaseRef;
+import io.lazuli.host.ImageOptions;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
@@ -115,10 +116,10 @@ public interface UpdateService {
 
     /** @param newest the number of each secret's newest version, if it has one */
     record Config(int version, List<Setting> settings, Map<String, Integer> newest, Map<String, Map<String, String>> keys,
-            Map<String, List<VolumeMount>> volumes) {
+            Map<String, List<VolumeMount>> volumes, Map<String, ImageOptions> images) {
 
         public Config(int version, List<Setting> settings, Map<String, Integer> newest, Map<String, Map<String, String>> keys) {
-            this(version, settings, newest, keys, Map.of());
+            this(version, settings, newest, keys, Map.of(), Map.of());
         }
     }
 
@@ -219,7 +220,14 @@ public interface UpdateService {
      * @param versions oldest first
      */
     record History(
-            int current, int staged, List<WebRoleInfo> stagedRoles, Optional<Progress> update, List<HistoryEntry> versions) {}
+            int current, int staged, List<WebRoleInfo> stagedRoles, Optional<Progress> update, List<HistoryEntry> versions,
+            boolean hasImages) {
+
+        public History(
+                int current, int staged, List<WebRoleInfo> stagedRoles, Optional<Progress> update, List<HistoryEntry> versions) {
+            this(current, staged, stagedRoles, update, versions, false);
+        }
+    }
 
     /** @param step index into {@code steps}; their number while the finished version is watched */
     record Progress(int version, UpdateStage stage, int step, List<Step> steps) {}

@@ -1,5 +1,6 @@
 package io.lazuli.fabric.controller;
 
+import io.lazuli.fabric.api.NodeNeeds;
 import io.lazuli.fabric.controller.CapacityLedger.Need;
 import io.lazuli.fabric.controller.ComputeNode.Presence;
 import io.lazuli.fabric.controller.Spread.Colocation;
@@ -115,7 +116,7 @@ final class Balance {
         Colocation itself = new Colocation(from.faultDomain().equals(to.faultDomain()) ? 0 : 1, 1, 1);
         Colocation gain = here.minus(there).minus(itself);
         if (gain.compareTo(Colocation.NONE) <= 0 || !spread.hasFreePlace(to)
-                || !to.suits(spec.tenancy())
+                || !to.suits(NodeNeeds.of(spec).leaving(from.images()))
                 || !ledger.fits(to.node(), List.of(Need.of(spec)))) {
             return Optional.empty();
         }

@@ -1,5 +1,6 @@
 package io.lazuli.fabric.controller;
 
+import io.lazuli.fabric.api.NodeNeeds;
 import io.lazuli.fabric.controller.CapacityLedger.Amount;
 import io.lazuli.fabric.controller.CapacityLedger.Need;
 import io.lazuli.fabric.controller.ComputeNode.Presence;
@@ -13,7 +14,6 @@ import io.lazuli.host.InstanceState;
 import io.lazuli.host.NodeCapacity;
 import io.lazuli.host.NodeReport;
 import io.lazuli.host.RoleKind;
-import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.NodeId;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -111,8 +111,9 @@ final class CapacityReservations {
         List<ComputeNode> open = nodes.stream().filter(node -> node.presence() == Presence.AVAILABLE && node.maxInstances() > 0)
                 .toList();
         claims.values().stream().flatMap(List::stream).filter(claim -> claim.node().isEmpty()).forEach(claim -> {
-            Tenancy tenancy = deployments.get(claim.run().deployment()).tenancy();
-            List<ComputeNode> able = open.stream().filter(node -> node.suits(tenancy)).toList();
+            NodeNeeds wanted = NodeNeeds.of(deployments.get(claim.run().deployment()).tenancy(), claim.options());
+            List<ComputeNode> able =
+                    wanted.preferred(open.stream().filter(node -> node.suits(wanted)).toList(), ComputeNode::images);
             List<NodeId> choice = claim.volumeOwner().map(sites::get).map(site -> site.node().stream().toList())
                     .orElseGet(() -> (able.isEmpty() ? open : able).stream().map(ComputeNode::node).toList());
             Optional<NodeId> node = Optional.ofNullable(before.get(claim.run())).filter(choice::contains).or(() -> choice.stream()

@@ -1,6 +1,7 @@
 package io.lazuli.fabric.controller;
 
-import io.lazuli.host.Tenancy;
+import io.lazuli.fabric.api.NodeNeeds;
+import io.lazuli.host.ImageSupport;
 import io.lazuli.kernel.NodeId;
 
 /**
@@ -11,7 +12,13 @@ import io.lazuli.kernel.NodeId;
  * @param networkProblem the same for a sandbox's own network
  */
 public record ComputeNode(
-        NodeId node, String faultDomain, Presence presence, int maxInstances, String sandboxProblem, String networkProblem) {
+        NodeId node, String faultDomain, Presence presence, int maxInstances, String sandboxProblem, String networkProblem,
+        ImageSupport images) {
+
+    public ComputeNode(
+            NodeId node, String faultDomain, Presence presence, int maxInstances, String sandboxProblem, String networkProblem) {
+        this(node, faultDomain, presence, maxInstances, sandboxProblem, networkProblem, ImageSupport.UNTRIED);
+    }
 
     public ComputeNode(NodeId node, String faultDomain, Presence presence, int maxInstances, String sandboxProblem) {
         this(node, faultDomain, presence, maxInstances, sandboxProblem, "");
@@ -21,9 +28,12 @@ public record ComputeNode(
         this(node, faultDomain, presence, maxInstances, "");
     }
 
-    /** Whether it can isolate code as its project demands. */
-    boolean suits(Tenancy tenancy) {
-        return (!tenancy.sandbox() || sandboxProblem.isEmpty()) && (!tenancy.network() || networkProblem.isEmpty());
+    boolean suits(NodeNeeds needs) {
+        return problem(needs).isEmpty();
+    }
+
+    String problem(NodeNeeds needs) {
+        return needs.problem(sandboxProblem, networkProblem, images);
     }
 
     public enum Presence {

@@ -2,6 +2,7 @@ package io.lazuli.fabric.controller;
 
 import io.lazuli.fabric.api.FabricService.DeploymentInfo;
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
+import io.lazuli.fabric.api.NodeNeeds;
 import io.lazuli.fabric.controller.ComputeNode.Presence;
 import io.lazuli.fabric.controller.Reconciler.Plan;
 import io.lazuli.fabric.deployment.CallableRoles;
@@ -15,6 +16,7 @@ import io.lazuli.fabric.job.JobCoordinators;
 import io.lazuli.fabric.job.VolumeSite;
 import io.lazuli.host.CallableRole;
 import io.lazuli.host.CopyId;
+import io.lazuli.host.ImageSupport;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.InstanceSpec;
 import io.lazuli.host.InstanceState;
@@ -52,6 +54,8 @@ final class Fleet {
 
     /** Their digests travel with every assignment. */
     private static final int MAX_KEPT_PACKAGES = 200;
+    /** Of a node without a report. It keeps what it has. */
+    private static final ImageSupport UNREPORTED = new ImageSupport("", "", "");
 
     /** @param destination the move's target, or its source if it turns back */
     record Course(Balance.Move move, NodeId destination) {}
@@ -74,6 +78,7 @@ final class Fleet {
     private CapacityLedger room = CapacityLedger.unlimited();
     private Optional<Course> course = Optional.empty();
     private final VolumeHomes homes = new VolumeHomes();
+    private final StartOrder startOrder = new StartOrder();
     private VolumePlan volumePlan = VolumePlan.EMPTY;
     private Map<InstanceKey, VolumeSite> volumeSites = Map.of();
 
@@ -250,8 +255,9 @@ final class Fleet {
         Map<InstanceKey, String> stuck = new HashMap<>(next.stuck());
         stuck.putAll(volumePlan.stuck());
         plan = new Plan(withPredecessors(next), next.placement(), heldBack, next.cramped(), stuck);
-        bookings.assigned(plan.assignments());
         plan.assignments().forEach((node, copies) -> copies.forEach(spec -> room.take(node, List.of(CapacityLedger.Need.of(spec)))));
+        plan = new Plan(startOrder.apply(this, bookings::spec), plan.placement(), heldBack, plan.cramped(), stuck);
+        bookings.assigned(plan.assignments());
         volumeSites = VolumeSites.of(this);
         bookings.grant(room, now, deployments, volumeSites);
         return plan;
@@ -280,7 +286,8 @@ final class Fleet {
                 .map(node -> new ComputeNode(node.node(), node.faultDomain(), presence(node),
                         Optional.ofNullable(reports.get(node.node())).map(NodeReport::maxInstances).orElse(0),
                         Optional.ofNullable(reports.get(node.node())).map(NodeReport::sandboxProblem).orElse(""),
-                        Optional.ofNullable(reports.get(node.node())).map(NodeReport::networkProblem).orElse("")))
+                        Optional.ofNullable(reports.get(node.node())).map(NodeReport::networkProblem).orElse(""),
+                        Optional.ofNullable(reports.get(node.node())).map(NodeReport::images).orElse(UNREPORTED)))
                 .toList();
     }
 
@@ -296,12 +303,11 @@ final class Fleet {
         return room;
     }
 
-    /** Whether the node has a free place for the instance, and the sandbox and network that it needs. */
+    /** Whether the node has a free place for the instance, and can run it. */
     boolean takes(NodeId node, InstanceSpec spec) {
         NodeReport report = reports.get(node);
         return report != null && Collections.frequency(plan.placement().values(), node) < report.maxInstances()
-                && (!spec.tenancy().sandbox() || report.sandboxProblem().isEmpty())
-                && (!spec.tenancy().network() || report.networkProblem().isEmpty());
+                && NodeNeeds.of(spec).problem(report.sandboxProblem(), report.networkProblem(), report.images()).isEmpty();
     }
 
     /** Whether the node runs no instance and is not about to stop. */
@@ -335,7 +341,9 @@ final class Fleet {
     JobCoordinators.Cloud forJobs(long epoch, Map<NodeId, ActorRef<NodeAgentProtocol.Command>> agents) {
         return new JobCoordinators.Cloud(epoch, Set.copyOf(nodes.keySet()), Map.copyOf(agents),
                 nodes.values().stream().filter(node -> presence(node) == Presence.AVAILABLE).map(ComputeNode::node).toList(),
-                nodesWith(NodeReport::sandboxProblem), nodesWith(NodeReport::networkProblem), bookings.grants(), volumeSites);
+                nodesWith(NodeReport::sandboxProblem), nodesWith(NodeReport::networkProblem), bookings.grants(), volumeSites,
+                computeNodes().stream().collect(Collectors.toMap(ComputeNode::node, ComputeNode::images)),
+                startOrder.readiness());
     }
 
     private Set<NodeId> nodesWith(Function<NodeReport, String> problem) {
@@ -430,8 +438,10 @@ final class Fleet {
         if (node == null) {
             return CopyObservation.nowhere(plan.unplaced().getOrDefault(spec.key(), "waiting for a node"));
         }
-        if (plan.cramped().containsKey(spec.copy())) {
-            return CopyObservation.nowhere(plan.cramped().get(spec.copy()));
+        Optional<String> obstacle =
+                startOrder.obstacle(spec.copy()).or(() -> Optional.ofNullable(plan.cramped().get(spec.copy())));
+        if (obstacle.isPresent()) {
+            return CopyObservation.nowhere(obstacle.get());
         }
         Optional<InstanceStatus> status = statuses.getOrDefault(node, Map.of()).getOrDefault(spec.key(), List.of()).stream()
                 .filter(reported -> reported.generation() == spec.generation()).findFirst();

@@ -1,10 +1,10 @@
 package io.lazuli.fabric.controller;
 
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
+import io.lazuli.fabric.api.NodeNeeds;
 import io.lazuli.fabric.controller.CapacityLedger.Need;
 import io.lazuli.fabric.controller.ComputeNode.Presence;
 import io.lazuli.host.InstanceKey;
-import io.lazuli.host.Tenancy;
 import io.lazuli.kernel.NodeId;
 import java.util.Collection;
 import java.util.Comparator;
@@ -15,7 +15,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.function.BiPredicate;
 import java.util.function.Function;
 
 /**
@@ -23,7 +22,7 @@ import java.util.function.Function;
  * fewest instances of its role are: counted by fault domain first, then by node, then by all that the node runs; the
  * smaller node id decides what is left. The same input always gives the same answer, and a role placed on empty nodes
  * is spread evenly: no two fault domains, and no two nodes of one, differ by more than one while there is room.
- * Only nodes with {@link CapacityLedger} for all copies of the instance take part.
+ * Only nodes with {@link CapacityLedger} for all copies of the instance take part. An image prefers nodes with subordinate ids.
  */
 public final class Placement {
 
@@ -44,15 +43,14 @@ public final class Placement {
     public static Result place(
             SortedSet<InstanceKey> desired, Set<InstanceKey> sandboxed, Map<InstanceKey, NodeId> kept,
             Collection<ComputeNode> nodes) {
-        return place(desired, key -> new Tenancy("", "", sandboxed.contains(key)), kept, nodes, CapacityLedger.unlimited(),
-                key -> List.of());
+        return place(desired, key -> new NodeNeeds(sandboxed.contains(key), false, Optional.empty(), false), kept, nodes,
+                CapacityLedger.unlimited(), key -> List.of());
     }
 
     /** @param ledger has what is kept, and is given what is placed */
     static Result place(
-            SortedSet<InstanceKey> desired, Function<InstanceKey, Tenancy> tenancies, Map<InstanceKey, NodeId> kept,
+            SortedSet<InstanceKey> desired, Function<InstanceKey, NodeNeeds> abilities, Map<InstanceKey, NodeId> kept,
             Collection<ComputeNode> nodes, CapacityLedger ledger, Function<InstanceKey, List<Need>> needs) {
-        BiPredicate<InstanceKey, ComputeNode> suits = (key, node) -> node.suits(tenancies.apply(key));
         Spread spread = new Spread();
         Map<InstanceKey, NodeId> placed = new TreeMap<>();
         Map<InstanceKey, String> unplaced = new TreeMap<>();
@@ -60,7 +58,7 @@ public final class Placement {
         nodes.forEach(node -> byId.put(node.node(), node));
         for (InstanceKey key : desired) {
             NodeId node = kept.get(key);
-            if (node != null && byId.containsKey(node) && suits.test(key, byId.get(node))) {
+            if (node != null && byId.containsKey(node) && byId.get(node).suits(abilities.apply(key))) {
                 placed.put(key, node);
                 spread.add(key, byId.get(node));
             }
@@ -71,11 +69,13 @@ public final class Placement {
                 .toList();
         for (InstanceKey key : desired) {
             if (!placed.containsKey(key)) {
-                List<ComputeNode> suitable = candidates.stream().filter(node -> suits.test(key, node)).toList();
+                NodeNeeds wanted = abilities.apply(key);
+                List<ComputeNode> suitable = candidates.stream().filter(node -> node.suits(wanted)).toList();
                 List<ComputeNode> open = suitable.stream().filter(spread::hasFreePlace).toList();
                 List<Need> copies = needs.apply(key);
                 Optional<ComputeNode> best = open.stream().filter(node -> ledger.fits(node.node(), copies))
-                        .min(Comparator.comparing((ComputeNode node) -> spread.colocation(key, node))
+                        .min(Comparator.comparing((ComputeNode node) -> wanted.isLastResort(node.images()))
+                                .thenComparing(node -> spread.colocation(key, node))
                                 .thenComparing(ComputeNode::node));
                 if (best.isPresent()) {
                     placed.put(key, best.get().node());
@@ -85,7 +85,7 @@ public final class Placement {
                     unplaced.put(key, ledger.lack(open.stream().map(ComputeNode::node).toList(), copies));
                 } else {
                     unplaced.put(key, suitable.size() == candidates.size()
-                            ? reason(candidates, nodes) : unsuited(candidates, tenancies.apply(key), suitable.isEmpty()));
+                            ? reason(candidates, nodes) : unsuited(candidates, wanted, suitable.isEmpty()));
                 }
             }
         }
@@ -93,11 +93,11 @@ public final class Placement {
     }
 
     /** Names one node, because {@code ps} has little room. */
-    private static String unsuited(List<ComputeNode> candidates, Tenancy tenancy, boolean none) {
-        ComputeNode first = candidates.stream().filter(node -> !node.suits(tenancy)).findFirst().orElseThrow();
-        String ability = tenancy.network() ? "can run a sandbox with its own network" : "can run a sandbox";
+    private static String unsuited(List<ComputeNode> candidates, NodeNeeds needs, boolean none) {
+        ComputeNode first = candidates.stream().filter(node -> !node.suits(needs)).findFirst().orElseThrow();
+        String ability = needs.ability();
         return (none ? "no node " + ability : "the nodes that " + ability + " are full") + "; " + first.node().value() + ": "
-                + (first.sandboxProblem().isEmpty() ? first.networkProblem() : first.sandboxProblem());
+                + first.problem(needs);
     }
 
     private static String reason(List<ComputeNode> candidates, Collection<ComputeNode> nodes) {

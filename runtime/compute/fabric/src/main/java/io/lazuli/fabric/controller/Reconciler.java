@@ -1,5 +1,6 @@
 package io.lazuli.fabric.controller;
 
+import io.lazuli.fabric.api.NodeNeeds;
 import io.lazuli.fabric.controller.CapacityLedger.Need;
 import io.lazuli.host.CopyId;
 import io.lazuli.host.InstanceKey;
@@ -21,7 +22,8 @@ public final class Reconciler {
      * @param assignments what each known node shall run from now on, in the order of keys; a node that is leaving: nothing
      * @param placement where each instance is; an instance is on one node at most, with all its copies
      * @param unplaced desired instances without a node, and why
-     * @param cramped copies that are not assigned, because the node of their instance has no room for them, and what it lacks
+     * @param cramped copies that are not assigned, because the node of their instance has no room for them or cannot run
+     *     them, and what it lacks
      * @param stuck instances that stay on a drained node, and why no other takes them
      */
     public record Plan(
@@ -50,8 +52,13 @@ public final class Reconciler {
         CapacityLedger room = before.copy();
         Map<InstanceKey, NodeId> kept = Healing.keep(current, nodes);
         Map<CopyId, String> cramped = new HashMap<>();
+        Map<NodeId, ComputeNode> byId = new HashMap<>();
+        nodes.forEach(node -> byId.put(node.node(), node));
         byKey.forEach((key, copies) -> {
             NodeId node = kept.get(key);
+            if (node != null && copies.size() > 1 && room.mayRun(node, key)) {
+                leaveOutUnsuited(copies, byId.get(node), cramped);
+            }
             if (node != null && !room.mayRun(node, key) && !room.fits(node, Need.of(copies))) {
                 kept.remove(key);
             } else if (node != null) {
@@ -64,7 +71,8 @@ public final class Reconciler {
                 }
             }
         });
-        Placement.Result result = Placement.place(new TreeSet<>(byKey.keySet()), key -> byKey.get(key).getFirst().tenancy(),
+        Placement.Result result = Placement.place(new TreeSet<>(byKey.keySet()),
+                key -> byKey.get(key).stream().map(NodeNeeds::of).reduce(NodeNeeds::and).orElseThrow(),
                 kept, nodes, room, key -> Need.of(byKey.get(key)));
         cramped.keySet().removeIf(copy -> !kept.get(copy.key()).equals(result.placed().get(copy.key())));
         SortedMap<NodeId, List<InstanceSpec>> assignments = new TreeMap<>();
@@ -76,6 +84,16 @@ public final class Reconciler {
             }
         });
         return new Plan(assignments, result.placed(), result.unplaced(), cramped, Map.of());
+    }
+
+    /** A new version that the node cannot run must not cost the old one its place. */
+    private static void leaveOutUnsuited(List<InstanceSpec> copies, ComputeNode node, Map<CopyId, String> cramped) {
+        List<InstanceSpec> unsuited = copies.stream().filter(spec -> !node.suits(NodeNeeds.of(spec))).toList();
+        if (unsuited.size() < copies.size()) {
+            copies.removeAll(unsuited);
+            unsuited.forEach(spec ->
+                    cramped.put(spec.copy(), node.node().value() + " cannot run it: " + node.problem(NodeNeeds.of(spec))));
+        }
     }
 
     private Reconciler() {}

@@ -1,5 +1,6 @@
 package io.lazuli.fabric.controller;
 
+import io.lazuli.api.fabric.DeploymentApi;
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
 import io.lazuli.fabric.api.UpdatePolicy;
 import io.lazuli.fabric.api.UpdateStage;
@@ -69,6 +70,7 @@ final class UpdateEvaluator {
         /** Whether and where its code runs, and whether it is healthy. */
         private final Steady health = new Steady();
         private final Steady volumeFailure = new Steady();
+        private final Steady held = new Steady();
         private boolean wasReady;
     }
 
@@ -119,6 +121,12 @@ final class UpdateEvaluator {
             return bad(copy, copy.endedNodes().getLast().deed(), "");
         }
         Watch watch = watches.computeIfAbsent(copy.spec().copy(), id -> new Watch());
+        boolean held = observation.whyUnplaced().startsWith(DeploymentApi.Instance.AWAITS_ROLE);
+        long heldMillis = watch.held.millis(held, nowMillis);
+        if (held) {
+            return heldMillis < maxHeldMillis(update) ? Verdict.UNDECIDED
+                    : bad(copy, "could not be started", observation.whyUnplaced());
+        }
         Optional<InstanceStatus> run = observation.status().filter(status -> observation.reachable() && hasRun(status));
         long stateMillis = watch.state.millis(run.map(
                 status -> List.of(observation.node(), status.state(), status.restartCount(), status.sinceMillis())), nowMillis);
@@ -151,6 +159,12 @@ final class UpdateEvaluator {
         return healthMillis < MAX_UNSTARTED_MILLIS ? Verdict.UNDECIDED
                 : bad(copy, "could not be started within " + MAX_UNSTARTED_MILLIS / 1_000 + " s",
                         observation.status().map(InstanceStatus::lastError).orElse(observation.whyUnplaced()));
+    }
+
+    /** The roles before it may each take their time. One that this update does not watch may never come up. */
+    private static long maxHeldMillis(Update update) {
+        return MAX_UNSTARTED_MILLIS + update.policy().healthTimeoutMillis()
+                + update.target().roles().stream().mapToLong(role -> role.options().startTimeoutMillis()).sum();
     }
 
     private static String roleOf(DesiredCopy copy) {

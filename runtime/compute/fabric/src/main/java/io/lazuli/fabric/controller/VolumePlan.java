@@ -44,6 +44,6 @@ record VolumePlan(Map<InstanceKey, NodeId> pinned, Map<InstanceKey, String> wait
     List<ComputeNode> withoutReservedPlaces(List<ComputeNode> nodes) {
         return nodes.stream().map(node -> new ComputeNode(node.node(), node.faultDomain(), node.presence(),
                 node.maxInstances() - Collections.frequency(targets.values(), node.node()), node.sandboxProblem(),
-                node.networkProblem())).toList();
+                node.networkProblem(), node.images())).toList();
     }
 }

@@ -1,6 +1,7 @@
 package io.lazuli.fabric.controller;
 
 import io.lazuli.fabric.api.FabricService.InstanceInfo;
+import io.lazuli.fabric.api.NodeNeeds;
 import io.lazuli.fabric.controller.CapacityLedger.Need;
 import io.lazuli.fabric.controller.ComputeNode.Presence;
 import io.lazuli.fabric.controller.VolumeHomes.Entry;
@@ -139,9 +140,8 @@ final class VolumePlanner {
     /** What the node lacks to have the instance. */
     private Optional<String> shortage(InstanceSpec spec, NodeId id) {
         ComputeNode node = nodes.get(id);
-        if (!node.suits(spec.tenancy())) {
-            return Optional.of(id.value() + " cannot run its sandbox: "
-                    + (node.sandboxProblem().isEmpty() ? node.networkProblem() : node.sandboxProblem()));
+        if (!node.suits(nodeNeeds(spec))) {
+            return Optional.of(id.value() + " cannot run its sandbox: " + node.problem(nodeNeeds(spec)));
         }
         if (room.mayRun(id, spec.key())) {
             return Optional.empty();
@@ -151,6 +151,11 @@ final class VolumePlanner {
             return Optional.of(InstanceInfo.NO_PLACE + id.value() + " runs " + taken + " instances, which is its limit");
         }
         return room.fits(id, needs(spec)) ? Optional.empty() : Optional.of(room.lack(List.of(id), needs(spec)));
+    }
+
+    private NodeNeeds nodeNeeds(InstanceSpec spec) {
+        NodeNeeds needs = NodeNeeds.of(spec);
+        return mainHolder(spec).map(nodes::get).map(holder -> needs.leaving(holder.images())).orElse(needs);
     }
 
     private boolean answers(NodeId node) {
@@ -191,7 +196,7 @@ final class VolumePlanner {
         SortedSet<InstanceKey> keys = new TreeSet<>(others.keySet());
         keys.add(spec.key());
         Placement.Result result = Placement.place(
-                keys, key -> specs.get(key).tenancy(), others, nodes.values(), room.copy(), key -> needs(specs.get(key)));
+                keys, key -> nodeNeeds(specs.get(key)), others, nodes.values(), room.copy(), key -> needs(specs.get(key)));
         Optional.ofNullable(result.unplaced().get(spec.key())).ifPresent(why -> plan.stuck().put(spec.key(), why));
         return Optional.ofNullable(result.placed().get(spec.key()));
     }

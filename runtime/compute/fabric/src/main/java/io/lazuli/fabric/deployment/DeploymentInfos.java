@@ -28,7 +28,8 @@ public final class DeploymentInfos {
                     role.name(), role.kind(), role.instances(), (int) ready, role.options().routes(), runs(role.options()),
                     AutoCounts.scaling(state, role.name()),
                     feeds.stream().filter(feed -> feed.role().equals(role.name())).findAny(),
-                    Exposure.of(state.tenancy(), role.kind(), role.options()), role.ownVolumes());
+                    Exposure.of(state.tenancy(), role.kind(), role.options()), role.ownVolumes(),
+                    role.options().image().onlyNames());
         }).toList();
         return new DeploymentInfo(
                 state.name(), state.packageDigest(), state.createdAtMillis(), state.phase() == Phase.REMOVING, roles,
@@ -54,7 +55,8 @@ public final class DeploymentInfos {
         return new UpdateService.History(
                 versions.number(), versions.staged().map(Version::number).orElse(0),
                 WebRoles.served(state).stream().filter(WebRoleInfo::staged).toList(),
-                state.update().map(update -> new Rollout(state.name(), state.current(), update).progress()), versions.history());
+                state.update().map(update -> new Rollout(state.name(), state.current(), update).progress()), versions.history(),
+                state.rolesOfAllVersions().stream().anyMatch(role -> role.options().hasImage()));
     }
 
     private DeploymentInfos() {}

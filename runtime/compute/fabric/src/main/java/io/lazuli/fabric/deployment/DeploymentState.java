@@ -271,6 +271,11 @@ public record DeploymentState(
         return allVersions().flatMap(version -> version.roles().stream()).toList();
     }
 
+    /** Whether a role of any version waits for another. */
+    public boolean hasDependencies() {
+        return rolesOfAllVersions().stream().anyMatch(role -> role.options().image().hasDependencies());
+    }
+
     /** What any version publishes, in ascending order. */
     public List<Integer> publicPorts() {
         return rolesOfAllVersions().stream().flatMap(role -> role.options().network().published().stream())

@@ -53,9 +53,19 @@ public record RoleSpec(
         return withoutCountAndRoutes().equals(other.withoutCountAndRoutes());
     }
 
+    /**
+     * Whether its instances go on in a version of another package. An image takes only its mounted files from the package, and
+     * their digest is in its options. It has to stop for a job that migrates its volumes.
+     */
+    public boolean outlivesPackage(List<RoleSpec> next) {
+        return options.hasImage() && next.stream().anyMatch(this::runsLike) && next.stream()
+                .noneMatch(job -> job.options.beforeUpdate() > 0 && job.options.volumes().ownerRole().equals(name));
+    }
+
     private RoleSpec withoutCountAndRoutes() {
         return new RoleSpec(name, kind, roleClass, isolation, memoryMib, stopTimeoutMillis, settings, 0,
-                options.withRoutes(List.of()).withSizing(options.sizing().ofInstances()), secrets);
+                options.withRoutes(List.of()).withSizing(options.sizing().ofInstances())
+                        .withImage(options.image().withoutNames()), secrets);
     }
 
     public ScaleRule scaleRule() {
@@ -96,6 +106,10 @@ public record RoleSpec(
     public RoleSpec withNetwork(NetworkOptions network) {
         return new RoleSpec(name, kind, roleClass, isolation, memoryMib, stopTimeoutMillis, settings, instances,
                 options.withNetwork(network), secrets);
+    }
+
+    public RoleSpec withOptions(RoleOptions others) {
+        return new RoleSpec(name, kind, roleClass, isolation, memoryMib, stopTimeoutMillis, settings, instances, others, secrets);
     }
 
     public RoleSpec withInstances(int count) {

@@ -22,7 +22,8 @@ import java.util.stream.Stream;
  * disturb an update. Roles that are new start in the first step; instances without a successor stop at the end.
  *
  * <p>A role whose volumes are migrated stops before the jobs, and all its instances start in the first step. So its old code
- * meets the migrated data only if the update is undone.
+ * meets the migrated data only if the update is undone. A role that a job depends on is replaced before that job, with all its
+ * instances at once.
  */
 final class Rollout {
 
@@ -34,6 +35,8 @@ final class Rollout {
 
     private final Update update;
     private final Set<String> migratedRoles;
+    private final Set<String> awaitedRoles;
+    private final Set<String> earlyRoles;
     private final List<DesiredCopy> oldCopies;
     private final List<DesiredCopy> newCopies;
     /** The old copies that take part in the steps. */
@@ -43,6 +46,8 @@ final class Rollout {
     Rollout(String deployment, Version current, Update update) {
         this.update = update;
         this.migratedRoles = update.migratedRoles(current);
+        this.awaitedRoles = update.awaitedRoles(current);
+        this.earlyRoles = update.earlyRoles(current);
         this.oldCopies = current.copies(deployment).stream()
                 .filter(copy -> !isMigrated(copy) || update.stage() == UpdateStage.REVERTING).toList();
         this.newCopies = update.target().copies(deployment);
@@ -51,7 +56,7 @@ final class Rollout {
         for (DesiredCopy copy : newCopies) {
             DesiredCopy old = rolling.get(copy.spec().key());
             if (rolls(copy) && (old == null || old.spec().generation() != copy.spec().generation())) {
-                int step = current.role(copy.spec().key().role()).isEmpty() || isMigrated(copy) ? 0
+                int step = current.role(copy.spec().key().role()).isEmpty() || isMigrated(copy) || isEarly(copy) ? 0
                         : callersLackSecret && copy.spec().options().hasSignIn() ? SIGN_IN_STEP : stepOf(copy);
                 newCopiesByStep.computeIfAbsent(step, first -> new ArrayList<>()).add(copy);
             }
@@ -60,6 +65,10 @@ final class Rollout {
 
     private boolean isMigrated(DesiredCopy copy) {
         return migratedRoles.contains(copy.spec().key().role());
+    }
+
+    private boolean isEarly(DesiredCopy copy) {
+        return earlyRoles.contains(copy.spec().key().role());
     }
 
     private boolean rolls(DesiredCopy copy) {
@@ -79,8 +88,7 @@ final class Rollout {
 
     List<DesiredCopy> copies() {
         if (update.isBeforeSteps()) {
-            return Stream.concat(oldCopies.stream(), newCopies.stream().filter(this::isMigrated).map(DesiredCopy::awaitingJobs))
-                    .toList();
+            return copiesBeforeSteps();
         }
         Stream<DesiredCopy> beside = switch (update.cause()) {
             case DEPLOY, SET, ROLLBACK -> Stream.empty();
@@ -92,6 +100,24 @@ final class Rollout {
         return Stream.concat(rollingCopies(), beside).toList();
     }
 
+    /** What the jobs wait for is watched, so that their wait has an end. */
+    private List<DesiredCopy> copiesBeforeSteps() {
+        SortedMap<InstanceKey, DesiredCopy> early = new TreeMap<>();
+        newCopies.stream().filter(this::isEarly).forEach(copy -> early.put(copy.spec().key(), copy.as(Use.PRIMARY, true)));
+        List<DesiredCopy> copies = new ArrayList<>(early.values());
+        for (DesiredCopy old : oldCopies) {
+            DesiredCopy next = early.get(old.spec().key());
+            if (next == null) {
+                copies.add(old.as(Use.PRIMARY, awaitedRoles.contains(old.spec().key().role())));
+            } else if (next.spec().generation() != old.spec().generation() && old.spec().overlaps()
+                    && !next.spec().options().volumes().forbidsOverlap()) {
+                copies.add(old.as(Use.OUTGOING, false));
+            }
+        }
+        newCopies.stream().filter(this::isMigrated).map(DesiredCopy::awaitingJobs).forEach(copies::add);
+        return copies;
+    }
+
     static Stream<DesiredCopy> web(List<DesiredCopy> copies, Use use, boolean watched) {
         return copies.stream().filter(DesiredCopy::isWeb).map(copy -> copy.as(use, watched));
     }
@@ -99,6 +125,8 @@ final class Rollout {
     private Stream<DesiredCopy> rollingCopies() {
         boolean reverting = update.stage() == UpdateStage.REVERTING;
         SortedMap<InstanceKey, DesiredCopy> primary = new TreeMap<>(rolling);
+        // An unchanged role keeps the version number that it got before the jobs. Each change costs its volumes a snapshot.
+        newCopies.stream().filter(copy -> isEarly(copy) && !reverting).forEach(copy -> primary.put(copy.spec().key(), copy));
         List<DesiredCopy> outgoing = new ArrayList<>();
         // Code that has ended a node does not wait for its step to be undone: it would end the next one.
         Predicate<DesiredCopy> mayRun = copy -> !reverting || copy.endedNodes().isEmpty();
@@ -128,7 +156,8 @@ final class Rollout {
     Optional<Update> advanced() {
         int next = stepAfter(update.step());
         return switch (update.stage()) {
-            case MIGRATING -> Optional.of(begun());
+            case MIGRATING -> Optional.of(update.jobsAfterRound() < update.target().beforeUpdate().size()
+                    ? update.at(UpdateStage.MIGRATING, update.jobsAfterRound()) : begun());
             case PAUSED -> Optional.of(update.halted() ? update.retried() : update.at(UpdateStage.ROLLING, next));
             case REVERTING -> revertingAt(newCopiesByStep.lowerKey(update.step()));
             case ROLLING -> update.step() == LAST_STEP ? Optional.empty() : Optional.of(
@@ -163,7 +192,7 @@ final class Rollout {
     UpdateService.Progress progress() {
         List<UpdateService.Step> steps = newCopiesByStep.entrySet().stream().map(step -> new UpdateService.Step(
                 domain(step.getKey()), step.getValue().stream().map(copy -> copy.spec().key()).toList())).toList();
-        return new UpdateService.Progress(
-                update.target().number(), update.stage(), newCopiesByStep.headMap(update.step()).size(), steps);
+        return new UpdateService.Progress(update.target().number(), update.stage(),
+                update.isBeforeSteps() ? 0 : newCopiesByStep.headMap(update.step()).size(), steps);
     }
 }

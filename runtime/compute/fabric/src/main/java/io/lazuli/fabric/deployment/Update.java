@@ -8,12 +8,13 @@ import io.lazuli.host.VolumeOptions;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * The way from the current version to another one.
  *
  * @param step as {@link Rollout} numbers them. Rolling, its instances are being replaced; paused, they are replaced;
- *     reverting, they are being put back
+ *     reverting, they are being put back. Migrating, it is the number of jobs in the earlier rounds
  * @param newEventType the class of a stored event that the current version lacks; empty while there is none
  * @param halted whether it is paused because it has failed and cannot be undone
  */
@@ -43,6 +44,26 @@ public record Update(
     public Set<String> migratedRoles(Version current) {
         return !needsMigration(current) ? Set.of() : target.beforeUpdate().stream().map(job -> job.options().volumes())
                 .filter(VolumeOptions::hasMounts).map(VolumeOptions::ownerRole).collect(Collectors.toSet());
+    }
+
+    /**
+     * How many of its jobs may have run when this round of the migration ends. A job with dependencies begins a new round,
+     * because those may themselves wait for the jobs before it.
+     */
+    public int jobsAfterRound() {
+        List<RoleSpec> jobs = target.beforeUpdate();
+        return IntStream.range(step + 1, jobs.size()).filter(index -> jobs.get(index).options().image().hasDependencies())
+                .findFirst().orElse(jobs.size());
+    }
+
+    /** The roles that its jobs have needed so far. */
+    Set<String> awaitedRoles(Version current) {
+        return needsMigration(current) ? target.awaitedByJobs(isBeforeSteps() ? step + 1 : Integer.MAX_VALUE) : Set.of();
+    }
+
+    /** Those of them that get their new version before the jobs. Staging replaces nothing. */
+    Set<String> earlyRoles(Version current) {
+        return cause == HistoryEntry.Cause.STAGE || cause == HistoryEntry.Cause.SWAP ? Set.of() : awaitedRoles(current);
     }
 
     /** Whether its jobs have yet to succeed. */

@@ -122,6 +122,10 @@ final class UpdateTransitions {
         if (needsMigration(update) && !StopRules.stillMissing(state.missingSettings(), target).isEmpty()) {
             return conflict(StopRules.textOfMissing(state));
         }
+        if (needsMigration(update) && state.stopped() && !target.awaitedByJobs(Integer.MAX_VALUE).isEmpty()) {
+            return conflict("the jobs before this update depend on roles of '" + name + "', which is stopped; run 'lazuli start "
+                    + name + "' first");
+        }
         return Decision.persist(new UpdateStarted(start.requestId(), needsMigration(update) ? update : rollout(update).begun(),
                 current.overrides(), nowMillis, start.dataOfVersion()));
     }

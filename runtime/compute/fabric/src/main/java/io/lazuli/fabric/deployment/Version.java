@@ -9,9 +9,12 @@ import io.lazuli.host.RoleKind;
 import io.lazuli.host.Tenancy;
 import io.lazuli.host.VolumeVersion;
 import io.lazuli.host.WebRoleInfo;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -49,6 +52,18 @@ public record Version(
     public List<RoleSpec> beforeUpdate() {
         return roles.stream().filter(role -> role.options().beforeUpdate() > 0)
                 .sorted(Comparator.comparingInt(role -> role.options().beforeUpdate())).toList();
+    }
+
+    /** The roles with instances that the first so many of those jobs wait for, also through other roles. */
+    Set<String> awaitedByJobs(int count) {
+        Set<String> awaited = new HashSet<>();
+        Deque<RoleSpec> open = new ArrayDeque<>(beforeUpdate().stream().limit(count).toList());
+        while (!open.isEmpty()) {
+            for (String name : open.poll().options().image().dependencies()) {
+                role(name).filter(role -> role.kind() != RoleKind.JOB && awaited.add(name)).ifPresent(open::add);
+            }
+        }
+        return awaited;
     }
 
     /** Its roles that listen, served by its own instances. Commands to entities are passed on by those of any version. */
@@ -106,8 +121,10 @@ public record Version(
      */
     Version successor(int nextNumber, VersionSpec next, boolean staged, long revision) {
         Set<String> kept = next.roles().stream()
-                .filter(role -> packageDigest.equals(next.packageDigest()) && !(staged && role.kind() == RoleKind.WEB))
-                .filter(role -> role(role.name()).filter(role::runsLike).isPresent())
+                .filter(role -> !(staged && role.kind() == RoleKind.WEB))
+                .filter(role -> role(role.name()).filter(role::runsLike)
+                        .filter(old -> packageDigest.equals(next.packageDigest()) || old.outlivesPackage(next.roles()))
+                        .isPresent())
                 .map(RoleSpec::name).collect(Collectors.toSet());
         Map<String, Long> nextGenerations = ofRoles(generations, kept);
         next.roles().stream().map(RoleSpec::name).filter(role -> !kept.contains(role))

@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Which versions of a deployment serve which addresses. */
@@ -39,7 +40,9 @@ public final class WebRoles {
         List<WebRoleInfo> current = of(state, state.current()).toList();
         List<WebRoleInfo> other = state.allVersions().skip(1).flatMap(next -> of(state, next)).toList();
         if (state.migrating().isPresent()) {
-            return merged(current, namedEarly(state.migrating().get(), current, other));
+            Set<String> early = state.update().orElseThrow().earlyRoles(state.current());
+            return merged(current, Stream.concat(namedEarly(state.migrating().get(), current, other).stream(),
+                    other.stream().filter(role -> early.contains(role.role()))).distinct().toList());
         }
         return state.update().map(update -> switch (update.cause()) {
             case DEPLOY, SET, ROLLBACK -> merged(current, other);

@@ -188,8 +188,9 @@ final class JobCoordinator extends EventSourcedBehavior<JobCoordinator.Command, 
     private void tellController(JobCoordinatorState state, JobView view, Optional<DeploymentRequest> verdict) {
         List<JobCoordinators.Claim> claims = state.active().filter(run -> run.resources().isSet())
                 .filter(run -> run.start().isPresent() || run.isStartable(dependencies.clock().epochMillis()))
+                .filter(run -> run.start().isPresent() || view.awaitedRole(run).isEmpty())
                 .map(run -> new JobCoordinators.Claim(run.key(view.name()), run.resources(), run.start().map(JobRun.Start::node),
-                        run.volumeOwner(view.name()), run.isMigration()))
+                        run.volumeOwner(view.name()), run.isMigration(), run.role().options()))
                 .toList();
         dependencies.controller().tell(new JobCoordinators.Notice(
                 view.name(), view.deployment().revision(), state.active().map(JobRun::packageDigest).collect(Collectors.toSet()),

@@ -2,12 +2,15 @@ package io.lazuli.fabric.job;
 
 import io.lazuli.fabric.api.FabricErrorCode;
 import io.lazuli.fabric.api.FabricSettings;
+import io.lazuli.fabric.api.Readiness;
 import io.lazuli.fabric.api.Work;
 import io.lazuli.fabric.deployment.DeploymentRequest;
 import io.lazuli.fabric.deployment.DeploymentState;
+import io.lazuli.host.ImageSupport;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.NodeAgentProtocol;
 import io.lazuli.host.Resources;
+import io.lazuli.host.RoleOptions;
 import io.lazuli.kernel.Clock;
 import io.lazuli.kernel.NodeId;
 import java.time.Duration;
@@ -41,10 +44,18 @@ public final class JobCoordinators {
      * @param withoutNetwork those that cannot give a sandbox its own network
      * @param grants where the runs that need memory or CPU may start
      * @param volumeSites where runs with volumes may start, by the instances that own these
+     * @param readiness by the names of the deployments that have dependencies
      */
     public record Cloud(
             long epoch, Set<NodeId> members, Map<NodeId, ActorRef<NodeAgentProtocol.Command>> agents, List<NodeId> openNodes,
-            Set<NodeId> withoutSandbox, Set<NodeId> withoutNetwork, Grants grants, Map<InstanceKey, VolumeSite> volumeSites) {
+            Set<NodeId> withoutSandbox, Set<NodeId> withoutNetwork, Grants grants, Map<InstanceKey, VolumeSite> volumeSites,
+            Map<NodeId, ImageSupport> images, Map<String, Readiness> readiness) {
+
+        public Cloud(
+                long epoch, Set<NodeId> members, Map<NodeId, ActorRef<NodeAgentProtocol.Command>> agents, List<NodeId> open,
+                Set<NodeId> withoutSandbox, Set<NodeId> withoutNetwork, Grants grants, Map<InstanceKey, VolumeSite> sites) {
+            this(epoch, members, agents, open, withoutSandbox, withoutNetwork, grants, sites, Map.of(), Map.of());
+        }
 
         public Cloud(
                 long epoch, Set<NodeId> members, Map<NodeId, ActorRef<NodeAgentProtocol.Command>> agents, List<NodeId> open,
@@ -60,7 +71,14 @@ public final class JobCoordinators {
 
     /** A run that needs memory or CPU. @param node empty while it waits for one */
     public record Claim(
-            InstanceKey run, Resources resources, Optional<NodeId> node, Optional<InstanceKey> volumeOwner, boolean migration) {}
+            InstanceKey run, Resources resources, Optional<NodeId> node, Optional<InstanceKey> volumeOwner, boolean migration,
+            RoleOptions options) {
+
+        public Claim(
+                InstanceKey run, Resources resources, Optional<NodeId> node, Optional<InstanceKey> owner, boolean migration) {
+            this(run, resources, node, owner, migration, RoleOptions.NONE);
+        }
+    }
 
     /**
      * The controller's answer to the waiting claims. Only the controller allocates capacity, so two coordinators never get the

@@ -83,7 +83,11 @@ final class JobPlanner {
         if (state.active().anyMatch(onOldData)) {
             return Optional.empty();
         }
+        int lastPosition = view.deployment().update().orElseThrow().jobsAfterRound();
         for (RoleSpec job : RunVolumes.migrationsOf(next)) {
+            if (job.options().beforeUpdate() > lastPosition) {
+                break;
+            }
             Optional<JobRun> last = state.newest(run -> view.awaits(run) && run.isOf(job.name())
                     && run.role().options().volumes().ownerIndex() == job.options().volumes().ownerIndex()).map(this::limitWait);
             if (last.isEmpty() && obstacle(job).isEmpty() && state.active().noneMatch(JobRun::isMigration)) {
@@ -102,12 +106,12 @@ final class JobPlanner {
         return Optional.of(new DeploymentRequest.AdvanceUpdate(view.deployment().revision()));
     }
 
-    /** The instances are down while a migration of their volumes waits. During a move its wait begins again and again. */
+    /** The instances are down while a migration of their volumes waits. A move and a dependency do not count as its wait. */
     private JobRun limitWait(JobRun run) {
         if (run.volumeOwner(view.name()).isEmpty() || !run.is(State.PENDING)) {
             return run;
         }
-        if (view.siteOf(run).equals(Optional.of(VolumeSite.MOVING))) {
+        if (view.siteOf(run).equals(Optional.of(VolumeSite.MOVING)) || view.awaitedRole(run).isPresent()) {
             return run.isUnchangedFor(MAX_PENDING_MIGRATION_MILLIS / 2, nowMillis)
                     ? save(run.with(run.start(), run.result(), run.log(), nowMillis)) : run;
         }

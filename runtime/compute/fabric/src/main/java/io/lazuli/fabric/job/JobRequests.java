@@ -45,15 +45,17 @@ record JobRequests(JobPlanner planner, JobView view, long nowMillis) {
             return new Refused(FabricErrorCode.ROLE_NOT_FOUND, "deployment '" + view.name() + "' has no role '" + start.role()
                     + "'; it has " + (roles.isEmpty() ? "none before its first version has started" : roles));
         }
-        boolean ownCode = !OneOffs.takesCommand(named.get());
+        boolean image = named.get().options().hasImage();
+        boolean ownCode = image || !OneOffs.takesCommand(named.get());
         List<String> words = start.arguments();
         Optional<String> unfit = RunVolumes.objection(current, named.get(), start.instance())
-                .or(() -> ownCode ? Optional.empty() : OneOffs.objection(view.name(), named.get(), words));
+                .or(() -> OneOffs.objection(view.name(), named.get(), words));
         if (unfit.isPresent()) {
             return new Refused(FabricErrorCode.RUN_REFUSED, unfit.get());
         }
         RoleSpec mounted = RunVolumes.ofInstance(named.get(), start.instance());
-        RoleSpec role = ownCode ? mounted.withNetwork(NetworkOptions.NONE) : OneOffs.running(mounted, words.getFirst());
+        RoleSpec role = image ? OneOffs.ofImage(mounted, words)
+                : ownCode ? mounted.withNetwork(NetworkOptions.NONE) : OneOffs.running(mounted, words.getFirst());
         RunCause cause = new RunCause(Trigger.MANUAL, start.requestId(), ownCode ? words : words.stream().skip(1).toList(),
                 current.number(), nowMillis, 0);
         return objection(role).<JobReply>map(why -> new Refused(FabricErrorCode.RUN_REFUSED, why))

@@ -14,6 +14,7 @@ import io.lazuli.host.VolumeOptions;
 import io.lazuli.host.VolumeVersion;
 import io.lazuli.kernel.NodeId;
 import io.lazuli.kernel.pacing.Backoff;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -78,7 +79,9 @@ public record JobRun(
                 .withSecrets(role.secrets()).withVolumeVersion(isMigration() && role.options().volumes().hasMounts()
                         ? new VolumeVersion(cause.version(), 0, false) : VolumeVersion.NONE);
         Start started = start.orElseThrow();
-        return new JobProtocol.Order(started.id(), started.runnerId(), view.deployment().owned(spec), cause.arguments(),
+        // The words for an image are its command already.
+        List<String> arguments = role.options().hasImage() ? List.of() : cause.arguments();
+        return new JobProtocol.Order(started.id(), started.runnerId(), view.deployment().owned(spec), arguments,
                 is(RunResult.State.STOPPING));
     }
 

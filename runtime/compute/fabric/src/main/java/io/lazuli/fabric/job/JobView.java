@@ -1,8 +1,12 @@
 package io.lazuli.fabric.job;
 
+import io.lazuli.fabric.api.NodeNeeds;
+import io.lazuli.fabric.api.Readiness;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.deployment.RoleSpec;
+import io.lazuli.host.ImageOptions;
 import io.lazuli.host.RoleKind;
+import io.lazuli.host.RoleOptions;
 import io.lazuli.host.RunResult;
 import io.lazuli.kernel.NodeId;
 import java.util.List;
@@ -32,10 +36,35 @@ record JobView(DeploymentState deployment, JobCoordinators.Cloud cloud) {
         return able.isEmpty() ? cloud.openNodes() : able;
     }
 
+    private List<NodeId> openNodesFor(RoleOptions options) {
+        if (!options.hasImage()) {
+            return openNodes();
+        }
+        NodeNeeds needs = NodeNeeds.of(deployment.tenancy(), options);
+        List<NodeId> able = cloud.openNodes().stream().filter(node -> !cloud.withoutNetwork().contains(node))
+                .filter(node -> needs.problem("", "", cloud.images().get(node)).isEmpty()).toList();
+        return able.isEmpty() ? cloud.openNodes() : needs.preferred(able, cloud.images()::get);
+    }
+
+    /** Says for which role the run waits. The deployment may be newer than the plan that the cloud comes from. */
+    Optional<String> awaitedRole(JobRun run) {
+        ImageOptions options = run.role().options().image();
+        if (!options.hasDependencies() || !deployment.hasDependencies()) {
+            return Optional.empty();
+        }
+        Readiness known = cloud.readiness().get(name());
+        return known != null && known.revision() == deployment.revision() ? known.obstacle(options)
+                : Optional.of("waiting for the state of the roles that it depends on");
+    }
+
     /** Those that may get this run. One that needs memory or CPU goes only where room is kept for it. */
     List<NodeId> openNodes(JobRun run) {
+        if (awaitedRole(run).isPresent()) {
+            return List.of();
+        }
         NodeId granted = cloud.grants().nodes().get(run.key(name()));
-        List<NodeId> open = siteOf(run).map(site -> site.nodeFor(run).stream().toList()).orElseGet(this::openNodes);
+        List<NodeId> open = siteOf(run).map(site -> site.nodeFor(run).stream().toList())
+                .orElseGet(() -> openNodesFor(run.role().options()));
         if (run.resources().isSet()) {
             return open.stream().filter(node -> node.equals(granted)).toList();
         }
@@ -54,10 +83,10 @@ record JobView(DeploymentState deployment, JobCoordinators.Cloud cloud) {
                 .contains(role.options().volumes().ownerRole())).isPresent();
     }
 
-    /** The same result, which says what is missing if the run waits for room or a volume. */
+    /** The same result, which says what is missing if the run waits for room, a volume or a role. */
     RunResult shownResult(JobRun run) {
         String missing = siteOf(run).filter(site -> site.nodeFor(run).isEmpty()).map(VolumeSite::obstacle)
-                .orElse(cloud.grants().refusals().get(run.key(name())));
+                .or(() -> awaitedRole(run)).orElse(cloud.grants().refusals().get(run.key(name())));
         return missing != null && run.is(RunResult.State.PENDING) ? RunResult.of(RunResult.State.PENDING, missing) : run.result();
     }
 

@@ -3,20 +3,26 @@ package io.lazuli.fabric.job;
 import io.lazuli.fabric.api.JobService.RunCause;
 import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.host.IdentityOptions;
+import io.lazuli.host.ImageOptions;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.JobOptions;
+import io.lazuli.host.NetworkOptions;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.RoleOptions;
 import io.lazuli.host.SignInRule;
+import io.lazuli.host.packages.ProgramCommand;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
  * Runs of any program with the package, settings and sandbox of a role whose own code never ends. The program is stored as
  * the role's command and the other words as arguments, which nodes pass on as they are. The stored role keeps its kind.
+ *
+ * <p>For an image of any kind the words replace the command, and the entrypoint stays.
  */
 final class OneOffs {
 
@@ -33,6 +39,14 @@ final class OneOffs {
 
     static Optional<String> objection(String deployment, RoleSpec role, List<String> words) {
         String run = "'lazuli run " + deployment + "/" + role.name() + " -- ";
+        boolean image = role.options().hasImage();
+        if (image && words.isEmpty() && !role.ownVolumes().isEmpty()) {
+            return Optional.of("the image of role '" + role.name() + "' would run twice on one volume; " + run
+                    + "COMMAND' runs another command of it");
+        }
+        if (!takesCommand(role) || (image && !words.isEmpty())) {
+            return Optional.empty();
+        }
         if (words.isEmpty()) {
             return Optional.of("role '" + role.name() + "' has kind = " + role.kind().name().toLowerCase(Locale.ROOT)
                     + ", which never ends; " + run + "COMMAND' runs a program with its package and settings");
@@ -51,10 +65,24 @@ final class OneOffs {
                 role.settings(), 0, options, role.secrets());
     }
 
+    static RoleSpec ofImage(RoleSpec role, List<String> words) {
+        ImageOptions image = role.options().image();
+        RoleSpec run = role.kind() == RoleKind.JOB || words.isEmpty() ? role.withNetwork(NetworkOptions.NONE) : running(role, "");
+        // Whoever looks into a role that does not start must not wait for its dependencies.
+        return run.withOptions(run.options()
+                .withImage(role.kind() == RoleKind.JOB ? image : image.withDependencies(List.of(), List.of()))
+                .withCommand(words.isEmpty() ? role.options().command() : words.stream().map(OneOffs::escaped).toList()));
+    }
+
+    private static String escaped(String word) {
+        return ProgramCommand.REFERENCE.matcher(word).replaceAll(found -> Matcher.quoteReplacement("$" + found.group()));
+    }
+
     /** With the program among the arguments. */
     static RunCause asAsked(JobRun run) {
         RunCause cause = run.cause();
-        return !takesCommand(run.role()) ? cause : new RunCause(cause.trigger(), cause.requestId(),
+        return !takesCommand(run.role()) || run.role().options().hasImage() ? cause : new RunCause(
+                cause.trigger(), cause.requestId(),
                 Stream.concat(run.role().options().command().stream(), cause.arguments().stream()).toList(), cause.version(),
                 cause.dueMillis(), cause.missed());
     }

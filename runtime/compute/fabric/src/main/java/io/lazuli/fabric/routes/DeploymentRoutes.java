@@ -23,6 +23,7 @@ import io.lazuli.fabric.api.NodeUses;
 import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.api.StoredState.Disposal;
 import io.lazuli.fabric.api.UpdateService;
+import io.lazuli.host.ImageOptions;
 import io.lazuli.host.InstanceKey;
 import io.lazuli.host.NetworkOptions;
 import io.lazuli.host.NodeUse;
@@ -156,10 +157,15 @@ public record DeploymentRoutes(
                         .orElse(null),
                 role.exposure().options().isPrivate() ? "http://" + PrivateName.of(info.name(), role.name()) + "/" : null,
                 role.exposure().options().hasPorts() ? portsOf(info.name(), role) : null,
-                role.volumes().isEmpty() ? null : declared(role.volumes()))).toList();
+                role.volumes().isEmpty() ? null : declared(role.volumes()),
+                role.image().digest().isEmpty() ? null : image(role.image()))).toList();
         return new Deployment(info.name(), info.packageDigest(), info.createdAtMillis(), info.removing(), roles,
                 info.stopped() ? true : null, info.stopped() ? info.missingSettings() : null,
                 info.project().equals(Resource.DEFAULT_PROJECT) ? null : info.project());
+    }
+
+    static Deployment.Image image(ImageOptions image) {
+        return new Deployment.Image(image.reference(), image.digest());
     }
 
     static List<Deployment.DeclaredVolume> declared(List<VolumeMount> mounts) {

@@ -15,6 +15,7 @@ import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.UpdateService;
 import io.lazuli.fabric.api.UpdateService.IfExists;
+import io.lazuli.host.ImageOptions;
 import io.lazuli.host.Route;
 import io.lazuli.host.WebRoleInfo;
 import io.lazuli.host.packages.PackageSource;
@@ -44,7 +45,10 @@ public record UpdateRoutes(FabricService fabric, PackageSource packages, Functio
         routes.answer(UpdateApi.RESUME, (request, call) -> updates(call).resume(request.name()).thenApply(UpdateRoutes::answer));
         routes.serve(UpdateApi.DISCARD_STAGED,
                 (request, call) -> updates(call).discardStaged(request.name()).thenApply(Empty::after));
-        routes.serve(UpdateApi.HISTORY, (request, call) -> updates(call).history(request.name()).thenApply(this::history));
+        PackageImages images = new PackageImages(packages);
+        routes.serve(UpdateApi.HISTORY, (request, call) -> updates(call).history(request.name()).thenCompose(history -> images
+                .of(history.hasImages() ? history.versions().stream().map(HistoryEntry::packageDigest).toList() : List.of())
+                .thenApply(byPackage -> history(history, byPackage))));
         routes.serve(UpdateApi.DIFF, (request, call) -> diff(
                 new ConfigApi.Compare(request.name(), request.digest(), request.change(), Settings.NONE), call, true));
 
@@ -144,16 +148,25 @@ public record UpdateRoutes(FabricService fabric, PackageSource packages, Functio
                     pinned.name(), pinned.version(), config.newest().getOrDefault(pinned.name(), 0))).orElse(null);
             return new ConfigApi.Setting(setting.role(), setting.key(), ApiJson.word(setting.source()),
                     hidden || secret != null ? null : setting.value(), hidden, secret);
-        }).toList(), config.keys().isEmpty() ? null : config.keys(), volumes.isEmpty() ? null : volumes);
+        }).toList(), config.keys().isEmpty() ? null : config.keys(), volumes.isEmpty() ? null : volumes,
+                images(config.images()));
     }
 
-    private UpdateApi.History history(UpdateService.History history) {
+    /** Null if there are none. */
+    private static Map<String, Deployment.Image> images(Map<String, ImageOptions> byRole) {
+        Map<String, Deployment.Image> images = new TreeMap<>();
+        byRole.forEach((role, image) -> images.put(role, DeploymentRoutes.image(image)));
+        return images.isEmpty() ? null : images;
+    }
+
+    private UpdateApi.History history(UpdateService.History history, Map<String, Map<String, ImageOptions>> images) {
         return new UpdateApi.History(
                 history.current(), history.staged() == 0 ? null : history.staged(),
                 history.stagedRoles().stream().map(role -> new UpdateApi.StagedRole(
                         role.role(), role.exposure().isRouted() ? urls.apply(role) : List.of())).toList(),
                 history.update().map(UpdateRoutes::progress).orElse(null),
-                history.versions().stream().map(UpdateRoutes::version).toList());
+                history.versions().stream().map(entry -> version(entry, images.getOrDefault(entry.packageDigest(), Map.of())))
+                        .toList());
     }
 
     private static UpdateApi.Progress progress(UpdateService.Progress update) {
@@ -162,7 +175,7 @@ public record UpdateRoutes(FabricService fabric, PackageSource packages, Functio
         return new UpdateApi.Progress(update.version(), ApiJson.word(update.stage()), update.step(), steps);
     }
 
-    private static UpdateApi.Version version(HistoryEntry entry) {
+    private static UpdateApi.Version version(HistoryEntry entry, Map<String, ImageOptions> images) {
         String cause = entry.followsSecrets() ? "secret" : entry.followsPasswords() ? "password"
                 : entry.isRestart() ? "restart" : ApiJson.word(entry.cause());
         HistoryEntry.Outcome outcome =
@@ -170,7 +183,7 @@ public record UpdateRoutes(FabricService fabric, PackageSource packages, Functio
         return new UpdateApi.Version(
                 entry.version(), cause, entry.packageDigest(),
                 entry.atMillis(), ApiJson.word(outcome), Masking.text(entry.error(), entry.overrides()),
-                entry.overrides().values().keySet().stream().sorted().toList());
+                entry.overrides().values().keySet().stream().sorted().toList(), images(images));
     }
 
     static Answer<Accepted> answer(UpdateService.Accepted accepted) {
