@@ -32,6 +32,7 @@ import io.lazuli.cli.node.NodeCommand;
 import io.lazuli.cli.node.RebalanceCommand;
 import io.lazuli.cli.project.ProjectCommands;
 import io.lazuli.cli.queue.QueueCommand;
+import io.lazuli.cli.registry.RegistryCommand;
 import io.lazuli.cli.secret.SecretCommands;
 import io.lazuli.cli.settings.SettingsCli;
 import io.lazuli.cli.shell.ShellCommands;
@@ -66,6 +67,7 @@ public final class CliServices {
             new WorkflowCli(),
             new DatabaseCli(),
             commands(List.of(VolumeCommand.class)),
+            commands(List.of(RegistryCommand.class), "registry"),
             commands(List.of(TopCommand.class, EventsCommand.class)),
             commands(ShellCommands.ALL),
             commands(List.of(LoginCommand.class, LogoutCommand.class)),

@@ -18,6 +18,9 @@ public final class PullApi {
             "Pulls an image for a deployment; repeat the request with the digest of the reply while it answers 202")
             .answering(200, 202).on(Target.DEPLOYMENT.creating());
 
+    /** After a secret's name, if a client offers it for several registries. The secret must then say for which it is. */
+    public static final String FOR_SEVERAL_REGISTRIES = "@*";
+
     private PullApi() {}
 
     /** The node waits a while for the end of the pull, so a client repeats the request without a pause. */
@@ -32,10 +35,10 @@ public final class PullApi {
      * @param manifests their digests by architecture
      * @param volumes of all those platforms, as are the ports
      * @param sizeBytes of all blobs of those platforms
-     * @param missingBytes of the blobs that this pull has to fetch
+     * @param missingBytes of the blobs that this pull has to fetch. Neither it nor {@code missingLayers} falls meanwhile
      * @param warnings lines for people
      */
     public record Progress(
             boolean done, String digest, Map<String, String> manifests, List<String> volumes, List<Integer> exposedPorts,
-            long sizeBytes, long missingBytes, long fetchedBytes, List<String> warnings) {}
+            long sizeBytes, long missingBytes, long fetchedBytes, int layers, int missingLayers, List<String> warnings) {}
 }

@@ -1,5 +1,7 @@
 package io.lazuli.packing.image;
 
+import java.net.URI;
+import java.net.URISyntaxException;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
@@ -50,21 +52,34 @@ public record ImageReference(String registry, String repository, String tag, Str
         String registry = hasHost ? registryOf(first) : DOCKER_HUB;
         String path = hasHost ? name.substring(first.length() + 1) : name;
         String repository = registry.equals(DOCKER_HUB) && !path.contains("/") ? "library/" + path : path;
-        if (repository.length() > MAX_NAME_CHARS || !REPOSITORY.matcher(repository).matches()) {
+        if (!isRepository(repository)) {
             throw invalid(text, "a name has at most " + MAX_NAME_CHARS + " lower-case letters and digits, with / . _ - between");
         }
         return new ImageReference(registry, repository, tag, digest);
     }
 
+    public static boolean isRepository(String text) {
+        return text.length() <= MAX_NAME_CHARS && REPOSITORY.matcher(text).matches();
+    }
+
     /** Checks and normalises {@code HOST[:PORT]}. */
     public static String registryOf(String text) throws ImageException {
         Matcher matcher = REGISTRY.matcher(text);
-        if (text.length() > MAX_NAME_CHARS || !matcher.matches()
+        if (text.length() > MAX_NAME_CHARS || !matcher.matches() || !isServer(text)
                 || (matcher.group(1) != null && Integer.parseInt(matcher.group(1)) > MAX_PORT)) {
             throw new ImageException(ImageException.quote(text) + " names no registry; write HOST or HOST:PORT");
         }
-        String registry = text.toLowerCase(Locale.ROOT);
+        String registry = text.toLowerCase(Locale.ROOT).replaceFirst("(\\..*):443$", "$1");
         return HUB_ALIASES.contains(registry) ? DOCKER_HUB : registry;
+    }
+
+    /** The grammar also admits what is neither a name nor an address, such as {@code 1.2}. */
+    private static boolean isServer(String text) {
+        try {
+            return new URI("//" + text).getHost() != null;
+        } catch (URISyntaxException e) {
+            return false;
+        }
     }
 
     private static ImageException invalid(String text, String reason) {
