@@ -62,6 +62,7 @@ final class ClusterConfig {
         }
         List<String> roles = new ArrayList<>(facts.toClusterRoles());
         roles.add(FormatLevel.UNDERSTOOD.toClusterRole());
+        roles.add(MemberFacts.PROCESSOR + System.getProperty("os.arch"));
         if (TlsSettings.isBetweenNodes(nodeConfig)) {
             roles.add(MachineAddresses.toClusterRole(MachineAddresses.own()));
         }

@@ -34,6 +34,7 @@ import io.lazuli.gateway.service.NodePrivateGateway;
 import io.lazuli.gateway.service.NodeRelay;
 import io.lazuli.identity.service.NodeIdentity;
 import io.lazuli.identity.service.NodeIssuer;
+import io.lazuli.image.store.NodeImageStore;
 import io.lazuli.meter.service.NodeBilling;
 import io.lazuli.meter.usage.NodeUsage;
 import io.lazuli.monitor.NodeDiagnosis;
@@ -96,6 +97,7 @@ public final class Services {
                 new NodeDatabaseBackups(),
                 new NodeDatabaseQueries(),
                 new NodeVolumeStore(),
+                new NodeImageStore(),
                 new NodeFabric(),
                 new NodeEntities(),
                 new NodeUsage(),

@@ -20,6 +20,8 @@ public record MemberFacts(
     public static final String EDGE = "edge";
     /** A further cluster role, of a node that runs as root. */
     public static final String AS_ROOT = "user=root";
+    /** Begins a further cluster role, which ends with the {@code os.arch} of the node. */
+    public static final String PROCESSOR = "processor=";
 
     private static final String NODE = "node=";
     private static final String RAFT = "raft=";

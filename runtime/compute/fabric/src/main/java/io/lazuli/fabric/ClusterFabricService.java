@@ -94,7 +94,7 @@ final class ClusterFabricService implements FabricService {
         this.jobs = new ClusterJobService(asking, settings.askTimeout(), FormatLevels.of(system)::current, actors::askJobs);
         this.packages = needs.packages();
         this.databases = new DatabaseBinder(actors, needs.databases());
-        this.updates = new ClusterUpdateService(actors, settings, packages, needs.secrets(), databases, jobs);
+        this.updates = new ClusterUpdateService(actors, settings, packages, needs.secrets(), databases, jobs, needs.images());
         this.projects = needs.projects();
         this.blocking = needs.blocking();
     }
@@ -187,9 +187,11 @@ final class ClusterFabricService implements FabricService {
             Map<String, List<Route>> routes) {
         return answering(name, () -> CompletableFuture
                 .supplyAsync(() -> DeployablePackage.read(name, jar, Overrides.of(counts, overrides, routes, Map.of()), settings), blocking)
+                .thenCompose(checked -> updates.admitImages(DeploymentState.absent(name), checked))
                 .thenCompose(checked -> databases.bind(DeploymentState.absent(name), HistoryEntry.Cause.DEPLOY, checked, false))
                 .thenApply(DatabaseBinder.Bound::pinned)
-                .thenCompose(checked -> actors.create(name, checked, UUID.randomUUID().toString(), () -> store(name, checked, jar)))
+                .thenCompose(checked -> actors.create(name, checked, UUID.randomUUID().toString(), () -> store(name, checked, jar))
+                        .thenCompose(state -> updates.noteImages(checked, state)))
                 .thenApply(DeploymentInfos::withNothingReady));
     }
 

@@ -12,6 +12,7 @@ import io.lazuli.fabric.api.FabricService.InstancePhase;
 import io.lazuli.fabric.api.FabricSettings;
 import io.lazuli.fabric.api.HistoryEntry;
 import io.lazuli.fabric.api.HistoryEntry.Cause;
+import io.lazuli.fabric.api.ImageAccess;
 import io.lazuli.fabric.api.JobService;
 import io.lazuli.fabric.api.Overrides;
 import io.lazuli.fabric.api.UpdatePolicy;
@@ -36,6 +37,7 @@ import io.lazuli.fabric.deployment.Version;
 import io.lazuli.fabric.deployment.VersionSpec;
 import io.lazuli.fabric.deployment.WebRoles;
 import io.lazuli.host.CallableRole;
+import io.lazuli.host.ImageOptions;
 import io.lazuli.host.Isolation;
 import io.lazuli.host.RoleKind;
 import io.lazuli.host.SecretRef;
@@ -72,10 +74,12 @@ final class ClusterUpdateService implements UpdateService {
     private final SecretValues secrets;
     private final DatabaseBinder databases;
     private final JobService jobs;
+    private final ImageAccess images;
     private final VolumeChecks volumes;
 
     ClusterUpdateService(FabricActors actors, FabricSettings settings, PackageSource packages, SecretValues secrets,
-            DatabaseBinder databases, JobService jobs) {
+            DatabaseBinder databases, JobService jobs, ImageAccess images) {
+        this.images = images;
         this.databases = databases;
         this.jobs = jobs;
         this.volumes = new VolumeChecks(actors);
@@ -119,10 +123,11 @@ final class ClusterUpdateService implements UpdateService {
 
     private CompletionStage<Accepted> create(String name, String digest, Change change) {
         DeploymentState absent = DeploymentState.absent(name);
-        return prepare(absent, Cause.DEPLOY, digest, Overrides.NONE, change)
+        return prepare(absent, Cause.DEPLOY, digest, Overrides.NONE, change).thenCompose(checked -> admitImages(absent, checked))
                 .thenCompose(checked -> preflight(absent, Cause.DEPLOY, checked, change)
                         .thenCompose(warnings -> databases.bind(absent, Cause.DEPLOY, checked, change.createDatabases())
                                 .thenCompose(bound -> actors.create(name, bound.pinned(), change.requestId(), () -> keep(digest))
+                                        .thenCompose(state -> noteImages(checked, state))
                                         .thenApply(state -> new Accepted(Effect.CREATED, 1, warnings)
                                                 .warning(bound.warnings())))));
     }
@@ -440,6 +445,7 @@ final class ClusterUpdateService implements UpdateService {
     private CompletionStage<Accepted> start(
             DeploymentState state, Cause cause, String digest, UnaryOperator<Overrides> basis, Change change, int dataOfVersion) {
         return currentOverrides(state).thenCompose(current -> prepare(state, cause, digest, basis.apply(current), change)
+                .thenCompose(checked -> admitImages(state, checked))
                 .thenCompose(checked -> actors.reached(checked.formatLevel(), checked.feature())
                         .thenCompose(level -> preflight(state, cause, checked, change))
                         .thenCombine(signInWarnings(state, cause, checked),
@@ -482,7 +488,23 @@ final class ClusterUpdateService implements UpdateService {
                 .thenCompose(claimed -> state.packagesNeeded().contains(checked.digest())
                         ? CompletableFuture.completedStage(null) : keep(checked.digest()))
                 .thenCompose(kept -> ask(state.name(), new DeploymentRequest.StartUpdate(change.requestId(), state.revision(),
-                        cause, checked.spec(), current, change.policy(), dataOfVersion), change));
+                        cause, checked.spec(), current, change.policy(), dataOfVersion), change))
+                .thenCompose(accepted -> cause == Cause.DEPLOY || cause == Cause.STAGE ? noteImages(checked, accepted)
+                        : CompletableFuture.completedStage(accepted));
+    }
+
+    /** A package that the deployment has was admitted before, and its images have been kept since. */
+    CompletionStage<DeployablePackage> admitImages(DeploymentState state, DeployablePackage checked) {
+        return state.packagesNeeded().contains(checked.digest()) ? CompletableFuture.completedStage(checked)
+                : images.admit(actors.requester(), imagesOf(checked)).thenApply(admitted -> checked);
+    }
+
+    <T> CompletionStage<T> noteImages(DeployablePackage deployed, T result) {
+        return images.noteDeployed(actors.requester(), imagesOf(deployed)).thenApply(noted -> result);
+    }
+
+    private static List<ImageOptions> imagesOf(DeployablePackage checked) {
+        return ImageAccess.imagesOf(checked.roles().stream().map(RoleSpec::options));
     }
 
     /** A rollback is never held up. */

@@ -5,6 +5,7 @@ import io.lazuli.fabric.api.BlobFeeds;
 import io.lazuli.fabric.api.FabricAsking;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricSettings;
+import io.lazuli.fabric.api.ImageAccess;
 import io.lazuli.fabric.api.NodeUses;
 import io.lazuli.fabric.api.Requester;
 import io.lazuli.fabric.api.StoredState;
@@ -46,14 +47,14 @@ public final class Fabric {
     /** @param blocking runs the checks of packages, one each, and may block */
     public record Needs(FabricSettings settings, PackageSource packages, StoredState storedState, ProjectRegistry projects,
             SecretValues secrets, Clock clock, Executor blocking, Backlogs backlogs, Optional<DatabaseBindings> databases,
-            BlobFeeds blobFeeds, Optional<VolumeCatalog> volumes) {}
+            BlobFeeds blobFeeds, Optional<VolumeCatalog> volumes, ImageAccess images) {}
 
     /** Starts a fabric that has only the default project, and no secrets. */
     public static FabricService start(
             ActorSystem<?> system, FabricSettings settings, PackageSource packages, StoredState storedState, Clock clock, Executor blocking) {
         return start(system, new Needs(
                 settings, packages, storedState, ProjectRegistry.NONE, SecretValues.NONE, clock, blocking, Backlogs.NONE,
-                Optional.empty(), BlobFeeds.NONE, Optional.empty()));
+                Optional.empty(), BlobFeeds.NONE, Optional.empty(), ImageAccess.UNCHECKED));
     }
 
     /** Starts this node's share of the deployments' entities and of the controller, which both live as long as the system. */

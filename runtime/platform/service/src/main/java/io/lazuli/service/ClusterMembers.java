@@ -31,6 +31,13 @@ public record ClusterMembers(ActorSystem<?> system) {
                 .map(member -> MemberFacts.ofClusterRoles(member.getRoles()).node().value()).distinct().sorted().toList();
     }
 
+    /** Their values of {@code os.arch}. Nodes of earlier versions do not tell. */
+    public Stream<String> processorsOfComputeNodes() {
+        return all().filter(member -> member.hasRole(MemberFacts.COMPUTE)).flatMap(member -> member.getRoles().stream())
+                .filter(role -> role.startsWith(MemberFacts.PROCESSOR))
+                .map(role -> role.substring(MemberFacts.PROCESSOR.length()));
+    }
+
     /** Sorted by name. A node that has restarted counts once. */
     public List<MemberFacts> facts() {
         return all().map(member -> MemberFacts.ofClusterRoles(member.getRoles())).distinct()

@@ -105,6 +105,10 @@ final class ItemImport implements AutoCloseable {
 
     private void add(Entry entry, int jsonBytes) {
         count(jsonBytes);
+        if (entry.key().startsWith("package/") && key != null && key.startsWith("image/")) {
+            // An unused package is collected after some minutes, so it must not arrive long before its image's layers.
+            flush();
+        }
         if (batch.isEmpty()) {
             batchBegunNanos = context.tuning().ticker().nanos();
         }

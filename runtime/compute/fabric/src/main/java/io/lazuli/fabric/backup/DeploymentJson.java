@@ -28,6 +28,7 @@ public final class DeploymentJson {
     private static final Pattern SETTING =
             Pattern.compile("[^.]+\\." + Pattern.quote(Overrides.SETTINGS) + "(.*)", Pattern.DOTALL);
     private static final String VERSIONS_WITH_NETWORK = "versionsWithNetwork";
+    private static final String VERSIONS_WITH_IMAGES = "versionsWithImages";
 
     private DeploymentJson() {}
 
@@ -52,6 +53,15 @@ public final class DeploymentJson {
         item.properties().set(VERSIONS_WITH_NETWORK, item.properties().remove("versions"));
     }
 
+    /** The same for a release without images. */
+    static void keepFromReleasesWithoutImages(Item item) {
+        item.properties().set(VERSIONS_WITH_IMAGES, item.properties().remove(fieldOfVersions(item)));
+    }
+
+    private static String fieldOfVersions(Item item) {
+        return Stream.of(VERSIONS_WITH_IMAGES, VERSIONS_WITH_NETWORK).filter(item.properties()::has).findAny().orElse("versions");
+    }
+
     private static void write(ObjectNode json, ObjectNode secrets, HistoryEntry version) {
         json.put("version", version.version()).put("cause", version.cause().name().toLowerCase(Locale.ROOT))
                 .put("at", Instant.ofEpochMilli(version.atMillis()).toString()).put("package", version.packageDigest())
@@ -73,8 +83,7 @@ public final class DeploymentJson {
     static Optional<SavedDeployment> saved(Item item, String requestId) {
         List<HistoryEntry> versions = new ArrayList<>();
         List<String> missing = new ArrayList<>();
-        String field = item.properties().has(VERSIONS_WITH_NETWORK) ? VERSIONS_WITH_NETWORK : "versions";
-        for (JsonNode json : item.properties().required(field)) {
+        for (JsonNode json : item.properties().required(fieldOfVersions(item))) {
             if (!missing.isEmpty()) {
                 versions.removeLast();
                 missing.clear();

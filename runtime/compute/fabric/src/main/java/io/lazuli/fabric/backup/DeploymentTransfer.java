@@ -18,6 +18,7 @@ import io.lazuli.fabric.api.RestoreService;
 import io.lazuli.fabric.api.SavedDeployment;
 import io.lazuli.fabric.api.StoredState;
 import io.lazuli.fabric.deployment.DeploymentState;
+import io.lazuli.fabric.packages.ImageMark;
 import io.lazuli.fabric.packages.StoredPackages;
 import io.lazuli.fabric.project.ProjectTable;
 import io.lazuli.fabric.project.StoredProjects;
@@ -30,6 +31,8 @@ import io.lazuli.storage.journal.JournalExport;
 import io.lazuli.storage.journal.JournalImport;
 import io.lazuli.storage.store.LeaderBoard;
 import io.lazuli.storage.store.RowStore;
+import java.io.BufferedInputStream;
+import java.io.IOException;
 import java.io.InputStream;
 import java.security.SecureRandom;
 import java.time.Duration;
@@ -38,18 +41,19 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiPredicate;
+import java.util.function.Supplier;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Deployments with their journals and packages, and the journals that removed deployments have left. Packages are the last
- * entries, the current one last of all, because a package that no deployment names yet is collected after some minutes.
+ * Deployments with their journals, images and packages, and the journals that removed deployments have left. Packages are the
+ * last entries, the current one last of all, because a package that no deployment names yet is collected after some minutes.
  *
  * <pre>
  * write    journals into new partitions, noted in {@link AttemptRows}
- * finish   check the package ▶ give the name to its project ▶ remove what has the name ▶ publish the journals
+ * finish   check package and images ▶ give the name to its project ▶ remove what has the name ▶ publish the journals
  *          ▶ create the deployment, stopped
  * </pre>
  *
@@ -59,7 +63,9 @@ public final class DeploymentTransfer implements ItemTransfer {
 
     private static final Logger LOG = LoggerFactory.getLogger(DeploymentTransfer.class);
     private static final int PAGE_DEPLOYMENTS = 8;
-    /** The cursor behind the journals. */
+    /** Begins the cursors behind the journals. */
+    private static final String IMAGES = "images ";
+    /** The last cursor. */
     private static final String PACKAGES = "packages";
     /** The property of a deployment that must not come back on the shared network. */
     private static final String NETWORK = "network";
@@ -79,13 +85,15 @@ public final class DeploymentTransfer implements ItemTransfer {
     private final LeaderBoard leaders;
     private final FabricService fabric;
     private final PackageContents packages;
+    private final Optional<ImageContents> images;
     private final BiPredicate<FrozenRows, String> hasOtherState;
     private final SavedSharing sharing;
     private final RandomGenerator random = new SecureRandom();
 
     /** @param hasOtherState whether other services keep something for a deployment. That is restored with its item */
     public DeploymentTransfer(RowStore store, LeaderBoard leaders, FabricService fabric, StoredPackages packages,
-            BiPredicate<FrozenRows, String> hasOtherState, StoredProjects projects) {
+            BiPredicate<FrozenRows, String> hasOtherState, StoredProjects projects, Optional<ImageContents> images) {
+        this.images = images;
         this.sharing = new SavedSharing(projects);
         this.store = store;
         this.leaders = leaders;
@@ -117,13 +125,13 @@ public final class DeploymentTransfer implements ItemTransfer {
         List<Item> items = names.stream().map(frozen::deployment)
                 .filter(state -> SavedDeployments.of(state).isPresent() || (state.disposal() == StoredState.Disposal.KEEP
                         && (hasJournals(rows.store(), state.name()) || hasOtherState.test(rows, state.name()))))
-                .map(DeploymentTransfer::item).toList();
+                .map(this::item).toList();
         ProjectTable table = StoredProjects.frozen(rows);
         items.forEach(item -> SavedSharing.addTo(item, table));
         return new Page<>(items, names.size() < PAGE_DEPLOYMENTS ? "" : names.getLast());
     }
 
-    private static Item item(DeploymentState state) {
+    private Item item(DeploymentState state) {
         Item item = DeploymentJson.item(state.name(), SavedDeployments.of(state));
         if (state.tenure().isOfTeam()) {
             item.properties().put(Item.PROJECT, state.tenancy().project());
@@ -135,7 +143,14 @@ public final class DeploymentTransfer implements ItemTransfer {
             item.properties().put(NETWORK, true);
             DeploymentJson.keepFromEarlierReleases(item);
         }
+        if (hasImages(state)) {
+            DeploymentJson.keepFromReleasesWithoutImages(item);
+        }
         return item;
+    }
+
+    private boolean hasImages(DeploymentState state) {
+        return images.filter(contents -> contents.areNeededBy(state)).isPresent();
     }
 
     /** Backups of earlier versions name no project. */
@@ -159,12 +174,22 @@ public final class DeploymentTransfer implements ItemTransfer {
 
     @Override
     public Page<Entry> entries(FrozenRows rows, Item item, String cursor) {
+        Supplier<DeploymentState> state = () -> new FabricRows(rows.store()).deployment(item.name());
+        if (cursor.startsWith(IMAGES)) {
+            return imagesOf(item.name(), SavedDeployments.of(state.get()).orElseThrow(), cursor.substring(IMAGES.length()));
+        }
         if (!cursor.equals(PACKAGES)) {
             Page<Entry> page = new JournalPages(rows.store(), item.name()).page(cursor);
-            return page.hasNext() ? page : new Page<>(page.values(), PACKAGES);
+            return page.hasNext() ? page : new Page<>(page.values(), hasImages(state.get()) ? IMAGES : PACKAGES);
         }
-        return Page.last(SavedDeployments.of(new FabricRows(rows.store()).deployment(item.name()))
-                .map(saved -> packagesOf(item.name(), saved)).orElse(List.of()));
+        return Page.last(SavedDeployments.of(state.get()).map(saved -> packagesOf(item.name(), saved)).orElse(List.of()));
+    }
+
+    private Page<Entry> imagesOf(String name, SavedDeployment saved, String cursor) {
+        Page<Entry> page = images.orElseThrow().entries(saved, cursor).orElseThrow(() -> hasSameCodeNow(name, saved)
+                ? new BackupException(Reason.FAILED, "an image of deployment '" + name + "' is damaged; deploy it again")
+                : new BackupException(Reason.GONE, "an image of deployment '" + name + "' has been collected meanwhile"));
+        return new Page<>(page.values(), page.hasNext() ? IMAGES + page.next() : PACKAGES);
     }
 
     /** An earlier version's package may have been collected since, and then the restore drops that version. */
@@ -180,7 +205,8 @@ public final class DeploymentTransfer implements ItemTransfer {
 
     @Override
     public byte[] read(FrozenRows rows, Content content, long offset) {
-        return packages.read(content, offset);
+        return content.id().startsWith(ImageContents.ID_PREFIX) ? images.orElseThrow().read(content, offset)
+                : packages.read(content, offset);
     }
 
     @Override
@@ -226,7 +252,13 @@ public final class DeploymentTransfer implements ItemTransfer {
 
     @Override
     public Content upload(String handle, long lengthBytes, InputStream bytes) {
-        return packages.upload(lengthBytes, bytes);
+        BufferedInputStream buffered = new BufferedInputStream(bytes);
+        try {
+            return ImageMark.begins(buffered) ? images.orElseThrow().upload(handle, lengthBytes, buffered)
+                    : packages.upload(lengthBytes, buffered);
+        } catch (IOException e) {
+            throw new BackupException(Reason.BUSY, "a package or image cannot be transferred now: " + e.getMessage(), e);
+        }
     }
 
     @Override
@@ -238,7 +270,8 @@ public final class DeploymentTransfer implements ItemTransfer {
         if (groups.isEmpty()) {
             throw new BackupException(Reason.BUSY, "no group of the store is known to have room");
         }
-        List<Entry> ofJournals = entries.stream().filter(entry -> !PackageContents.isPackage(entry)).toList();
+        List<Entry> ofJournals = entries.stream().filter(entry -> !PackageContents.isPackage(entry)
+                && !entry.value().path("type").asText().equals(ImageContents.TYPE)).toList();
         new JournalImport(store, parsed.name(), attempt.notes()).write(JournalJson.batches(ofJournals), groups, random);
     }
 
@@ -256,8 +289,7 @@ public final class DeploymentTransfer implements ItemTransfer {
                 if (item.properties().path(NETWORK).asBoolean()) {
                     FabricCalls.await(fabricOf(item).restores().requireNetwork(name));
                 }
-                packages.keep(deployment.current().packageDigest());
-                FabricCalls.await(fabricOf(item).restores().check(name, deployment));
+                FabricCalls.await(fabricOf(item).restores().check(name, kept(handle, deployment)));
             });
             FabricCalls.await(fabricOf(item).reserve(name));
             attempt.advance(AttemptRows.Phase.PUBLISHING, free(name, attempt, journals, options));
@@ -268,16 +300,22 @@ public final class DeploymentTransfer implements ItemTransfer {
                 if (!isHalfPublished(attempt.progress(), status) || !journals.publish()) {
                     throw new BackupException(Reason.EXISTS, "'" + name + "' was deployed while it was being restored");
                 }
-                saved.ifPresent(deployment -> create(fabricOf(item), name, parsed.attempt(), deployment));
+                saved.ifPresent(deployment -> create(fabricOf(item), name, parsed.attempt(), kept(handle, deployment)));
             }
             saved.ifPresent(deployment -> sharing.restore(item, projectOf(item)));
             attempt.advance(AttemptRows.Phase.FINISHED, 0);
         }
         journals.discard(false);
+        images.ifPresent(contents -> contents.release(handle));
+    }
+
+    /** Protects the code from collection, and drops the earlier versions that lack their images. */
+    private SavedDeployment kept(String handle, SavedDeployment saved) {
+        packages.keep(saved.current().packageDigest());
+        return images.map(contents -> contents.restorable(handle, saved)).orElse(saved);
     }
 
     private void create(FabricService inProject, String name, String requestId, SavedDeployment saved) {
-        packages.keep(saved.current().packageDigest());
         try {
             FabricCalls.await(inProject.restores().restore(name, requestId, saved));
         } catch (BackupException e) {
@@ -316,6 +354,7 @@ public final class DeploymentTransfer implements ItemTransfer {
         AttemptRows.find(store, labelOf(parsed.name()), parsed.attempt())
                 .filter(attempt -> attempt.progress().phase() != AttemptRows.Phase.FINISHED)
                 .ifPresent(attempt -> restart(parsed.name(), attempt));
+        images.ifPresent(contents -> contents.release(handle));
     }
 
     private RestoreService.Status status(String name) {

@@ -8,6 +8,8 @@ import io.lazuli.fabric.deployment.DeploymentEvent;
 import io.lazuli.fabric.deployment.DeploymentSnapshot;
 import io.lazuli.fabric.deployment.DeploymentState;
 import io.lazuli.fabric.durable.FabricDurableSerializer;
+import io.lazuli.fabric.job.JobCoordinatorState;
+import io.lazuli.fabric.job.JobEvent;
 import io.lazuli.storage.journal.JournalExport;
 import io.lazuli.storage.store.RowStore;
 import java.util.NavigableSet;
@@ -31,8 +33,13 @@ public record FabricRows(RowStore store) {
                 stored instanceof DeploymentEvent event ? state.apply(event) : ((DeploymentSnapshot) stored).state());
     }
 
+    public JobCoordinatorState jobs(String deployment) {
+        return replay(JobCoordinatorState.persistenceId(deployment).id(), JobCoordinatorState.EMPTY,
+                (state, stored) -> stored instanceof JobEvent event ? state.apply(event) : (JobCoordinatorState) stored);
+    }
+
     /** All that ever had a deployment, or have its journals. */
-    NavigableSet<String> deploymentNames() {
+    public NavigableSet<String> deploymentNames() {
         JournalExport journals = new JournalExport(store);
         NavigableSet<String> names = new TreeSet<>(journals.deployments());
         names.addAll(journals.idsBelow(Deployment.TYPE_KEY.name() + PersistenceId.DefaultSeparator()));

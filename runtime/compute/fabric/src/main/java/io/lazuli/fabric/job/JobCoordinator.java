@@ -22,7 +22,6 @@ import org.apache.pekko.actor.typed.SupervisorStrategy;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
-import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
@@ -63,7 +62,7 @@ final class JobCoordinator extends EventSourcedBehavior<JobCoordinator.Command, 
     private JobCoordinator(
             ActorContext<Command> context, TimerScheduler<Command> timers, Supplier<JobView> views,
             Consumer<JobCoordinatorState> stored, JobCoordinators.Dependencies dependencies) {
-        super(PersistenceId.of("jobs", views.get().name()), RESTART);
+        super(JobCoordinatorState.persistenceId(views.get().name()), RESTART);
         this.context = context;
         this.timers = timers;
         this.views = views;

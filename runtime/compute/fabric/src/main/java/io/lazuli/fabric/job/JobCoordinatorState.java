@@ -1,6 +1,7 @@
 package io.lazuli.fabric.job;
 
 import io.lazuli.fabric.api.DurableRecord;
+import io.lazuli.fabric.deployment.RoleSpec;
 import io.lazuli.kernel.NodeId;
 import java.util.Comparator;
 import java.util.List;
@@ -10,6 +11,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.apache.pekko.persistence.typed.PersistenceId;
 
 /**
  * What is stored about the jobs of a deployment.
@@ -23,9 +25,13 @@ public record JobCoordinatorState(
         long revision, long epoch, int lastNumber, List<JobRun> runs, Map<String, ScheduleCursor> cursors)
         implements DurableRecord {
 
-    static final JobCoordinatorState EMPTY = new JobCoordinatorState(0, 0, 0, List.of(), Map.of());
+    public static final JobCoordinatorState EMPTY = new JobCoordinatorState(0, 0, 0, List.of(), Map.of());
 
-    JobCoordinatorState apply(JobEvent event) {
+    public static PersistenceId persistenceId(String deployment) {
+        return PersistenceId.of("jobs", deployment);
+    }
+
+    public JobCoordinatorState apply(JobEvent event) {
         long next = revision + 1;
         return switch (event) {
             case JobEvent.Claimed e -> new JobCoordinatorState(next, e.epoch(), lastNumber, runs, cursors);
@@ -46,6 +52,10 @@ public record JobCoordinatorState(
 
     Stream<JobRun> active() {
         return runs.stream().filter(JobRun::isActive);
+    }
+
+    public List<RoleSpec> rolesOfActiveRuns() {
+        return active().map(JobRun::role).toList();
     }
 
     Set<NodeId> busyNodes() {

@@ -101,6 +101,7 @@ public final class StoredPackages implements PackageSource, AutoCloseable {
             String digest = FileDigest.of(jar);
             if (!rows.keep(digest) && !(blobs.keep(digest) && blobs.isReadable(digest))) {
                 RolePackage.read(jar, scratch);
+                ImageMark.refuseIn(jar);
                 write(digest, jar);
             }
             return digest;

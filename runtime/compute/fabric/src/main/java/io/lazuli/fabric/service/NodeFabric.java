@@ -9,10 +9,12 @@ import io.lazuli.fabric.api.Backlogs;
 import io.lazuli.fabric.api.FabricException;
 import io.lazuli.fabric.api.FabricService;
 import io.lazuli.fabric.api.FabricSettings;
+import io.lazuli.fabric.api.ImageAccess;
 import io.lazuli.fabric.api.NodeUses;
 import io.lazuli.fabric.api.Tenure;
 import io.lazuli.fabric.api.Work;
 import io.lazuli.fabric.backup.DeploymentTransfer;
+import io.lazuli.fabric.backup.ImageContents;
 import io.lazuli.fabric.controller.RebalanceSettings;
 import io.lazuli.fabric.packages.StoredPackages;
 import io.lazuli.fabric.project.StoredProjects;
@@ -111,7 +113,7 @@ public final class NodeFabric implements Service {
         CloudBlobFeeds blobFeeds = new CloudBlobFeeds(node);
         FabricService fabric = Fabric.start(node.system(), new Fabric.Needs(settings, packages, removals, projects,
                 node.all(SecretValues.class).stream().findAny().orElse(SecretValues.NONE), node.clock(), node.blocking(),
-                backlogs, databases, blobFeeds, volumes));
+                backlogs, databases, blobFeeds, volumes, node.require(ImageAccess.class)));
         node.provide(Hooks.TroubleSource.class,
                 new Hooks.TroubleSource("roles that take blobs", () -> blobFeeds.troubles(fabric)));
         databases.ifPresent(bindings -> followDatabases(node, new DatabaseDeployments(fabric, bindings)));
@@ -137,7 +139,7 @@ public final class NodeFabric implements Service {
         node.backup(ItemKind.DEPLOYMENT, new DeploymentTransfer(node.rows(), leaders, fabric, packages,
                 (rows, name) -> node.all(Hooks.DeploymentData.class).stream().anyMatch(data -> data.existsIn(rows, name))
                         || node.all(FrozenVolumes.class).stream().anyMatch(frozen -> frozen.existIn(rows, name)),
-                projects));
+                projects, Optional.of(node.require(ImageContents.class))));
         followNodes(node, fabric, volumes);
         node.health(storeServes -> Hooks.HealthCheck.probe("roles", fabric.deployments()));
         node.routes(routes -> {

@@ -102,7 +102,8 @@ class FabricServiceTest {
         kit.system().receptionist().tell(Receptionist.register(NodeAgentProtocol.SERVICE_KEY, agent));
         fabric = Fabric.start(kit.system(), new Fabric.Needs(FabricSettings.of(config), PACKAGES, DISPOSALS, DEMAND,
                 SecretValues.NONE, Clock.system(), Executors.newVirtualThreadPerTaskExecutor(), DEMAND, Optional.empty(),
-                BlobFeeds.NONE, Optional.empty()));
+                BlobFeeds.NONE, Optional.empty(),
+                ImageAccess.UNCHECKED));
     }
 
     @AfterAll

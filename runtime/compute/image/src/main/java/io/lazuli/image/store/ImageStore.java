@@ -2,7 +2,7 @@ package io.lazuli.image.store;
 
 import io.lazuli.api.Call;
 import io.lazuli.api.Caller;
-import io.lazuli.api.Resource;
+import io.lazuli.fabric.api.Requester;
 import io.lazuli.packing.image.Blob;
 import java.io.IOException;
 import java.io.InputStream;
@@ -22,7 +22,11 @@ public interface ImageStore {
     record Sender(Caller caller, String project) {
 
         public static Sender of(Call call) {
-            return new Sender(call.caller(), call.admittedIn().or(call::project).orElse(Resource.DEFAULT_PROJECT));
+            return of(Requester.of(call));
+        }
+
+        static Sender of(Requester requester) {
+            return new Sender(requester.caller(), requester.admittedIn().orElse(requester.project()));
         }
     }
 

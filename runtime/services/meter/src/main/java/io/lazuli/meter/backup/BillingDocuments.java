@@ -85,6 +85,11 @@ record BillingDocuments(StoredDocuments documents) {
                 .anyMatch(sheet -> PriceSheet.parse(sheet.asText()).namesPorts());
     }
 
+    static boolean namesImages(Item item) {
+        return item.properties().path(PRICES).path("sheets").valueStream()
+                .anyMatch(sheet -> PriceSheet.parse(sheet.asText()).namesImages());
+    }
+
     static boolean namesVolumes(Item item) {
         return item.properties().path(PRICES).path("sheets").valueStream()
                 .anyMatch(sheet -> PriceSheet.parse(sheet.asText()).namesVolumes());

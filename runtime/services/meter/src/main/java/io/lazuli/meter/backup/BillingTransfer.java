@@ -117,6 +117,9 @@ public final class BillingTransfer implements ItemTransfer {
         if (BillingDocuments.namesPorts(item) && !store.formatLevel().hasReached(FormatLevel.NETWORKS)) {
             throw new BackupException(Reason.BUSY, "not all nodes can read prices of ports; finish the upgrade first");
         }
+        if (BillingDocuments.namesImages(item) && !store.formatLevel().hasReached(FormatLevel.IMAGES)) {
+            throw new BackupException(Reason.BUSY, "not all nodes can read prices of images; finish the upgrade first");
+        }
         if (BillingDocuments.namesVolumes(item) && !store.formatLevel().hasReached(FormatLevel.VOLUMES)) {
             throw new BackupException(Reason.BUSY, "not all nodes can read prices of volumes; finish the upgrade first");
         }

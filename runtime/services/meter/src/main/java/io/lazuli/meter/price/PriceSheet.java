@@ -31,6 +31,11 @@ public record PriceSheet(Currency currency, Map<String, Price> prices) {
         return prices.keySet().stream().anyMatch(item -> item.matches("(transactions|ingress|egress)/ports"));
     }
 
+    /** Whether it has an item that versions without images cannot read. */
+    public boolean namesImages() {
+        return prices.containsKey("storage/image");
+    }
+
     /** Whether it has an item that versions without volumes cannot read. */
     public boolean namesVolumes() {
         return prices.containsKey("storage/volume");

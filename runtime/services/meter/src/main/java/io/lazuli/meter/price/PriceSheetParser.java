@@ -96,7 +96,7 @@ final class PriceSheetParser {
                 + "' must begin with one of " + Arrays.stream(Meter.values()).map(Meter::id).collect(Collectors.joining(", "))));
         List<String> forms = switch (meter) {
             case INSTANCES -> List.of("/ROLE", "/(ROLE|*)/MIB");
-            case STORAGE -> List.of("/(" + SERVICES + "|workflow|database|volume)", "/blob/(hot|cool|cold|archive)");
+            case STORAGE -> List.of("/(" + SERVICES + "|workflow|database|volume|image)", "/blob/(hot|cool|cold|archive)");
             case TRANSACTIONS -> List.of("/(" + SERVICES + "|workflow|gateway|ports)",
                     "/(" + SERVICES + "|*)/(read|list|write|delete|other)", "/workflow/(write|delete)");
             case INGRESS, EGRESS -> List.of("/(" + SERVICES + "|gateway|ports)");

@@ -114,6 +114,10 @@ public record BillingRoutes(BillingOperations operations, KnownOwners owners, In
             throw new MeterException(MeterException.Reason.CONFLICT,
                     "not all nodes can read prices of volumes; upgrade them first");
         }
+        if (!hasReached.test(FormatLevel.IMAGES) && PriceSheet.parse(sheet).namesImages()) {
+            throw new MeterException(MeterException.Reason.CONFLICT,
+                    "not all nodes can read prices of images; upgrade them first");
+        }
         billing().setPrices(from, sheet);
     }
 

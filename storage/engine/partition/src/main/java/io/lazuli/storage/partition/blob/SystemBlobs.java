@@ -120,6 +120,11 @@ public final class SystemBlobs<X extends Exception> {
         return awaitUnless(blobs.change(ACCOUNT, container, touch), CONTAINER_NOT_FOUND, BLOB_NOT_FOUND).isPresent();
     }
 
+    public void setMetadata(String container, String name, Map<String, String> metadata, BlobConditions conditions) throws X {
+        BlobCommand set = new BlobCommand.SetMetadata(name, metadata, conditions, AccountRules.NONE);
+        waiter.await(blobs.change(ACCOUNT, container, set));
+    }
+
     /** The result is empty if the blob or its container does not exist. */
     public Optional<OpenBlob> open(String container, String name) throws X {
         return awaitUnless(blobs.open(ACCOUNT, container, new BlobTarget(name)), CONTAINER_NOT_FOUND).flatMap(found -> found);

@@ -116,7 +116,7 @@ class FabricTransfersTest {
                 () -> List.of(resource -> CompletableFuture.completedStage(FORGOTTEN.add(resource))));
         accounts = new AccountTransfer(cloud.store, cloud.configured, owners, cloud.stack.services, rows -> List.of());
         deployments = new DeploymentTransfer(cloud.store, cloud.stack.stores.leaderBoard(), cloud.fabric, cloud.packages,
-                (rows, name) -> false, projects());
+                (rows, name) -> false, projects(), Optional.empty());
     }
 
     @AfterAll
@@ -243,7 +243,7 @@ class FabricTransfersTest {
                     return method.invoke(cloud.fabric, arguments);
                 });
         DeploymentTransfer late = new DeploymentTransfer(cloud.store, cloud.stack.stores.leaderBoard(), stalling, cloud.packages,
-                (rows, name) -> false, projects());
+                (rows, name) -> false, projects(), Optional.empty());
 
         assertThrows(FencedException.class, () -> late.finish(handle, copy, REPLACE));
 

@@ -1,0 +1,73 @@
+package io.lazuli.image.store;
+
+import io.lazuli.api.ApiException;
+import io.lazuli.fabric.api.FabricAsking;
+import io.lazuli.fabric.api.FabricErrorCode;
+import io.lazuli.fabric.api.FabricException;
+import io.lazuli.fabric.api.ImageAccess;
+import io.lazuli.fabric.api.Requester;
+import io.lazuli.host.ImageOptions;
+import io.lazuli.packing.image.Blob;
+import io.lazuli.packing.image.ImageException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Checks every blob at each deploy, because a manifest can also be sent as a plain blob, which nobody examines. */
+record DeployGate(ImageBlobs blobs, UploadReceipts receipts, ImageReferences references, UploadLimits limits)
+        implements ImageAccess {
+
+    private static final Logger LOG = LoggerFactory.getLogger(DeployGate.class);
+
+    @Override
+    public CompletionStage<Void> admit(Requester requester, List<ImageOptions> images) {
+        return unlessEmpty(images, () -> {
+            BlobRights rights = new BlobRights(ImageStore.Sender.of(requester), receipts, references);
+            Set<Blob> kept = new HashSet<>();
+            try {
+                for (ImageOptions image : images) {
+                    if (!StoreErrors.explained(
+                            () -> image.manifests().values().stream().allMatch(manifest -> keep(manifest, rights, kept)))) {
+                        throw new FabricException(FabricErrorCode.INVALID_PACKAGE, "the image "
+                                + ImageException.quote(image.reference()) + " is not stored; 'lazuli deploy' sends or pulls it");
+                    }
+                }
+            } catch (ApiException e) {
+                throw new FabricException(
+                        e.status() == 413 ? FabricErrorCode.PACKAGE_TOO_LARGE : FabricErrorCode.UNAVAILABLE, e.getMessage(), e);
+            }
+        });
+    }
+
+    private boolean keep(String manifest, BlobRights rights, Set<Blob> kept) {
+        List<Blob> needed = rights.include(manifest) ? references.ofManifest(manifest) : List.of();
+        limits.checkSize("the image", DeploymentImages.sizeBytes(needed.stream().skip(1)));
+        return !needed.isEmpty()
+                && needed.stream().filter(kept::add).allMatch(blob -> rights.include(blob.digest()) && blobs.keep(blob));
+    }
+
+    /** The receipts stay as proofs, so a version that fails can be deployed again without an upload. */
+    @Override
+    public CompletionStage<Void> noteDeployed(Requester requester, List<ImageOptions> images) {
+        return unlessEmpty(images, () -> {
+            Set<Blob> deployed = images.stream().flatMap(image -> image.manifests().values().stream())
+                    .flatMap(manifest -> references.ofManifest(manifest).stream()).collect(Collectors.toSet());
+            UploadReceipts.Holder holder = UploadReceipts.Holder.of(ImageStore.Sender.of(requester));
+            receipts.of(holder).stream().filter(receipt -> receipt.pending() && deployed.contains(receipt.blob()))
+                    .forEach(receipt -> receipts.write(holder, receipt.blob(), false));
+        }).exceptionally(failure -> {
+            LOG.info("deployed layers count as undeployed until their upload expires: {}", FabricAsking.rootMessage(failure));
+            return null;
+        });
+    }
+
+    private static CompletionStage<Void> unlessEmpty(List<ImageOptions> images, Runnable work) {
+        return images.isEmpty() ? CompletableFuture.completedStage(null)
+                : CompletableFuture.runAsync(work, Thread::startVirtualThread);
+    }
+}
