@@ -2,6 +2,7 @@ package io.lazuli.node.recover;
 
 import io.lazuli.cli.local.CloudDirectory;
 import io.lazuli.kernel.files.DurableFiles;
+import io.lazuli.volume.keeper.VolumeRecovery;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -21,6 +22,7 @@ final class Workspace implements AutoCloseable {
 
     /** The lock of {@code lazuli up} and {@code down}. */
     private static final String LOCK = "cloud.lock";
+    private static final String NODE = "node";
     private static final Set<String> NO_CONTENT = Set.of(CloudDirectory.UNFINISHED_RECOVERY, LOCK, "lost+found");
 
     private final Path root;
@@ -68,7 +70,7 @@ final class Workspace implements AutoCloseable {
             if (lock.tryLock() == null) {
                 throw new RecoveryException("another command is working in " + target);
             }
-            DurableFiles.deleteTree(cloud.resolve(CloudDirectory.UNFINISHED_RECOVERY));
+            delete(cloud.resolve(CloudDirectory.UNFINISHED_RECOVERY));
             return new Workspace(cloud.resolve(CloudDirectory.UNFINISHED_RECOVERY), Optional.of(lock));
         } catch (IOException | RuntimeException e) {
             lock.close();
@@ -83,7 +85,7 @@ final class Workspace implements AutoCloseable {
 
     /** Becomes the node's directory. */
     Path node() {
-        return root.resolve("node");
+        return root.resolve(NODE);
     }
 
     Path scratch() {
@@ -97,11 +99,16 @@ final class Workspace implements AutoCloseable {
         DurableFiles.sync(cloud);
     }
 
+    private static void delete(Path root) throws IOException {
+        VolumeRecovery.deleteCopiesOfImages(root.resolve(NODE));
+        DurableFiles.deleteTree(root);
+    }
+
     @Override
     public void close() throws IOException {
         try {
             boolean failed = lock.isPresent() && Files.exists(node());
-            DurableFiles.deleteTree(root);
+            delete(root);
             if (failed) {
                 // Without it 'lazuli up' would begin an empty cloud here.
                 Files.createDirectory(root);

@@ -5,10 +5,14 @@ import io.lazuli.fabric.volume.SnapshotRoot;
 import io.lazuli.fabric.volume.Volume;
 import io.lazuli.fabric.volume.VolumeHistory;
 import io.lazuli.fabric.volume.VolumeHome;
+import io.lazuli.host.ids.IdSpace;
+import io.lazuli.host.ids.OwnedFiles;
 import io.lazuli.storage.model.PartitionId;
 import io.lazuli.storage.store.recovery.RecoveredStore;
+import io.lazuli.volume.snapshot.TrackedDirectory;
 import io.lazuli.volume.store.StoredVolumes;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -44,6 +48,27 @@ public final class VolumeRecovery {
             LocalVolume.allIn(old.resolve(DIRECTORY)).stream().map(SurvivingDirectory::read).filter(found -> !found.isSpare())
                     .forEach(found -> survivors.computeIfAbsent(found.id(), id -> new ArrayList<>()).add(found));
         }
+    }
+
+    /** What the volumes of images take in a node's data directory, by their ids. A plain walk misses their private files. */
+    public static Map<String, Long> bytesOfImages(Path data) throws IOException {
+        Map<String, Long> bytes = new TreeMap<>();
+        for (Path top : ofImages(data)) {
+            bytes.put(top.getFileName().toString(), OwnedFiles.bytes(top));
+        }
+        return bytes;
+    }
+
+    /** Deletes the volumes of images from the data directory of an unfinished recovery. */
+    public static void deleteCopiesOfImages(Path data) throws IOException {
+        for (Path top : ofImages(data)) {
+            TrackedDirectory.deleteTree(new LocalVolume(top).data());
+        }
+    }
+
+    private static List<Path> ofImages(Path data) throws IOException {
+        return LocalVolume.allIn(data.resolve(DIRECTORY)).stream()
+                .filter(top -> Files.exists(new LocalVolume(top).idsFile()) && IdSpace.get().hasSubordinateIds()).toList();
     }
 
     /**

@@ -50,9 +50,12 @@ class ImageVolumeTest {
 
             failOver(cloud, first, second);
             changeIds(cloud, second);
-            Path recovered = directory.resolve("recovered");
+            Path recovered = directory.resolve(VolumeRecovery.DIRECTORY);
             assertEquals(Optional.empty(), SurvivingDirectory.read(second.top()).copyTo(recovered, Optional.empty()));
             assertSaved(recovered.resolve(cloud.volume().id()));
+            assertTrue(VolumeRecovery.bytesOfImages(directory).get(cloud.volume().id()) > 0);
+            VolumeRecovery.deleteCopiesOfImages(directory);
+            assertEquals(Map.of(), VolumeRecovery.bytesOfImages(directory));
             second.attach(version(1).asJob().withVolumeVersion(VolumeVersion.NONE)).attachment.close();
             assertSaved(second.top());
 

@@ -34,7 +34,8 @@ class FormatTest {
         tar.writeBytes(TarWriter.header(new TarEntry(Names.unescape("d"), TarEntry.LINK, 0, 1, 0, Names.unescape("c"))));
         tar.writeBytes(new byte[TarWriter.END_BYTES]);
         assertEquals(new SnapshotRoot("0-14fe:189:65:6d6a4d9a574e382ad17d00f738758823", 4, 5120),
-                TarImport.store(new MemoryPacks(), Optional.empty(), "", new ByteArrayInputStream(tar.toByteArray()), 5120, false),
+                TarImport.store(new MemoryPacks(), Optional.empty(), "", new ByteArrayInputStream(tar.toByteArray()), 5120,
+                        false),
                 "stored snapshots must stay readable, so another format needs another version");
     }
 
