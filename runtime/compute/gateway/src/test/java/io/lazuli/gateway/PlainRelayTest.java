@@ -47,7 +47,7 @@ class PlainRelayTest extends PrivatePortTest {
 
     @Test
     void aWrongKeyReachesNoImageAndTheOwnNodeNeedsNone() throws Exception {
-        start("instance-wait = 0", TCP);
+        start("instance-wait = 0, connect-timeout = 2m", TCP);
         String wrong = KEY.substring(1) + "x";
         list(TCP, ready(first, TCP).behind(new RelayAccess("node-2", relay.toString(), wrong)));
         assertReset(call(DECLARED));

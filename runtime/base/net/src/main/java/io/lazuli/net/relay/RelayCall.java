@@ -11,6 +11,7 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelPromise;
+import io.netty.channel.socket.ChannelInputShutdownEvent;
 import io.netty.handler.ssl.SslCloseCompletionEvent;
 import io.netty.util.concurrent.ScheduledFuture;
 import java.io.IOException;
@@ -116,7 +117,10 @@ public final class RelayCall extends ChannelInboundHandlerAdapter {
     /** Only the closing alert marks a regular end. Without it, an answer that ends with its connection is incomplete. */
     @Override
     public void userEventTriggered(ChannelHandlerContext context, Object event) {
-        if (halfCloses || !(event instanceof SslCloseCompletionEvent closed)) {
+        if (event instanceof ChannelInputShutdownEvent && !ready.isDone()) {
+            // The relay has refused. Without TLS this would pass for the end of one direction.
+            TlsChannels.abort(context.channel());
+        } else if (halfCloses || !(event instanceof SslCloseCompletionEvent closed)) {
             context.fireUserEventTriggered(event);
         } else if (closed.isSuccess()) {
             // Later, because what came before the alert may not have been passed on yet.

@@ -55,7 +55,8 @@ public final class WebRoles {
 
     /** The dependencies of a migration start before it, and may look up any new role at their start. */
     private static List<WebRoleInfo> namedEarly(Version next, List<WebRoleInfo> current, List<WebRoleInfo> target) {
-        boolean hasDependencies = next.roles().stream().anyMatch(role -> !role.options().image().dependsOn().isEmpty());
+        boolean hasDependencies = next.roles().stream().map(role -> role.options().image())
+                .anyMatch(options -> !options.dependsOn().isEmpty() || !options.startsAfter().isEmpty());
         return target.stream().filter(role -> hasDependencies || role.exposure().anyPort())
                 .filter(role -> current.stream().noneMatch(old -> old.role().equals(role.role()))).toList();
     }
